@@ -28,6 +28,7 @@ internal static class OperatorVerb
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             var cluster = await ResourceFile.ReadAsync(context, parsed.GetRequiredValue(file), cancellationToken);
+            RenderedJson.Register();
             var objects = DesiredObjects.Build(cluster);
             context.Printer.Print(DesiredObjects.ToList(objects), output => output.Write(DesiredObjects.ToYaml(objects)));
         });

@@ -14,7 +14,7 @@ namespace Paxos.Operator.Api.Schema;
 [UnconditionalSuppressMessage("Trimming", "IL2075", Justification = NotTrimmed)]
 public sealed class ObjectSchema
 {
-    private const string NotTrimmed = "The operator's project excludes this assembly from trimming.";
+    private const string NotTrimmed = "The projects of the operator and of paxosctl exclude this assembly from trimming.";
 
     private static readonly ConcurrentDictionary<Type, ObjectSchema> Known = new();
 

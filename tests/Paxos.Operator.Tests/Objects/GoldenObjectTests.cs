@@ -1,3 +1,4 @@
+using Paxos.Cli.Operator;
 using Paxos.Operator.Planning.Objects;
 using YamlDotNet.RepresentationModel;
 
@@ -30,4 +31,9 @@ public sealed class GoldenObjectTests
 
         Assert.Equal(objects.Count, stream.Documents.Count);
     }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void A_native_paxosctl_has_a_serializer_for_every_object(string name) => Assert.All(
+        DesiredObjects.Build(ResourceCase.Read(name)), target => Assert.NotNull(RenderedJson.Default.GetTypeInfo(target.GetType())));
 }
