@@ -30,6 +30,6 @@ case ${1:-} in
 esac
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
-source node/build.sh
+source build/programs.sh
 build_programs "$PWD"
 exec "$PROGRAMS/paxosctl/paxosctl" local "$verb" "$@"

@@ -21,7 +21,7 @@ fi
 if [[ $scope == --all ]]; then
   export PAXOS_EVERY_CRASH=1 PAXOS_LONG_TESTS=1
 fi
-source node/build.sh
+source build/programs.sh
 source tests/Shared/suites.sh
 source tests/Shared/install.sh
 
@@ -62,7 +62,7 @@ computing_suites() {
 
 # Builds the operator as it is in its image, for the end-to-end tests. They would build it themselves, and all wait for it.
 build_operator_beside() {
-  (source node/image.sh && renice -n 19 "$BASHPID" && build_image_files "$PWD" paxos-operator) > "$RESULTS/operator-build.txt" 2>&1 &
+  (renice -n 19 "$BASHPID" && build_program "$PWD" paxos-operator) > "$RESULTS/operator-build.txt" 2>&1 &
 }
 
 run_all() {

@@ -3,7 +3,7 @@
 #   docker build -f node/Dockerfile -t paxos-node:0.1.0 .
 #     with a registry: compiles in Microsoft's SDK image and stands on its image for programs that bring their runtime.
 #   docker build -f node/Dockerfile --target local -t paxos-node:0.1.0 FOLDER
-#     without one: takes the files that node/image.sh made on this machine, C libraries included; swarm/run.sh does it, and
+#     without one: takes the files that build/image.sh made on this machine, C libraries included; swarm/run.sh does it, and
 #     operator/build-images.sh.
 #     --build-arg BASE=IMAGE puts them on another base than an empty one.
 #
@@ -28,7 +28,7 @@ FROM ${SDK} AS build
 WORKDIR /source
 COPY . .
 RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev
-RUN mkdir -p /image/data && dotnet msbuild node/publish.proj -target:PublishNode -nologo \
+RUN mkdir -p /image/data && dotnet msbuild build/publish.proj -p:Programs=paxos-node -nologo \
     -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/work
 
 FROM ${RUNTIME} AS registry

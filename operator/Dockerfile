@@ -3,7 +3,7 @@
 #   docker build -f operator/Dockerfile -t paxos-operator:0.1.0 .
 #     with a registry: compiles in Microsoft's SDK image and stands on its image for self-contained programs.
 #   docker build -f operator/Dockerfile --target local -t paxos-operator:0.1.0 FOLDER
-#     without one: takes the files that node/image.sh made on this machine, C libraries included; operator/build-images.sh does it.
+#     without one: takes the files that build/image.sh made on this machine, C libraries included; operator/build-images.sh does it.
 #     --build-arg BASE=IMAGE puts them on another base than an empty one.
 #
 # The image has no health check: in Kubernetes the kubelet asks /livez and /readyz on port 8080, and takes no notice of an image's own.
@@ -25,11 +25,11 @@ FROM ${SDK} AS build
 WORKDIR /source
 COPY . .
 RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev
-RUN dotnet msbuild operator/publish.proj -target:PublishImage -nologo \
+RUN dotnet msbuild build/publish.proj -p:Programs=paxos-operator -nologo \
     -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/work
 
 FROM ${RUNTIME} AS registry
-COPY --from=build /image/app /app
+COPY --from=build /image/paxos-operator /app
 USER 10001:10001
 EXPOSE 8080
 ENTRYPOINT ["/app/paxos-operator"]

@@ -30,12 +30,12 @@ for program in "${programs[@]}"; do
   fi
 done
 
-# shellcheck source=../node/build.sh
-source "$root/node/build.sh"
-# shellcheck source=../node/image.sh
-source "$root/node/image.sh"
+# shellcheck source=../build/programs.sh
+source "$root/build/programs.sh"
+# shellcheck source=../build/image.sh
+source "$root/build/image.sh"
 check_engine "$docker"
-version=$(sed -nE 's/.*<Version>(.*)<\/Version>.*/\1/p' "$root/Directory.Build.props")
+version=$(source_version "$root")
 for program in "${programs[@]}"; do
   build_image "$root" "$program" "$program:$version" "$docker"
   "$docker" image inspect --format "{{index .RepoTags 0}}: {{.Size}} bytes" "$program:$version"

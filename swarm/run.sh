@@ -35,10 +35,10 @@ start_swarm() {
   fi
 }
 
-# shellcheck source=../node/build.sh
-source "$root/node/build.sh"
-# shellcheck source=../node/image.sh
-source "$root/node/image.sh"
+# shellcheck source=../build/programs.sh
+source "$root/build/programs.sh"
+# shellcheck source=../build/image.sh
+source "$root/build/image.sh"
 check_engine "$docker"
 build_programs "$root"
 paxosctl=$PROGRAMS/paxosctl/paxosctl

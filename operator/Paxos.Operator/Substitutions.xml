@@ -1,11 +1,5 @@
 <!-- What is left out of the program although code leads to it. -->
 <linker>
-  <assembly fullname="KubernetesClient">
-    <!-- Generated readers and writers of all kinds of objects: Clusters/ClusterJson.cs has what is needed of them. -->
-    <type fullname="k8s.SourceGenerationContext">
-      <method signature="System.Void .cctor()" body="stub" />
-    </type>
-  </assembly>
   <assembly fullname="Microsoft.AspNetCore.Http.Extensions">
     <!-- Readers of JSON that look at types as the program runs: the health server reads none. -->
     <type fullname="Microsoft.AspNetCore.Http.Json.JsonOptions">

@@ -29,7 +29,7 @@ internal sealed record Programs(string Root, string Folder)
     /// <exception cref="InvalidOperationException">The build fails.</exception>
     public static async Task<Programs> BuildAsync(string root)
     {
-        const string Script = "set -euo pipefail; source node/build.sh; build_programs \"$PWD\"; echo \"$PROGRAMS\"";
+        const string Script = "set -euo pipefail; source build/programs.sh; build_programs \"$PWD\"; echo \"$PROGRAMS\"";
         return new Programs(root, (await Command.RunAsync(root, "bash", "-c", Script)).Trim());
     }
 
@@ -38,8 +38,7 @@ internal sealed record Programs(string Root, string Folder)
     /// <exception cref="InvalidOperationException">The build fails.</exception>
     public static async Task<string> BuildOperatorAsync(string root)
     {
-        const string Script = "set -euo pipefail; source node/build.sh; source node/image.sh; "
-            + "build_image_files \"$PWD\" paxos-operator; echo \"$IMAGE_FILES\"";
-        return Path.Combine((await Command.RunAsync(root, "bash", "-c", Script)).Trim(), "root", "app", "paxos-operator");
+        const string Script = "set -euo pipefail; source build/programs.sh; build_program \"$PWD\" paxos-operator";
+        return (await Command.RunAsync(root, "bash", "-c", Script)).Trim();
     }
 }

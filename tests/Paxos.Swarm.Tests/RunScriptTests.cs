@@ -65,7 +65,7 @@ public sealed class RunScriptTests : IDisposable
     {
         var engine = Engine($"case $1 in node) printf '%s\\n' {hosts} ;; image) echo {digests} ;; esac");
         return RunAsync(new ProcessStartInfo(
-            "bash", ["-c", "set -euo pipefail; source node/image.sh; check_image_is_everywhere \"$@\"", "bash", engine, image]));
+            "bash", ["-c", "set -euo pipefail; source build/image.sh; check_image_is_everywhere \"$@\"", "bash", engine, image]));
     }
 
     private string Engine(string script)

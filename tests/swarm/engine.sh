@@ -4,8 +4,7 @@
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
-source node/build.sh
-source node/image.sh
+source build/programs.sh
 source tests/Shared/engine.sh
 
 readonly STACK=paxos
@@ -257,7 +256,7 @@ takes_another_image() {
 
 prepare
 accepts_golden_stacks
-build_programs "$root" && build_image_files "$root" paxos-node && build_writers || exit 1
+build_programs "$root" && build_writers || exit 1
 started=$SECONDS
 check "run.sh brings ten nodes up" ./run.sh swarm
 echo "From run.sh to ready, programs present: $((SECONDS - started)) s. Image: $(docker image inspect --format '{{.Size}}' "$FIRST") bytes."

@@ -1,0 +1,99 @@
+# Sourced after build/programs.sh by scripts that build the images of paxos-node and paxos-operator. An image is the program and its C
+# libraries on an empty base, so neither a registry nor BuildKit is needed.
+
+# Prints the libraries that a program or library links to.
+needed_libraries() {
+  LC_ALL=C readelf --dynamic "$1" | sed -nE 's/.*\(NEEDED\).*\[(.*)\]/\1/p'
+}
+
+# Copies libraries, and those that they link to, from one root file system to another. One that is not there is left out.
+# Arguments: both roots, the processor, and the names.
+copy_libraries() {
+  local from=$1 to=$2 machine=$3 name folder library needed
+  shift 3
+  for name in "$@"; do
+    for folder in {,/usr}"/lib/$machine-linux-gnu" {,/usr}/lib64 {,/usr}/lib; do
+      library=$folder/$name
+      [[ -e $from$library ]] || continue
+      if [[ ! -e $to$library ]]; then
+        install -D "$from$library" "$to$library" || return 1
+        mapfile -t needed < <(needed_libraries "$to$library")
+        copy_libraries "$from" "$to" "$machine" "${needed[@]}" || return 1
+      fi
+      break
+    done
+  done
+}
+
+# Makes the root file system of an image. Arguments: its folder, the program's path, the processor, and the root file system that has the
+# C libraries, which is empty for this machine's.
+make_image_root() (
+  local folder=$1 program=$2 machine=$3 system=$4 loader needed
+  umask 022
+  mkdir -p "$folder"/{app,etc,tmp} && install "$program" "$folder/app/" || return 1
+  echo 'paxos:x:10001:10001::/:/nonexistent' > "$folder/etc/passwd"
+  loader=$(LC_ALL=C readelf --program-headers "$program" | sed -nE 's/.*program interpreter: (.*)\]/\1/p')
+  mapfile -t needed < <(needed_libraries "$program")
+  # Some are opened by name: libnss resolves host names, and the web server opens libssl at its start, even if nothing is encrypted.
+  copy_libraries "$system" "$folder" "$machine" "${needed[@]}" "${loader##*/}" libnss_{dns,files}.so.2 libresolv.so.2 libssl.so.{3,1.1} \
+    || return 1
+  [[ -e $folder$loader ]] || install -D "$(find "$folder" -name "${loader##*/}")" "$folder$loader"
+)
+
+# Prints the engine's own message and what to do about it.
+check_engine() {
+  local docker=$1 said
+  if ! command -v "$docker" > /dev/null; then
+    echo "Docker is needed, and '$docker' was not found. Get it from your distribution (Debian, Ubuntu: apt-get install docker.io)" >&2
+    echo "or from https://docs.docker.com/engine/install/." >&2
+    return 1
+  fi
+  if said=$("$docker" info --format '{{.Swarm.LocalNodeState}}' 2>&1); then
+    return
+  fi
+  echo "$said" >&2
+  case $said in
+    *"ermission denied"*)
+      echo "This user may not use Docker: sudo usermod -aG docker \"\$USER\", and log in again." >&2 ;;
+    *) echo "Docker does not run. Start it: sudo systemctl start docker" >&2 ;;
+  esac
+  return 1
+}
+
+# Builds a program's image, unless the image of that name was built from the same sources.
+build_image() {
+  local root=$1 program=$2 image=$3 docker=$4 sources hash path context output='' status=0
+  mapfile -t sources < <(program_sources "$program")
+  hash=$(hash_sources "$root" "${sources[@]}" build/image.sh)
+  if [[ $("$docker" image inspect --format '{{index .Config.Labels "paxos.dev/sources"}}' "$image" 2> /dev/null) == "$hash" ]]; then
+    return
+  fi
+  path=$(build_program "$root" "$program") && context=$(mktemp -d "$root/artifacts/image.XXXXXX") || return 1
+  # data/ is apart from root/ because it gets another owner.
+  mkdir "$context/data" && make_image_root "$context/root" "$path" "$(uname -m)" '' \
+    && output=$(DOCKER_BUILDKIT=0 "$docker" build --quiet --file "$root/${program#paxos-}/Dockerfile" --target local \
+      --label "paxos.dev/sources=$hash" --tag "$image" "$context" 2>&1) || status=1
+  rm -rf "$context"
+  [[ $status -eq 0 ]] || echo "$output" >&2
+  return "$status"
+}
+
+# Fails if the swarm has several hosts and the image is in no registry, where the other hosts would find it. The engine notes a digest for
+# each registry that it pushed an image to or pulled it from.
+check_image_is_everywhere() {
+  local docker=$1 image=$2 hosts name=${2%:*} known
+  hosts=$("$docker" node ls --quiet 2> /dev/null | wc -l) || hosts=1
+  known=$("$docker" image inspect --format '{{range .RepoDigests}}{{println .}}{{end}}' "$image")
+  if [[ $hosts -le 1 || $'\n'$known == *$'\n'"$name@"* ]]; then
+    return
+  fi
+  echo "This swarm has $hosts hosts, and $image is on this one only. The others take it from a registry:" >&2
+  if [[ $name == */* ]]; then
+    echo "  docker push $image" >&2
+  else
+    echo "  docker tag $image REGISTRY/$image && docker push REGISTRY/$image" >&2
+    echo "and in the resource: spec.image.repository: REGISTRY/$name" >&2
+  fi
+  echo "Then call this again. Where each host has the image already, from 'docker image load': ./paxosctl swarm deploy -f FILE" >&2
+  return 1
+}

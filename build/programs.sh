@@ -1,0 +1,171 @@
+# Sourced by the scripts that need the programs: compiles them once for each state of their sources. It prints to standard error only.
+#
+# A build's folder is named by the hash of its sources, so a program is never older than the sources, and running nodes keep the files that
+# they were started from when newer sources are built.
+#
+# Every build starts from scratch. An incremental one compares the times of files, which are wrong after files were moved or restored.
+
+find_dotnet() {
+  local candidate
+  for candidate in "${DOTNET_ROOT:+$DOTNET_ROOT/dotnet}" "$(command -v dotnet || true)" "$HOME/.dotnet/dotnet" \
+    /usr/share/dotnet/dotnet /usr/lib/dotnet/dotnet /usr/local/share/dotnet/dotnet; do
+    if [[ -n $candidate && -x $candidate ]]; then
+      DOTNET=$(readlink -f "$candidate")
+      return
+    fi
+  done
+  echo "The .NET SDK 10 is needed, and 'dotnet' was not found. Get it so:" >&2
+  echo "  curl -sSL https://dot.net/v1/dotnet-install.sh | bash -s -- --channel 10.0" >&2
+  echo "or from your distribution (Debian, Ubuntu: package dotnet-sdk-10.0)." >&2
+  return 1
+}
+
+# The programs find the runtime of an SDK in a home folder only by DOTNET_ROOT.
+export_dotnet_root() {
+  if [[ -d $(dirname "$DOTNET")/shared ]]; then
+    DOTNET_ROOT=$(dirname "$DOTNET")
+    export DOTNET_ROOT
+  fi
+  # MSBuild's helper processes would stay, and keep inherited files open, such as a lock.
+  export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_USE_MSBUILD_SERVER=0 MSBUILDDISABLENODEREUSE=1
+}
+
+# .NET compiles the programs to machine code, and calls clang or gcc to link them.
+check_linker() {
+  if ! command -v clang > /dev/null && ! command -v gcc > /dev/null; then
+    echo "clang or gcc is needed to link the programs, and neither was found. Get one from your distribution" >&2
+    echo "(Debian, Ubuntu: apt-get install gcc libc6-dev; Fedora: dnf install gcc)." >&2
+    return 1
+  fi
+}
+
+# Prints .NET's name for a processor as 'uname -m' names it.
+runtime_identifier() {
+  local system=linux machine
+  if compgen -G '/lib/ld-musl-*' > /dev/null; then
+    system=linux-musl
+  fi
+  case $1 in
+    x86_64) machine=x64 ;;
+    aarch64) machine=arm64 ;;
+    *)
+      echo "No build is made for the machine type '$1'; x86_64 and aarch64 are known." >&2
+      return 1
+      ;;
+  esac
+  echo "$system-$machine"
+}
+
+# Prints the version of the sources in a folder.
+source_version() {
+  sed -nE 's/.*<Version>(.*)<\/Version>.*/\1/p' "$1/Directory.Build.props"
+}
+
+# Prints the sources of these programs, one on each line.
+program_sources() {
+  local program
+  for program in "$@"; do
+    case $program in
+      paxos-node) echo node ;;
+      paxosctl) printf '%s\n' cli node/Paxos.Node/{Protos,Settings} operator/Paxos.{Operator.Api,Operator.Planning,Kubernetes} swarm/Paxos.Swarm ;;
+      paxos-operator) printf '%s\n' operator node/Paxos.Node/{Protos,Settings} ;;
+    esac
+  done
+}
+
+# Prints a hash of the names and contents of these files and folders, and of the settings that all builds share.
+hash_sources() {
+  (
+    cd "$1" || exit
+    shift
+    {
+      find "$@" \( -name bin -o -name obj \) -prune -o -type f ! -name '*.md' -print0
+      printf '%s\0' Directory.Build.props Directory.Packages.props global.json .editorconfig build/publish.proj
+    } | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c1-16
+  )
+}
+
+# A compiler server that compiles all projects halves the time of a build. It would stay for ten minutes more, with its memory and the files
+# that it has open, so each build starts its own and ends it.
+end_compiler() {
+  local process
+  for process in /proc/[0-9]*; do
+    if grep -qsF -- "-pipename:$1" "$process/cmdline"; then
+      kill "${process#/proc/}" 2> /dev/null
+    fi
+  done
+  return 0
+}
+
+# Arguments: the root of the sources, the output folder, the processor, and the programs.
+publish_programs() {
+  local root=$1 output=$2 machine=$3 log=$2/build.log started=$SECONDS compiler=paxos-$BASHPID-build status=0 identifier prefix=
+  shift 3
+  check_linker && identifier=$(runtime_identifier "$machine") || return 1
+  [[ $machine == "$(uname -m)" ]] || prefix=$machine-linux-gnu-
+  echo -n "Building $* for $identifier, once for each change of the sources … " >&2
+  "$DOTNET" msbuild "$root/build/publish.proj" -maxCpuCount -verbosity:quiet -nologo "-p:Programs=$*" "-p:ToolPrefix=$prefix" \
+    "-p:RuntimeIdentifier=$identifier" "-p:OutputFolder=$output" "-p:WorkFolder=$output/work" "-p:SharedCompilationId=$compiler" \
+    < /dev/null > "$log" 2>&1 9>&- || status=$?
+  end_compiler "$compiler"
+  if [[ $status -ne 0 ]]; then
+    echo "failed:" >&2
+    cat "$log" >&2
+    return 1
+  fi
+  rm -rf "$log" "$output/work"
+  echo "$((SECONDS - started)) s" >&2
+}
+
+# Removes the builds beside this one, except those whose programs still run.
+remove_other_builds() {
+  local folder
+  for folder in "${1%/*}"/*; do
+    if [[ $folder != "$1" && -z $(find /proc/[0-9]*/exe -maxdepth 0 -lname "$folder/*" 2> /dev/null) ]]; then
+      rm -rf "$folder"
+    fi
+  done
+}
+
+# Prints the folder artifacts/NAME/HASH, which has PROGRAM/PROGRAM for each program, and builds it first if it is missing.
+# Arguments: the root of the sources, NAME, the processor, and the programs.
+build_once() {
+  local root=$1 builds=$1/artifacts/$2 machine=$3 folder sources
+  shift 3
+  mapfile -t sources < <(program_sources "$@")
+  folder=$builds/$(hash_sources "$root" "${sources[@]}")
+  if [[ ! -d $folder ]]; then
+    mkdir -p "$builds"
+    # One build at a time. A folder that exists counts as built, so it gets its name last.
+    {
+      flock 9
+      if [[ ! -d $folder ]]; then
+        rm -rf "$builds/building" && mkdir "$builds/building" && publish_programs "$root" "$builds/building" "$machine" "$@" \
+          && mv "$builds/building" "$folder" || return 1
+        remove_other_builds "$folder"
+      fi
+    } 9> "$builds.lock" || return 1
+  fi
+  echo "$folder"
+}
+
+# Sets PROGRAMS to the folder with this machine's paxos-node and paxosctl.
+build_programs() {
+  find_dotnet && export_dotnet_root && PROGRAMS=$(build_once "$1" publish "$(uname -m)" paxos-node paxosctl)
+}
+
+# Prints the path of one program. Arguments: the root of the sources, the program, and the processor unless it is this machine's.
+build_program() {
+  local root=$1 program=$2 machine=${3:-$(uname -m)} folder
+  find_dotnet && export_dotnet_root || return 1
+  if [[ $machine != "$(uname -m)" ]]; then
+    folder=$(build_once "$root" "publish-$machine" "$machine" paxos-node paxosctl paxos-operator) || return 1
+  elif [[ $program == paxos-operator ]]; then
+    # Built apart, so that ./run.sh does not wait for it.
+    folder=$(build_once "$root" publish-operator "$machine" paxos-operator) || return 1
+  else
+    build_programs "$root" || return 1
+    folder=$PROGRAMS
+  fi
+  echo "$folder/$program/$program"
+}
