@@ -37,6 +37,7 @@ internal static partial class NodeApplication
             AppDomain.CurrentDomain.UnhandledException += (_, thrown) => failures.EndForBug((Exception)thrown.ExceptionObject);
             try
             {
+                StartChecks.Run(options);
                 var runtime = app.Services.GetRequiredService<NodeRuntime>();
                 MapEndpoints(app, options);
                 await app.StartAsync();
@@ -58,7 +59,7 @@ internal static partial class NodeApplication
             catch (Exception failure) when (failure is IOException or SocketException)
             {
                 // Kestrel's message names the address and the port.
-                LogPort(logger, failure.Message);
+                LogPort(logger, $"{failure.Message} Free the port ('ss -ltnp' names its process), or set another port or listen address.");
                 return NodeExitCode.Failed;
             }
         }

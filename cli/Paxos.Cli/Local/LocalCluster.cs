@@ -18,6 +18,8 @@ internal sealed class LocalCluster(
     /// <summary>The number of running nodes.</summary>
     public int Running => layout.Count(node => processes.Find(node) is not null);
 
+    private LocalNode[] Missing => [.. layout.Where(node => processes.Find(node) is null)];
+
     /// <summary>
     /// Starts the nodes that do not run, and waits until every node is ready or has failed. Running nodes are left alone.
     /// </summary>
@@ -26,9 +28,8 @@ internal sealed class LocalCluster(
     /// <exception cref="CommandFailure">Ports are in use, and the remaining nodes could not form a cluster.</exception>
     public async Task<StartReport> UpAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var missing = layout.Where(node => processes.Find(node) is null).ToArray();
-        var failures = CheckPorts(missing);
-        var startable = missing.Except(failures.Select(failure => failure.Node)).ToArray();
+        var failures = CheckPorts(isFresh: false);
+        var startable = Missing.Except(failures.Select(failure => failure.Node)).ToArray();
         if (startable.Length > 0)
         {
             directory.WriteClusterFile();
@@ -74,9 +75,12 @@ internal sealed class LocalCluster(
         }));
     }
 
-    // An existing cluster can run without some of its nodes. A new cluster needs all its acceptors.
-    private List<StartFailure> CheckPorts(LocalNode[] missing)
+    /// <summary>Returns the nodes whose ports are in use. An existing cluster can run without some of its nodes.</summary>
+    /// <param name="isFresh">Whether the data is about to be deleted.</param>
+    /// <exception cref="CommandFailure">Ports are in use, and the cluster is new or another one has them.</exception>
+    public List<StartFailure> CheckPorts(bool isFresh)
     {
+        var missing = Missing;
         var taken = PortCheck.FindTaken(missing);
         if (taken.Count > 0 && NodeProcessFinder.FindOtherFolder(directory.Root) is { } other)
         {
@@ -84,10 +88,11 @@ internal sealed class LocalCluster(
                 + $"Use that one, or stop it first: {new LocalCommands(other).Down}");
         }
 
-        return taken.Count == 0 || directory.HasData || missing.Length < layout.Count
+        return taken.Count == 0 || (!isFresh && (directory.HasData || missing.Length < layout.Count))
             ? [.. taken.Select(pair => StartFailure.NotStarted(pair.Key, $"{pair.Value} is in use by another process"))]
             : throw CommandFailure.Rejected(
-                $"Already in use by another process: {string.Join(", ", taken.Values)}. Nothing was started.");
+                $"Already in use by another process: {string.Join(", ", taken.Values)}. Nothing was started. "
+                + "Stop that process first; 'ss -ltnp' names it.");
     }
 
     private StartFailure? Start(LocalNode node, Dictionary<LocalNode, Process> started)

@@ -8,11 +8,16 @@ namespace Paxos.Cli.Local;
 /// <param name="directory">The cluster's folder, as the user gave it.</param>
 internal sealed class LocalCommands(string directory)
 {
-    /// <summary>The default of <c>--directory</c>.</summary>
-    public const string DefaultDirectory = ".paxos";
     private const string Script = "run.sh";
 
-    private string DirectoryOption => directory == DefaultDirectory ? "" : $" --directory {directory}";
+    private string DirectoryOption => directory switch
+    {
+        DefaultDirectory.InWorkingFolder => "",
+        _ when directory.All(letter => char.IsLetterOrDigit(letter) || letter is '/' or '.' or '-' or '_') => $" --directory {directory}",
+        _ => $" --directory '{directory.Replace("'", @"'\''", StringComparison.Ordinal)}'",
+    };
+
+    public string Status => $"{ShellCommands.Program} local status{DirectoryOption}";
 
     public string Up => File.Exists(Script) ? $"./{Script}{DirectoryOption}" : $"{ShellCommands.Program} local up{DirectoryOption}";
 

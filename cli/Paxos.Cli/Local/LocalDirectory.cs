@@ -34,16 +34,38 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     /// <summary>The file with a node's standard output and error.</summary>
     public string LogOf(LocalNode node) => Path.Combine(root, "logs", $"{node.Name}.log");
 
+    /// <exception cref="CommandFailure">The folder is another user's, or has files that paxosctl did not write.</exception>
+    public void CheckIsOurs()
+    {
+        const string NextStep = "Name an empty or new folder with --directory.";
+        if (!Directory.Exists(root))
+        {
+            return;
+        }
+
+        if (!NativeMethods.IsWritable(root))
+        {
+            throw CommandFailure.Rejected($"'{root}' is read-only or another user's, so it is left alone. {NextStep}");
+        }
+
+        // A start that was interrupted before it wrote the cluster file has left its lock. Nodes check their data folders themselves.
+        var wasLocked = File.Exists(Path.Combine(root, "lock")) && Directory.Exists(Path.Combine(root, "pids"));
+        string[] allowed = [.. layout.Select(DataOf), Path.Combine(root, "lost+found")];
+        var foreign = File.Exists(ClusterFile) ? (IsWrittenByPaxosctl(ClusterFile) ? null : ClusterFile)
+            : wasLocked ? null
+            : Directory.EnumerateFileSystemEntries(root).Except(allowed).FirstOrDefault();
+        if (foreign is not null)
+        {
+            throw CommandFailure.Rejected($"'{foreign}' was not written by paxosctl, so '{root}' is left alone. {NextStep}");
+        }
+    }
+
     /// <summary>Locks the folder for one command, and creates it where it is missing.</summary>
     /// <returns>The lock, which ends when it is disposed or the process exits.</returns>
     /// <exception cref="CommandFailure">Another command uses the folder, or paxosctl did not create it.</exception>
     public FileStream Lock()
     {
-        if (File.Exists(ClusterFile) && !IsWrittenByPaxosctl(ClusterFile))
-        {
-            throw CommandFailure.Rejected($"'{ClusterFile}' was not written by paxosctl, so '{root}' is left alone.");
-        }
-
+        CheckIsOurs();
         Directory.CreateDirectory(Path.Combine(root, "logs"));
         Directory.CreateDirectory(Path.Combine(root, "pids"));
         try

@@ -12,15 +12,16 @@ internal static class LocalVerb
 
     public static Command Create(VerbBinder binder)
     {
-        var directory = new Option<string>("--directory")
+        var directory = new Option<string?>("--directory")
         {
-            Description = "The folder of data, logs and process ids.",
-            DefaultValueFactory = _ => LocalCommands.DefaultDirectory,
+            Description = "The folder of data, logs and process ids. [default: .paxos; in a read-only folder ~/.local/state/paxos]",
+            HelpName = "FOLDER",
             Recursive = true,
         };
         var binary = new Option<string?>("--node-binary")
         {
             Description = $"The program paxos-node. [{NodeProgram.Variable}; default: the one beside paxosctl]",
+            HelpName = "FILE",
         };
         var fresh = new Option<bool>("--fresh")
         {
@@ -42,14 +43,21 @@ internal static class LocalVerb
             binder.Bind(up, (parsed, context, cancellationToken) => UpAsync(
                 context,
                 new ClusterLocation(
-                    parsed.GetRequiredValue(directory),
+                    Folder(parsed, context),
                     parsed.GetValue(combined) ? LocalLayout.Combined : LocalLayout.Documented,
                     NodeProgram.Find(parsed.GetValue(binary), context.Environment)),
                 parsed.GetValue(fresh),
                 cancellationToken)),
-            binder.Bind(down, (parsed, context, _) => DownAsync(context, parsed.GetRequiredValue(directory))),
+            binder.Bind(down, (parsed, context, _) => DownAsync(context, Folder(parsed, context))),
             binder.Bind(status, (parsed, context, cancellationToken) =>
-                StatusAsync(context, parsed.GetRequiredValue(directory), cancellationToken)),
+                StatusAsync(context, Folder(parsed, context), cancellationToken)),
+        };
+
+        string Folder(ParseResult parsed, CommandContext context) => parsed.GetValue(directory) switch
+        {
+            null => DefaultDirectory.Find(context.Environment.ReadVariable),
+            "" => throw CommandFailure.Usage("--directory must be a folder. It is empty; leave the option out for the default."),
+            var given => given,
         };
     }
 
@@ -63,8 +71,12 @@ internal static class LocalVerb
     private static async Task UpAsync(CommandContext context, ClusterLocation location, bool fresh, CancellationToken cancellationToken)
     {
         var (directory, cluster) = Open(context, location);
-        using var alone = directory.Lock();
+
+        // All checks come before the first change, so that a start that is refused neither leaves a folder nor deletes data.
+        directory.CheckIsOurs();
         CheckOtherLayout(context, location);
+        cluster.CheckPorts(fresh);
+        using var alone = directory.Lock();
         if (fresh)
         {
             await cluster.DownAsync(context.TimeoutOr(DownTimeout));
@@ -82,6 +94,11 @@ internal static class LocalVerb
         if (report.Failures.Count > 0)
         {
             throw report.ToCommandFailure(directory, commands);
+        }
+
+        if (location.Path != DefaultDirectory.InWorkingFolder)
+        {
+            context.Environment.Error.WriteLine($"Data and logs are in {location.Path}.");
         }
 
         context.Printer.PrintMessage(
@@ -109,7 +126,7 @@ internal static class LocalVerb
     }
 
     private static string DescribeOtherCluster(string folder) =>
-        $"A local cluster runs from '{folder}': {ShellCommands.Program} local status --directory {folder}";
+        $"A local cluster runs from '{folder}': {new LocalCommands(folder).Status}";
 
     private static async Task DownAsync(CommandContext context, string path)
     {

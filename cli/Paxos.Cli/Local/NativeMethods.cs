@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace Paxos.Cli.Local;
 
@@ -9,6 +10,7 @@ internal static class NativeMethods
     public const int SigKill = 9;
     private const int SetDescriptorFlags = 2;
     private const int CloseOnExec = 1;
+    private const int WriteAccess = 2;
 
     /// <summary>
     /// Keeps nodes from inheriting this process's open files above standard error. A calling script may hold pipes and locks, which a node
@@ -28,6 +30,17 @@ internal static class NativeMethods
 
     /// <summary>Sends a signal; false where the process does not exist or belongs to another user.</summary>
     public static bool SendSignal(int pid, int signal) => Kill(pid, signal) == 0;
+
+    /// <summary>Whether this user may write there; false on a read-only mount, too.</summary>
+    public static bool IsWritable(string path) => Access(Encoding.UTF8.GetBytes(path + '\0'), WriteAccess) == 0;
+
+    [DllImport("libc", EntryPoint = "geteuid")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    public static extern uint UserId();
+
+    [DllImport("libc", EntryPoint = "access")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Access(byte[] path, int mode);
 
     [DllImport("libc", EntryPoint = "fcntl")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

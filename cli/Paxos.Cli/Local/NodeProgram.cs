@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 
@@ -9,10 +10,32 @@ internal static class NodeProgram
     public const string Variable = "PAXOS_NODE_BINARY";
 
     /// <summary>Finds the given program, or the one beside paxosctl, or the one in the folder next to paxosctl's.</summary>
-    /// <exception cref="CommandFailure">Usage: there is no such program.</exception>
+    /// <exception cref="CommandFailure">Usage: there is no such program, or it is for another processor.</exception>
     public static string Find(string? given, CommandEnvironment environment)
     {
-        var named = given ?? environment.ReadVariable(Variable);
+        var program = Locate(given ?? environment.ReadVariable(Variable));
+        return ReadArchitecture(program) is { } built && built != RuntimeInformation.ProcessArchitecture
+            ? throw CommandFailure.Usage($"'{program}' is built for {PlatformName(built)}, and this machine is "
+                + $"{PlatformName(RuntimeInformation.ProcessArchitecture)}. Nothing was started. Take the package for this machine.")
+            : program;
+    }
+
+    private static string PlatformName(Architecture architecture) => $"linux-{architecture}".ToLowerInvariant();
+
+    // An ELF header names the processor at offset 18 (elf(5)). A script names none.
+    private static Architecture? ReadArchitecture(string program)
+    {
+        using var file = new BinaryReader(File.OpenRead(program));
+        return file.ReadBytes(20) switch
+        {
+            [0x7F, (byte)'E', (byte)'L', (byte)'F', .., 62, 0] => Architecture.X64,
+            [0x7F, (byte)'E', (byte)'L', (byte)'F', .., 183, 0] => Architecture.Arm64,
+            _ => null,
+        };
+    }
+
+    private static string Locate(string? named)
+    {
         if (!string.IsNullOrEmpty(named))
         {
             return File.Exists(named)

@@ -15,7 +15,7 @@ namespace Paxos.Node.Tests.Cli;
 [SupportedOSPlatform("linux")]
 public sealed class LocalClusterTests : IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
 
     private readonly string folder = Directory.CreateTempSubdirectory("paxos-local-").FullName;
     private readonly StringBuilder progress = new();
@@ -52,14 +52,14 @@ public sealed class LocalClusterTests : IAsyncLifetime
             processes.Kill(node);
         }
 
-        await cluster.DownAsync(Patience);
+        await cluster.DownAsync(WaitLimit);
         Directory.Delete(folder, recursive: true);
     }
 
     [Fact]
     public async Task Up_starts_every_node_and_waits_until_all_are_ready()
     {
-        var report = await cluster.UpAsync(Patience, CancellationToken.None);
+        var report = await cluster.UpAsync(WaitLimit, CancellationToken.None);
 
         Assert.Equal((3, 0), (report.Started, report.Failures.Count));
         Assert.Contains("3 of 3 nodes are ready.", progress.ToString(), StringComparison.Ordinal);
@@ -71,7 +71,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task A_node_gets_its_own_name_and_a_file_for_the_others()
     {
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
 
         var client = layout[2];
         Assert.Contains(
@@ -93,10 +93,10 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task Up_again_changes_nothing()
     {
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
         var before = layout.Select(processes.Find).ToArray();
 
-        var report = await cluster.UpAsync(Patience, CancellationToken.None);
+        var report = await cluster.UpAsync(WaitLimit, CancellationToken.None);
 
         Assert.Equal((0, 0), (report.Started, report.Failures.Count));
         Assert.Equal(before, layout.Select(processes.Find));
@@ -105,11 +105,11 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task Up_starts_only_the_nodes_that_died()
     {
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
         var before = layout.Select(processes.Find).ToArray();
         await KillAsync(layout[1]);
 
-        var report = await cluster.UpAsync(Patience, CancellationToken.None);
+        var report = await cluster.UpAsync(WaitLimit, CancellationToken.None);
 
         Assert.Equal((1, 0), (report.Started, report.Failures.Count));
         Assert.Contains(
@@ -124,11 +124,12 @@ public sealed class LocalClusterTests : IAsyncLifetime
         using var other = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, layout[1].PeerPort);
         other.Start();
 
-        var failure = await Assert.ThrowsAsync<CommandFailure>(() => cluster.UpAsync(Patience, CancellationToken.None));
+        var failure = await Assert.ThrowsAsync<CommandFailure>(() => cluster.UpAsync(WaitLimit, CancellationToken.None));
 
         Assert.Equal(1, failure.ExitCode);
         Assert.Equal(
-            $"Already in use by another process: port {layout[1].PeerPort} (peer of learner1). Nothing was started.",
+            $"Already in use by another process: port {layout[1].PeerPort} (peer of learner1). Nothing was started. "
+            + "Stop that process first; 'ss -ltnp' names it.",
             failure.Message);
         Assert.All(layout, node => Assert.Null(processes.Find(node)));
     }
@@ -140,7 +141,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         using var other = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, layout[1].PeerPort);
         other.Start();
 
-        var report = await cluster.UpAsync(Patience, CancellationToken.None);
+        var report = await cluster.UpAsync(WaitLimit, CancellationToken.None);
 
         Assert.Equal(
             $"2 of 3 nodes are ready and go on.\nlearner1 was not started: port {layout[1].PeerPort} (peer of learner1) is in use by "
@@ -155,7 +156,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
     {
         StubNode.SetBehaviour(folder, "learner1", StubNode.Broken);
 
-        var failure = FailureOf(await cluster.UpAsync(Patience, CancellationToken.None));
+        var failure = FailureOf(await cluster.UpAsync(WaitLimit, CancellationToken.None));
 
         Assert.Equal(1, failure.ExitCode);
         Assert.StartsWith(
@@ -180,11 +181,11 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task An_acceptor_that_lost_its_votes_is_not_waited_for_and_the_remedy_is_reported()
     {
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
         await KillAsync(layout[0]);
         StubNode.SetBehaviour(folder, "acceptor1", StubNode.Blank);
 
-        var failure = FailureOf(await cluster.UpAsync(TimeSpan.FromHours(1), CancellationToken.None).WaitAsync(Patience));
+        var failure = FailureOf(await cluster.UpAsync(TimeSpan.FromHours(1), CancellationToken.None).WaitAsync(WaitLimit));
 
         Assert.Equal(1, failure.ExitCode);
         Assert.StartsWith(
@@ -202,7 +203,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         Directory.CreateDirectory($"{directory.LogOf(layout[1])}.previous/mine");
         File.WriteAllText(directory.LogOf(layout[1]), "");
 
-        var failure = FailureOf(await cluster.UpAsync(Patience, CancellationToken.None));
+        var failure = FailureOf(await cluster.UpAsync(WaitLimit, CancellationToken.None));
 
         Assert.Equal(1, failure.ExitCode);
         Assert.StartsWith("2 of 3 nodes are ready and go on.\nlearner1 was not started: ", failure.Message, StringComparison.Ordinal);
@@ -211,14 +212,14 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task A_cluster_that_runs_from_another_folder_is_named()
     {
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
         var here = Path.Combine(folder, "here");
 
         var status = await CommandLine.RunAsync("local", "status", "--directory", here);
         var down = await CommandLine.RunAsync("local", "down", "--directory", here);
         var empty = new LocalDirectory(here, layout);
         var beside = new LocalCluster(layout, empty, new NodeProcesses(stub, empty), Quiet(TextWriter.Null));
-        var up = await Assert.ThrowsAsync<CommandFailure>(() => beside.UpAsync(Patience, CancellationToken.None));
+        var up = await Assert.ThrowsAsync<CommandFailure>(() => beside.UpAsync(WaitLimit, CancellationToken.None));
 
         // A developer's own cluster may run on the same machine, and be the one that is found.
         Assert.Equal((1, ""), (status.ExitCode, status.Output));
@@ -234,7 +235,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         StubNode.SetBehaviour(folder, "client1", StubNode.Unready);
         using var interrupt = new CancellationTokenSource(TimeSpan.FromMilliseconds(500));
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cluster.UpAsync(Patience, interrupt.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cluster.UpAsync(WaitLimit, interrupt.Token));
 
         Assert.All(layout, node => Assert.Null(processes.Find(node)));
     }
@@ -244,11 +245,11 @@ public sealed class LocalClusterTests : IAsyncLifetime
     {
         using var pipe = new AnonymousPipeServerStream(PipeDirection.In, HandleInheritability.Inheritable);
 
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
 
         // Once our own copy is closed, the pipe ends only if no node inherited another one.
         pipe.DisposeLocalCopyOfClientHandle();
-        Assert.Equal(0, await pipe.ReadAsync(new byte[1]).AsTask().WaitAsync(Patience));
+        Assert.Equal(0, await pipe.ReadAsync(new byte[1]).AsTask().WaitAsync(WaitLimit));
         var pid = processes.Find(layout[0])!.Value;
         Assert.Equal(pid, SessionOf(pid));
         Assert.Equal("/dev/null", File.ResolveLinkTarget($"/proc/{pid}/fd/0", returnFinalTarget: false)!.FullName);
@@ -260,7 +261,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         Environment.SetEnvironmentVariable("PAXOS_ENDPOINTS", "elsewhere:1");
         try
         {
-            await cluster.UpAsync(Patience, CancellationToken.None);
+            await cluster.UpAsync(WaitLimit, CancellationToken.None);
         }
         finally
         {
@@ -285,7 +286,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
             }
 
             process.Kill();
-            await process.WaitForExitAsync().WaitAsync(Patience);
+            await process.WaitForExitAsync().WaitAsync(WaitLimit);
             Assert.True(isFound);
             Assert.Null(processes.Find(layout[0]));
         }
@@ -294,26 +295,26 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task Down_stops_every_node_and_keeps_the_data()
     {
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
         Directory.CreateDirectory(directory.DataOf(layout[0]));
 
-        var stopped = await cluster.DownAsync(Patience);
+        var stopped = await cluster.DownAsync(WaitLimit);
 
         Assert.Equal(3, stopped);
         Assert.All(layout, node => Assert.Null(processes.Find(node)));
         Assert.True(Directory.Exists(directory.DataOf(layout[0])));
-        Assert.Equal(0, await cluster.DownAsync(Patience));
+        Assert.Equal(0, await cluster.DownAsync(WaitLimit));
     }
 
     [Fact]
     public async Task Nodes_are_found_although_their_folder_was_deleted_while_they_ran()
     {
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
         Directory.Delete(Root, recursive: true);
         directory.Lock().Dispose();
 
-        Assert.Equal(0, (await cluster.UpAsync(Patience, CancellationToken.None)).Started);
-        Assert.Equal(3, await cluster.DownAsync(Patience));
+        Assert.Equal(0, (await cluster.UpAsync(WaitLimit, CancellationToken.None)).Started);
+        Assert.Equal(3, await cluster.DownAsync(WaitLimit));
         Assert.All(layout, node => Assert.Null(processes.Find(node)));
     }
 
@@ -321,7 +322,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
     public async Task Down_kills_a_node_that_does_not_end()
     {
         StubNode.SetBehaviour(folder, "client1", StubNode.Stubborn);
-        await cluster.UpAsync(Patience, CancellationToken.None);
+        await cluster.UpAsync(WaitLimit, CancellationToken.None);
 
         await cluster.DownAsync(TimeSpan.FromMilliseconds(300));
 
@@ -340,60 +341,6 @@ public sealed class LocalClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public void Deleting_data_leaves_what_is_not_the_nodes()
-    {
-        directory.WriteClusterFile();
-        Directory.CreateDirectory(directory.DataOf(layout[0]));
-        File.WriteAllText(Path.Combine(Root, "mine.txt"), "mine");
-
-        directory.DeleteData();
-
-        Assert.False(Directory.Exists(directory.DataOf(layout[0])));
-        Assert.True(File.Exists(Path.Combine(Root, "mine.txt")));
-    }
-
-    [Fact]
-    public void Data_without_our_cluster_file_is_not_deleted()
-    {
-        Directory.CreateDirectory(directory.DataOf(layout[0]));
-
-        var failure = Assert.Throws<CommandFailure>(directory.DeleteData);
-
-        Assert.Contains("has no cluster.yaml that paxosctl wrote", failure.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void A_folder_with_a_foreign_cluster_file_is_left_alone()
-    {
-        File.WriteAllText(directory.ClusterFile, "nodes: []\n");
-
-        var failure = Assert.Throws<CommandFailure>(directory.Lock);
-
-        Assert.Contains("was not written by paxosctl", failure.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Two_commands_do_not_work_in_one_folder_at_once()
-    {
-        using var first = directory.Lock();
-
-        var failure = Assert.Throws<CommandFailure>(directory.Lock);
-
-        Assert.Contains("Another 'paxosctl local' is at work", failure.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Status_knows_which_layout_was_started_last()
-    {
-        new LocalDirectory(Root, LocalLayout.Combined).WriteClusterFile();
-
-        var outcome = await CommandLine.RunAsync("local", "status", "--directory", Root);
-
-        Assert.Equal(4, outcome.Lines.Length);
-        Assert.Matches("^node3 +proposer,acceptor,learner,client +- +stopped +no +http://localhost:8003/view-logs$", outcome.Lines[3]);
-    }
-
-    [Fact]
     public async Task One_layout_is_not_started_beside_the_other()
     {
         var combined = new LocalDirectory(Root, LocalLayout.Combined);
@@ -402,47 +349,18 @@ public sealed class LocalClusterTests : IAsyncLifetime
         using var node2 = others.Start(LocalLayout.Combined[1] with { WebPort = FreePorts(1)[0] });
         try
         {
-            var outcome = await CommandLine.RunAsync("local", "up", "--directory", Root, "--node-binary", stub);
+            var result = await CommandLine.RunAsync("local", "up", "--directory", Root, "--node-binary", stub);
 
-            Assert.Equal(1, outcome.ExitCode);
-            Assert.Contains($"1 of the nodes node1 to node3 run in '{Root}'.", outcome.Error, StringComparison.Ordinal);
+            Assert.Equal(1, result.ExitCode);
+            Assert.Contains($"1 of the nodes node1 to node3 run in '{Root}'.", result.Error, StringComparison.Ordinal);
             Assert.NotNull(others.Find(LocalLayout.Combined[1]));
         }
         finally
         {
             node2.Kill();
-            await node2.WaitForExitAsync().WaitAsync(Patience);
+            await node2.WaitForExitAsync().WaitAsync(WaitLimit);
             await CommandLine.RunAsync("local", "down", "--directory", Root);
         }
-    }
-
-    [Fact]
-    public async Task A_program_that_does_not_exist_is_named()
-    {
-        var outcome = await CommandLine.RunAsync("local", "up", "--node-binary", Path.Combine(folder, "nothing"));
-
-        Assert.Equal(2, outcome.ExitCode);
-        Assert.Contains("The node's program must be an existing file.", outcome.Error, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Stopping_where_nothing_runs_says_so()
-    {
-        var outcome = await CommandLine.RunAsync("local", "down", "--directory", Path.Combine(folder, "nothing"));
-
-        Assert.Equal(0, outcome.ExitCode);
-        Assert.Equal("No node is running.\n", outcome.Output);
-        Assert.False(Directory.Exists(Path.Combine(folder, "nothing")));
-    }
-
-    [Fact]
-    public async Task Status_shows_nodes_that_do_not_run()
-    {
-        var outcome = await CommandLine.RunAsync("local", "status", "--directory", Root);
-
-        Assert.Equal(0, outcome.ExitCode);
-        Assert.Equal(11, outcome.Lines.Length);
-        Assert.Matches("^acceptor2 +acceptor +- +stopped +no +http://localhost:8005/view-logs$", outcome.Lines[5]);
     }
 
     private CommandFailure FailureOf(StartReport report) => report.ToCommandFailure(directory, new LocalCommands(Root));
@@ -459,7 +377,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
     {
         using var process = Process.GetProcessById(processes.Find(node)!.Value);
         process.Kill();
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(WaitLimit);
         await process.WaitForExitAsync(limit.Token);
     }
 

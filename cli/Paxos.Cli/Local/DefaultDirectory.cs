@@ -1,0 +1,36 @@
+using Paxos.Cli.Failures;
+
+namespace Paxos.Cli.Local;
+
+/// <summary>Chooses the folder of a local cluster where <c>--directory</c> is not given.</summary>
+internal static class DefaultDirectory
+{
+    public const string InWorkingFolder = ".paxos";
+
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+
+    /// <summary>The working folder may be a read-only installation, and a user such as <c>nobody</c> has no home.</summary>
+    public static string Find(Func<string, string?> readVariable)
+    {
+        if (Directory.Exists(InWorkingFolder) || NativeMethods.IsWritable("."))
+        {
+            return InWorkingFolder;
+        }
+
+        return (readVariable("XDG_STATE_HOME"), readVariable("HOME")) switch
+        {
+            (['/', ..] state, _) => Path.Combine(state, "paxos"),
+            (_, ['/', ..] home) when NativeMethods.IsWritable(home) => Path.Combine(home, ".local", "state", "paxos"),
+            _ => CreatePrivate(Path.Combine(Path.GetTempPath(), $"paxos-{NativeMethods.UserId()}")),
+        };
+    }
+
+    // Another user may have made the folder first. One that only its owner may write, and that we may write, is ours; this does not hold for
+    // root, who may write everywhere.
+    private static string CreatePrivate(string path) =>
+        !OperatingSystem.IsWindows() && !Environment.IsPrivilegedProcess
+        && Directory.CreateDirectory(path, OwnerOnly) is { LinkTarget: null, UnixFileMode: OwnerOnly } && NativeMethods.IsWritable(path)
+            ? path
+            : throw CommandFailure.Rejected(
+                $"Neither the working folder nor HOME is writable, and '{path}' may be another user's. Name a folder with --directory.");
+}
