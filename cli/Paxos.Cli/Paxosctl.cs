@@ -8,6 +8,7 @@ using Paxos.Cli.Etcdctl.Snapshots;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Local;
 using Paxos.Cli.Operator;
+using Paxos.Cli.Shell;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Swarm;
 using Paxos.Cli.Verbs;
@@ -35,8 +36,8 @@ internal sealed class Paxosctl
           3  unreachable or timed out; the message says whether the write may have happened
 
         get, put, del, compaction, txn, watch, lease, member, endpoint, alarm and snapshot are etcdctl's verbs, with its
-        options, formats (-w) and exit codes: 1 refused or unreachable, 3 input that means nothing, 4 an option's value that
-        means nothing, 5 interrupted by the server or the disk, 128 wrong arguments.
+        options, formats (-w) and exit codes: 1 refused or unreachable, 3 invalid input, 4 an invalid value of an
+        option, 5 interrupted by the server or the disk, 128 wrong arguments.
         """;
 
     private readonly CommandEnvironment environment;
@@ -77,6 +78,8 @@ internal sealed class Paxosctl
         root.Add(LocalVerb.Create(binder));
         root.Add(SwarmVerb.Create(binder));
         root.Add(OperatorVerb.Create(binder));
+        root.Add(PluginVerb.Create(binder));
+        root.Add(CompletionVerb.Create(binder));
     }
 
     /// <summary>The root command with all verbs and options.</summary>
@@ -90,8 +93,12 @@ internal sealed class Paxosctl
         try
         {
             var words = invocation.ToPaxosctlArguments(arguments);
-            var exitCode = await RunParsedAsync(
-                words.Count == 0 ? ["--help"] : new LeadingArguments(root, globals).Normalise(words), cancellationToken);
+            var exitCode = await (words switch
+            {
+                [] => RunParsedAsync(["--help"], cancellationToken),
+                [ProgramInvocation.CompleteCommand, ..] => CompleteAsync([.. words.Skip(1)]),
+                _ => RunParsedAsync(new LeadingArguments(root, globals).Normalise(words), cancellationToken),
+            });
             await environment.Output.FlushAsync(CancellationToken.None);
             return words.Count == 0 ? PaxosctlExitCode.Usage : exitCode;
         }
@@ -107,6 +114,12 @@ internal sealed class Paxosctl
         {
             return await ReportFailureAsync("Interrupted.", PaxosctlExitCode.Unreachable);
         }
+    }
+
+    private async Task<int> CompleteAsync(IReadOnlyList<string> words)
+    {
+        await environment.Output.WriteLineAsync(string.Join('\n', WordCompleter.Complete(root, words)));
+        return PaxosctlExitCode.Done;
     }
 
     // Earlier output comes first. When it cannot be written, that is a failure, too.

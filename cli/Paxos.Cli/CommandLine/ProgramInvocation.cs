@@ -4,16 +4,25 @@ namespace Paxos.Cli.CommandLine;
 /// The name that the program was called by. For <c>kubectl paxos</c> kubectl runs a program <c>kubectl-paxos</c> from the PATH: a link of
 /// that name makes paxosctl a plugin, whose verbs are those of <c>paxosctl operator</c>.
 /// </summary>
-internal sealed record ProgramInvocation(bool IsPlugin)
+internal sealed record ProgramInvocation(string FileName)
 {
-    private const string PluginFile = "kubectl-paxos";
+    public const string PluginFile = "kubectl-paxos";
+
+    /// <summary>The program that kubectl runs to complete the plugin's command line.</summary>
+    public const string PluginCompletionFile = "kubectl_complete-paxos";
+
+    /// <summary>The hidden verb that completion scripts call.</summary>
+    public const string CompleteCommand = "__complete";
+
     private const string ProgramName = "paxosctl";
     private const string OperatorCommand = "operator";
+
+    public bool IsPlugin => FileName is PluginFile or PluginCompletionFile;
 
     /// <summary>The command as a user types it.</summary>
     public string CommandName => IsPlugin ? "kubectl paxos" : ProgramName;
 
-    public static ProgramInvocation FromPath(string path) => new(Path.GetFileName(path) == PluginFile);
+    public static ProgramInvocation FromPath(string path) => new(Path.GetFileName(path));
 
     /// <summary>Replaces commands of paxosctl in a text by those that the user can type.</summary>
     /// <param name="program">The name of paxosctl in the text.</param>
@@ -23,6 +32,7 @@ internal sealed record ProgramInvocation(bool IsPlugin)
     /// <summary>Converts a plugin's command line to one of paxosctl.</summary>
     public IReadOnlyList<string> ToPaxosctlArguments(IReadOnlyList<string> arguments) => !IsPlugin ? arguments : arguments switch
     {
+        _ when FileName == PluginCompletionFile => [CompleteCommand, OperatorCommand, .. arguments.DefaultIfEmpty("")],
         ["--version" or "version"] => arguments,
         ["help", ..] => ["help", OperatorCommand, .. arguments.Skip(1)],
         [] => [OperatorCommand, "--help"],

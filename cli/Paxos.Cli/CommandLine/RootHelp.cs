@@ -11,9 +11,10 @@ internal static class RootHelp
     [
         ("Keys and values, as etcdctl has them", ["get", "put", "del", "txn", "watch", "lease", "compaction"]),
         ("Values, the simple way", ["write", "read", "cas", "watch-values"]),
-        ("Looking at a cluster", ["status", "nodes", "responses", "endpoint", "member", "alarm"]),
-        ("Looking after it", ["snapshot", "bench"]),
-        ("Running one", ["local", "swarm", "operator"]),
+        ("Inspecting a cluster", ["status", "nodes", "responses", "endpoint", "member", "alarm"]),
+        ("Backups and benchmarks", ["snapshot", "bench"]),
+        ("Running a cluster", ["local", "swarm", "operator"]),
+        ("Setting up kubectl and the shell", ["plugin", "completion"]),
     ];
 
     private const string Examples = """
@@ -22,7 +23,7 @@ internal static class RootHelp
           paxosctl get greeting                   reads it
           paxosctl get app/ --prefix              reads all keys that begin with app/
           paxosctl watch app/ --prefix            follows them
-          paxosctl nodes                          who belongs to the cluster, who leads, who is away
+          paxosctl nodes                          who belongs to the cluster, who leads, who is down
           paxosctl help put                       all about a verb
         """;
 

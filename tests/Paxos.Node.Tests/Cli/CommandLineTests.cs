@@ -142,7 +142,7 @@ public sealed class CommandLineTests
     {
         var verbs = (await CommandLine.RunAsync("frobnicate")).Error.Split("The verbs are ")[1].TrimEnd('.', '\n').Split(", ");
 
-        var help = (await CommandLine.RunAsync("--help")).Output.Split("Running one")[0..2];
+        var help = (await CommandLine.RunAsync("--help")).Output.Split("Setting up kubectl")[0..2];
 
         Assert.All(verbs, verb => Assert.Matches($"(?m)^  (.*, )?{verb}\\b", help[0] + help[1].Split("\n\n")[0]));
     }
