@@ -80,7 +80,7 @@ hash_sources() {
     shift
     {
       find "$@" \( -name bin -o -name obj \) -prune -o -type f ! -name '*.md' -print0
-      printf '%s\0' Directory.Build.props Directory.Packages.props global.json .editorconfig build/publish.proj
+      printf '%s\0' Directory.Build.{props,targets} Directory.Packages.props global.json .editorconfig build/publish.proj
     } | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c1-16
   )
 }

@@ -1,8 +1,8 @@
 # The one image, for all four roles. It is built in one of two ways; both give the same program, user, volume and ports.
 #
-#   docker build -f node/Dockerfile -t paxos-node:0.1.0 .
+#   docker build -t paxos-node:0.2.0 .      or the URL of the git repository in place of the dot
 #     with a registry: compiles in Microsoft's SDK image and stands on its image for programs that bring their runtime.
-#   docker build -f node/Dockerfile --target local -t paxos-node:0.1.0 FOLDER
+#   docker build -f node/Dockerfile --target local -t paxos-node:0.2.0 FOLDER
 #     without one: takes the files that build/image.sh made on this machine, C libraries included; swarm/run.sh does it, and
 #     operator/build-images.sh.
 #     --build-arg BASE=IMAGE puts them on another base than an empty one.
@@ -25,11 +25,11 @@ ENTRYPOINT ["/app/paxos-node"]
 HEALTHCHECK --interval=10s --timeout=5s --start-period=300s --retries=3 CMD ["/app/paxos-node", "--check-live"]
 
 FROM ${SDK} AS build
+RUN command -v gcc || { apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev; }
 WORKDIR /source
 COPY . .
-RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev
 RUN mkdir -p /image/data && dotnet msbuild build/publish.proj -p:Programs=paxos-node -nologo \
-    -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/work
+    -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/tmp/build
 
 FROM ${RUNTIME} AS registry
 COPY --from=build /image/paxos-node /app

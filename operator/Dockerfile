@@ -1,8 +1,8 @@
 # The operator's image. It is built in one of two ways, as the node's is (node/Dockerfile); both give the same program, user and port.
 #
-#   docker build -f operator/Dockerfile -t paxos-operator:0.1.0 .
+#   docker build -f operator/Dockerfile -t paxos-operator:0.2.0 .
 #     with a registry: compiles in Microsoft's SDK image and stands on its image for self-contained programs.
-#   docker build -f operator/Dockerfile --target local -t paxos-operator:0.1.0 FOLDER
+#   docker build -f operator/Dockerfile --target local -t paxos-operator:0.2.0 FOLDER
 #     without one: takes the files that build/image.sh made on this machine, C libraries included; operator/build-images.sh does it.
 #     --build-arg BASE=IMAGE puts them on another base than an empty one.
 #
@@ -22,11 +22,11 @@ EXPOSE 8080
 ENTRYPOINT ["/app/paxos-operator"]
 
 FROM ${SDK} AS build
+RUN command -v gcc || { apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev; }
 WORKDIR /source
 COPY . .
-RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev
 RUN dotnet msbuild build/publish.proj -p:Programs=paxos-operator -nologo \
-    -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/work
+    -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/tmp/build
 
 FROM ${RUNTIME} AS registry
 COPY --from=build /image/paxos-operator /app

@@ -20,6 +20,15 @@ within() {
   done
 }
 
+# Prints a port of loopback that nothing listens on.
+free_port() {
+  local port=18080
+  while (exec 3<> "/dev/tcp/127.0.0.1/$port") 2> /dev/null; do
+    port=$((port + 1))
+  done
+  echo "$port"
+}
+
 # Uses the engine that runs here, or starts one with these further options, at a socket of its own.
 start_engine() {
   command -v docker > /dev/null || skip "there is no docker"

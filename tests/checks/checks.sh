@@ -3,15 +3,15 @@
 # A failure names file, line and rule. The last line is "N passed, N failed".
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
+source build/kubernetes-tools.sh
 source tests/Shared/checks.sh
 trap 'rm -rf "$work"' EXIT
 
 readonly HERE=tests/checks
 readonly TOOLS=$HERE/node_modules/.bin
-readonly HELM=artifacts/kubernetes-tools/helm/helm
 
 shell_scripts() {
-  { git ls-files '*.sh' && git grep -lE '^#!/.*sh$'; } | sort -u
+  { git ls-files '*.sh' '*.bash' && git grep -lE '^#!/.*sh$'; } | sort -u
 }
 
 check_shell_scripts() {
@@ -33,9 +33,7 @@ check_page_types() {
 }
 
 check_chart() {
-  local helm=$HELM
-  [[ -x $helm ]] || helm=helm
-  "$helm" lint --strict charts/paxos-operator
+  "$(kubernetes_tool "$PWD" helm)" lint --strict charts/paxos-operator
 }
 
 # Templates are YAML only when helm has filled them in; what it makes of them is in manifests/.

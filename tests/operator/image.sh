@@ -17,8 +17,6 @@ kubectl=artifacts/kubernetes-tools/kubectl/kubectl
 [[ -x $kubectl ]] || kubectl=$(command -v kubectl)
 server=
 image_was_here=
-# The first free port from here on.
-port=18080
 
 clean() {
   docker rm --force "paxos-operator-$$"
@@ -71,10 +69,6 @@ needs_a_server() {
   [[ $status -eq 2 ]] && grep -q 'no way to an API server' "$work/said"
 }
 
-is_free() {
-  ! (exec 3<> "/dev/tcp/127.0.0.1/$1") 2> /dev/null
-}
-
 start_server() {
   "$SERVER" "$work/kubeconfig" > "$work/server.log" 2>&1 &
   server=$!
@@ -124,7 +118,7 @@ check "it tells its options" tells_its_options
 check "a wrong level is refused" refuses LOG_LEVEL=loud "--log-level must be information, debug, warning or error. It is 'loud'."
 check "a wrong namespace is refused" refuses WATCH_NAMESPACE=Prod_1 "--watch-namespace must be a namespace"
 check "without an API server it says so" needs_a_server
-until is_free "$((port += 1))"; do :; done
+port=$(free_port)
 check "the API server for tests" start_server
 check "the definition" control apply -f manifests/crd/paxosclusters.yaml
 check "it starts, without capabilities and on a read-only root" starts

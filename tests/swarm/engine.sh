@@ -6,6 +6,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
 source build/programs.sh
 source tests/Shared/engine.sh
+source tests/Shared/writers.sh
 
 readonly STACK=paxos
 readonly RESOURCE=manifests/samples/documented.yaml
@@ -13,13 +14,11 @@ VERSION=$(sed -nE 's/^  version: "(.*)"$/\1/p' "$RESOURCE")
 readonly VERSION
 readonly FIRST=paxos-node:$VERSION
 readonly SECOND=$FIRST-second
-readonly ENDPOINTS=(localhost:6001 localhost:6002)
+readonly endpoints=localhost:6001,localhost:6002
 # The documented resource with the second image, as it is after the upgrade; and the same with another memory limit for the proposers.
 readonly UPGRADED=$work/upgraded.yaml
 readonly LARGER=$work/larger.yaml
 initialised=
-writers=
-load_status=
 labels=
 first_was_here=
 
@@ -153,7 +152,7 @@ leader() {
 }
 
 write_one() {
-  control --endpoints "${ENDPOINTS[0]},${ENDPOINTS[1]}" --timeout 10s write "$1"
+  control --endpoints "$endpoints" --timeout 10s write "$1"
 }
 
 reads() {
@@ -196,50 +195,9 @@ leader_dies() {
 
 # --- Writes during an upgrade.
 
-build_writers() {
-  "$DOTNET" build tests/Paxos.Writers --configuration Release --nologo -v quiet > "$work/writers.log" && return
-  cat "$work/writers.log"
-  return 1
-}
-
-start_writers() {
-  "$DOTNET" tests/Paxos.Writers/bin/Release/net10.0/Paxos.Writers.dll "$(IFS=, && echo "${ENDPOINTS[*]}")" "$work/written" \
-    > "$work/load.log" &
-  writers=$!
-}
-
-# The writers' exit code is 0 if every write was answered in time.
-stop_writers() {
-  local process=$writers
-  writers=
-  [[ -z $process ]] || { kill "$process" && wait "$process"; }
-}
-
-under_load() {
-  local status
-  start_writers
-  "$@"
-  status=$?
-  stop_writers
-  load_status=$?
-  return "$status"
-}
-
 has_nothing_to_do() {
   without_restart control swarm deploy -f "$1" 2>&1 | tee "$work/deployed"
   [[ ${PIPESTATUS[0]} -eq 0 ]] && grep -q 'Every service is as the resource says' "$work/deployed"
-}
-
-load_went_well() {
-  cat "$work/load.log"
-  [[ $load_status -eq 0 ]]
-}
-
-nothing_lost() {
-  [[ -s $work/written ]] && control --timeout 20s read > "$work/read" || return 1
-  comm -23 <(sort "$work/written") <(grep -oE 'writer[0-9]+-[0-9]+' "$work/read" | sort) > "$work/lost"
-  sed 's/^/lost: /' "$work/lost"
-  [[ ! -s $work/lost ]]
 }
 
 finds_data() {

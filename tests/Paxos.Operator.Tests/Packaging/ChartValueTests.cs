@@ -32,6 +32,17 @@ public sealed class ChartValueTests : IDisposable
     }
 
     [Fact]
+    public void The_readme_has_every_value_with_its_default()
+    {
+        var values = Leaves(YamlJson.Read(HelmChart.Read("values.yaml")).Single(), "");
+        var rows = HelmChart.Read("README.md").Split('\n').Where(line => line.StartsWith("| `", StringComparison.Ordinal));
+
+        Assert.Equal(
+            values.Select(leaf => (leaf.Path, leaf.Value!.ToJsonString().Trim('"'))),
+            rows.Select(row => row.Split('`')).Select(cells => (cells[1], cells[3].Trim('"'))));
+    }
+
+    [Fact]
     public async Task Every_value_of_another_type_is_rejected()
     {
         var values = Leaves(YamlJson.Read(HelmChart.Read("values.yaml")).Single(), "").ToList();

@@ -1,0 +1,108 @@
+# Settings of paxos-node. After a change: systemctl restart paxos-node
+#
+# As installed, this is a single node that only this machine can reach. For a cluster, set name, acceptors and
+# listenAddress on each machine before the first start; see install.md in /usr/share/doc/paxos-node.
+# A setting behind '#' shows its default.
+
+# This node's name, unique in its cluster. Must be 1 to 63 lower-case letters, digits and hyphens, without a hyphen at
+# either end.
+name: node1
+
+# The roles that this process holds. A list; each item must be proposer, acceptor, learner or client.
+role: [proposer, acceptor, learner, client]
+
+# The acceptors that the cluster is formed with, at their peer ports; the same on every node. A list; each item must
+# be name=host:port, such as acceptor1=127.0.0.1:7004.
+acceptors: ["node1=127.0.0.1:7000"]
+
+# Other nodes to find the cluster through, at their peer ports. A list; each item must be name=host:port, such as
+# acceptor1=127.0.0.1:7004. Default: none.
+# peers:
+
+# Where an acceptor or a learner keeps its disk; rejected for other roles. Must be a text that is not empty.
+data: /var/lib/paxos
+
+# The address that all ports are opened on. Must be an IPv4 or IPv6 address, such as 127.0.0.1, 0.0.0.0 or [::].
+listenAddress: 127.0.0.1
+
+# The host that others reach this node at; required when listen-address is 0.0.0.0 or [::]. Must be a host name or an
+# IP address that others can connect to, not 0.0.0.0 or [::]. Default: listen-address.
+# advertiseAddress:
+
+# The page, status, metrics and probes (HTTP/1.1). Must be a whole number from 1 to 65535.
+# webPort: 8000
+
+# Applications, etcd's clients and paxosctl (gRPC); each port serves all; other nodes learn the first; only with the
+# role client. A list; each item must be a whole number from 1 to 65535.
+# clientPorts: 6001
+
+# Other nodes and the admin service (gRPC). Must be a whole number from 1 to 65535.
+# peerPort: 7000
+
+# The only cluster to belong to. Must be 16 hexadecimal digits that are not all 0. Default: whichever the acceptors
+# form.
+# clusterId:
+
+# How often a leader sends heartbeats; a lower value detects its failure sooner and costs more messages. Must be a
+# whole number from 10 to 1000.
+# heartbeatMilliseconds: 100
+
+# The shortest time without a heartbeat before another proposer starts an election; at least four heartbeats. Must be
+# a whole number from 40 to 60000.
+# electionMinimumMilliseconds: 500
+
+# The longest such time; above the shortest, so that two proposers seldom start elections together. Must be a whole
+# number from 41 to 120000.
+# electionMaximumMilliseconds: 1000
+
+# The size of one file of the journal; one more of this size is kept in reserve. Must be a whole number from 4 to
+# 1024.
+# journalSegmentMebibytes: 64
+
+# How much log may follow a learner's snapshot before the next one; a store that is larger is written less often; the
+# same on every learner. Must be a whole number from 1 to 4096.
+# snapshotMebibytes: 64
+
+# How many learners must hold a slot in a durable snapshot before acceptors delete it; 1 if the cluster has one
+# learner. Must be a whole number from 1 to 8. Default: 2, or 1 on a node whose acceptors and peers name no other
+# node.
+# trimCopies:
+
+# How much memory the store may take before an alarm stops writes that enlarge it; 0: no limit; read by the role
+# client. Must be a whole number from 0 to 1048576.
+# quotaMebibytes: 2048
+
+# Whether the oldest revisions are compacted before the store reaches its quota; false keeps them, and the alarm stops
+# the writes; read by the role client. Must be true or false.
+# quotaCompaction: true
+
+# Whether auto-compaction-retention is a time or a number of revisions; read by the role client. Must be periodic or
+# revision.
+# autoCompactionMode: periodic
+
+# How much history is kept; older revisions are compacted automatically: a duration or whole hours when periodic, else
+# as many revisions; 0: all is kept up to the quota; read by the role client. Must be a whole number from 0 to
+# 1000000000, or a duration from 1s to 87600h, such as 30m or 1h30m.
+autoCompactionRetention: 1h
+
+# The time between two probes of gossip; a lower value detects failures sooner and costs more messages; the same on
+# every node. Must be a whole number from 50 to 10000.
+# gossipProbeIntervalMilliseconds: 500
+
+# How long a probed node may take to answer before others probe it, too; below the probe interval, and above nearly
+# every round trip of the network. Must be a whole number from 10 to 5000.
+# gossipAckTimeoutMilliseconds: 200
+
+# How many other nodes probe one that did not answer; a higher value tolerates more loss between two nodes. Must be a
+# whole number from 0 to 16.
+# gossipIndirectProbes: 2
+
+# Scales how long a suspected node has to refute the suspicion, in probe intervals; a higher value tolerates longer
+# pauses and detects failures later. Must be a whole number from 1 to 20.
+# gossipSuspicionMultiplier: 4
+
+# The lowest level that is logged. Must be trace, debug, information, warning, error or critical.
+# logLevel: information
+
+# How log lines are written to standard output. Must be text or json.
+# logFormat: text

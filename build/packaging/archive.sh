@@ -1,0 +1,19 @@
+# The archive: all programs, to be run where they are unpacked.
+# shellcheck disable=SC2154 # build/package sets root, work, packages and source_url.
+
+archive_name() {
+  echo "paxos-$VERSION-$1"
+}
+
+# Arguments: the platform, and the folder with its programs.
+make_archive() {
+  local platform=$1 programs=$2 folder
+  folder=$work/$platform/$(archive_name "$platform")
+  mkdir -p "$folder/samples"
+  cp -r "$programs"/* "$work/share" "$root/LICENSE" "$root/build/archive/README.md" "$folder/"
+  cp "$root"/manifests/{samples/*,compose.yaml} "$root/build/deb/node.yaml" "$folder/samples/"
+  sed "s/^machine=.*/machine=${MACHINE[$platform]}/" "$root/build/archive/install.sh" > "$folder/install.sh"
+  chmod +x "$folder/install.sh"
+  write_checksums "$folder"
+  pack --create --gzip --file "$packages/${folder##*/}.tar.gz" --directory "${folder%/*}" "${folder##*/}"
+}

@@ -1,0 +1,44 @@
+# Sourced by tests that change a cluster while clients write to it.
+# shellcheck disable=SC2154 # The test sets endpoints (HOST:PORT,…), and checks.sh sets work.
+writers=
+load_status=
+
+build_writers() {
+  "$DOTNET" build tests/Paxos.Writers --configuration Release --nologo -v quiet > "$work/writers.log" && return
+  cat "$work/writers.log"
+  return 1
+}
+
+start_writers() {
+  "$DOTNET" tests/Paxos.Writers/bin/Release/net10.0/Paxos.Writers.dll "$endpoints" "$work/written" > "$work/load.log" &
+  writers=$!
+}
+
+# The writers' exit code is 0 if every write was answered in time.
+stop_writers() {
+  local process=$writers
+  writers=
+  [[ -z $process ]] || { kill "$process" && wait "$process"; }
+}
+
+under_load() {
+  local status
+  start_writers
+  "$@"
+  status=$?
+  stop_writers
+  load_status=$?
+  return "$status"
+}
+
+load_went_well() {
+  cat "$work/load.log"
+  [[ $load_status -eq 0 ]]
+}
+
+nothing_lost() {
+  [[ -s $work/written ]] && "$PROGRAMS/paxosctl/paxosctl" --endpoints "$endpoints" --timeout 20s read > "$work/read" || return 1
+  comm -23 <(sort "$work/written") <(grep -oE 'writer[0-9]+-[0-9]+' "$work/read" | sort) > "$work/lost"
+  sed 's/^/lost: /' "$work/lost"
+  [[ ! -s $work/lost ]]
+}

@@ -1,0 +1,78 @@
+# The images for both processors, and the Compose file.
+# shellcheck disable=SC2154 # packages.sh sets root and work.
+
+image_archive() {
+  echo "$PACKAGES/images/$1-$VERSION-$2.tar"
+}
+
+# Loads an image, and names it RUN:PROGRAM-PLATFORM. Its own name goes back to the image that had it.
+load_image() {
+  local name=$1:$VERSION before
+  before=$(docker image ls --quiet "$name")
+  prints "Loaded image: $name" docker load --input "$(image_archive "$@")" && docker tag "$name" "$RUN:$1-$2" \
+    && if [[ -n $before ]]; then docker tag "$before" "$name"; else docker image rm "$name"; fi
+}
+
+# Arguments: the program, the platform and its architecture.
+is_described() {
+  local archive files=$work/files-$1-$2
+  archive=$(image_archive "$1" "$2")
+  load_image "$1" "$2" && docker image inspect "$RUN:$1-$2" | jq --exit-status --arg version "$VERSION" --arg architecture "$3" '.[0]
+    | .Architecture == $architecture and (.Config.Labels | with_entries(.key |= ltrimstr("org.opencontainers.image."))
+    | .version == $version and .licenses == "Apache-2.0" and (.source | length > 0))' || return 1
+  mkdir "$files" && tar -xOf "$archive" "$(tar -xOf "$archive" manifest.json | jq -r '.[0].Layers[0]')" | tar -xz -C "$files" \
+    && diff <(cd "$files" && find . -type f ! -name bom.cdx.json -exec sha256sum {} + | sort) \
+      <(jq -r '.components[] | select(.type == "file") | "\(.hashes[0].content)  .\(.name)"' "${archive%.tar}.cdx.json" | sort) \
+    && grep 'pkg:deb/.*/libc6@' "${archive%.tar}.cdx.json" && grep pkg:nuget/Google.Protobuf@ "${archive%.tar}.cdx.json"
+}
+
+registry_takes_images() {
+  local registry
+  registry=127.0.0.1:$(free_port)
+  echo "{version: 0.1, storage: {filesystem: {rootdirectory: '$work/registry'}}, http: {addr: '$registry'}}" > "$work/registry.yaml"
+  serve env PATH="$root/artifacts/docker-registry/usr/bin:$PATH" docker-registry serve "$work/registry.yaml"
+  within 30 curl --silent --fail "http://$registry/v2/" \
+    && skopeo copy --dest-tls-verify=false "oci-archive:$(image_archive paxos-node "$OTHER_PLATFORM")" "docker://$registry/node:other" \
+    && prints "\"Architecture\": \"$OTHER_ARCHITECTURE\"" skopeo inspect --tls-verify=false "docker://$registry/node:other" \
+    && docker tag "$RUN:paxos-node-$PLATFORM" "$registry/node" && docker push "$registry/node" && docker image rm "$registry/node"
+}
+
+# The programs run in an emulator, on the libraries of their own images.
+other_processor_serves() {
+  local run=(docker run --network none --volume "$(readlink -f "$(command -v "qemu-$OTHER_MACHINE-static")"):/qemu:ro" --entrypoint /qemu)
+  prints "$VERSION" "${run[@]}" --rm "$RUN:paxos-operator-$OTHER_PLATFORM" /app/paxos-operator --version \
+    && "${run[@]}" --detach --name "$RUN-other" --volume "$OTHER_UNPACKED:/archive:ro" "$RUN:paxos-node-$OTHER_PLATFORM" \
+      /app/paxos-node --config /archive/samples/node.yaml --data /data \
+    && within 120 on other /qemu /app/paxos-node --check-ready && serves on other /qemu /archive/paxosctl --endpoints 127.0.0.1:6001
+}
+
+compose() {
+  local program=(docker compose)
+  docker compose version > /dev/null 2>&1 || program=(docker-compose)
+  NODE_IMAGE=$RUN:paxos-node-$PLATFORM "${program[@]}" --project-name "$RUN" --file "$PACKAGES/compose.yaml" "$@"
+}
+
+compose_up() {
+  compose up --detach && within 120 curl --silent --fail --fail-early --max-time 5 'http://127.0.0.1:[8001-8010]/readyz'
+}
+
+compose_serves() {
+  grep "paxos-node:$VERSION}" "$PACKAGES/compose.yaml" && compose_up && serves at_home "$UNPACKED/paxosctl" --endpoints localhost:6001
+}
+
+compose_keeps_data() {
+  compose down && compose_up && has_data at_home "$UNPACKED/paxosctl" --endpoints localhost:6002 && compose down --volumes
+}
+
+test_images() {
+  local program
+  for program in paxos-node paxos-operator; do
+    check "$program for $PLATFORM loads, with labels and a true list of its files" is_described "$program" "$PLATFORM" "$ARCHITECTURE"
+    check "so does that for $OTHER_PLATFORM" is_described "$program" "$OTHER_PLATFORM" "$OTHER_ARCHITECTURE"
+  done
+  check "a registry takes the images" registry_takes_images
+  check "the programs for $OTHER_PLATFORM serve" other_processor_serves
+  remove_containers
+  check "Compose starts the ten nodes on their documented ports" compose_serves
+  check "their data outlasts the containers" compose_keeps_data
+}

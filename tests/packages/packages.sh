@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Installs each package as a user does, from an empty home outside the sources, and writes, reads and asks for the status with it. prepare.sh
+# comes first. Arguments: the parts to run; all by default. The last line is "N passed, N failed".
+set -uo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+cd "$root" || exit
+source build/programs.sh
+source build/kubernetes-tools.sh
+source tests/Shared/engine.sh
+source tests/Shared/writers.sh
+source tests/packages/tools.sh
+source tests/packages/archive.sh
+source tests/packages/shell.sh
+source tests/packages/deb.sh
+source tests/packages/images.sh
+source tests/packages/kubernetes.sh
+source tests/packages/sources.sh
+
+[[ $# -gt 0 ]] || set -- archive shell deb images kubernetes sources
+if [[ ! -f $PACKAGES/SHA256SUMS || ! -f artifacts/debian.tar ]]; then
+  echo "The packages are missing. Run tests/packages/prepare.sh first." >&2
+  exit 1
+fi
+# shellcheck disable=SC2119 # The engine needs no further options here.
+start_engine
+trap clean EXIT
+set_up > /dev/null || exit
+for part in "$@"; do
+  "test_$part" || check "the part '$part' runs to its end" false
+done
+end_checks

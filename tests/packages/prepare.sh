@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# Makes what packages.sh needs: the packages, and a minimal Debian with systemd and without .NET, on which they are installed.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+
+rm -rf artifacts/test-packages
+build/package --output artifacts/test-packages
+if [[ ! -f artifacts/debian.tar ]]; then
+  mmdebstrap --quiet --variant=essential --include=systemd,passwd,libssl3 --dpkgopt=force-unsafe-io \
+    "$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" artifacts/debian.new.tar
+  mv artifacts/debian.new.tar artifacts/debian.tar
+fi
+echo "1 passed, 0 failed"

@@ -1,0 +1,59 @@
+# What a git URL gives. The checks that compile everything once more run with PAXOS_LONG_TESTS only.
+# shellcheck disable=SC2154 # packages.sh sets root and work.
+
+serve_git() {
+  local port
+  port=$(free_port)
+  git_url=git://127.0.0.1:$port/paxos.git
+  git clone --quiet --bare "$root" "$work/git/paxos.git" || return 1
+  serve "$(git --exec-path)/git-daemon" --listen=127.0.0.1 --port="$port" --reuseaddr --export-all --base-path="$work/git"
+  within 30 git ls-remote "$git_url" > /dev/null 2>&1
+}
+
+build_from_url() {
+  DOCKER_BUILDKIT=0 docker build --force-rm "$@" "$git_url#$(git rev-parse HEAD)"
+}
+
+configuration() {
+  docker image inspect "$1" | jq --sort-keys '.[0].Config | {User, Entrypoint, ExposedPorts, Volumes, Healthcheck}'
+}
+
+# Arguments: the program, and options of 'docker build'.
+has_packaged_configuration() {
+  load_image "$1" "$PLATFORM" && build_from_url --tag "$RUN:$1" "${@:2}" \
+    && diff <(configuration "$RUN:$1") <(configuration "$RUN:$1-$PLATFORM")
+}
+
+# Stands in for Microsoft's SDK image, so that no registry is needed: Debian with gcc, this machine's SDK and its NuGet packages.
+make_sdk_image() {
+  local sdk=${DOTNET%/*} cache=${NUGET_PACKAGES:-$HOME/.nuget/packages}
+  mmdebstrap --quiet --variant=essential --include=gcc,libc6-dev,libssl3 --dpkgopt=force-unsafe-io \
+    "$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" "$work/sdk.tar" \
+    && tar --append --file "$work/sdk.tar" "$sdk" "$cache" \
+    && docker import --change "ENV PATH=$sdk:/usr/bin:/bin NUGET_PACKAGES=$cache NuGetAudit=false DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1" \
+      "$work/sdk.tar" "$RUN:sdk"
+}
+
+image_from_url_serves() {
+  make_sdk_image && has_packaged_configuration paxos-node --network none --build-arg "SDK=$RUN:sdk" --build-arg "RUNTIME=$RUN:debian" \
+    && docker run --detach --name "$RUN-built" --network none --volume "$UNPACKED:/archive:ro" "$RUN:paxos-node" \
+      --config /archive/samples/node.yaml --data /data \
+    && within 60 on built /app/paxos-node --check-ready && serves on built /archive/paxosctl
+}
+
+clone_serves() (
+  git clone --quiet "$git_url" "$work/clone" && cd "$work/clone" || return 1
+  trap './run.sh stop' EXIT
+  ./run.sh && serves ./paxosctl
+)
+
+test_sources() {
+  serve_git || return 1
+  check "'docker build URL' finds the node's Dockerfile, which agrees with the package" has_packaged_configuration paxos-node --target local
+  check "the operator's Dockerfile agrees with the package" \
+    has_packaged_configuration paxos-operator --target local --file operator/Dockerfile
+  if [[ -n ${PAXOS_LONG_TESTS:-} ]]; then
+    check "'docker build URL' compiles a node that serves" image_from_url_serves
+    check "a clone runs the ten nodes" clone_serves
+  fi
+}
