@@ -3,8 +3,6 @@ using System.Text.Json.Nodes;
 namespace Paxos.Kubernetes;
 
 /// <summary>One request to the API server.</summary>
-/// <param name="Method">The HTTP method.</param>
-/// <param name="Type">The kind of object.</param>
 /// <param name="Path">The path, relative to the server.</param>
 internal sealed record ApiRequest(HttpMethod Method, EntityType Type, string Path)
 {
@@ -27,6 +25,5 @@ internal sealed record ApiRequest(HttpMethod Method, EntityType Type, string Pat
         }
     }
 
-    /// <inheritdoc/>
     public override string ToString() => $"{Method} {Path}";
 }

@@ -6,8 +6,6 @@ namespace Paxos.Kubernetes;
 
 /// <summary>A kind of object and its place in the API, from the <see cref="KubernetesEntityAttribute"/> of its type.</summary>
 /// <param name="Group">The API group; empty for the core group.</param>
-/// <param name="Version">The version of the group.</param>
-/// <param name="Kind">The kind.</param>
 /// <param name="Plural">The name in paths.</param>
 internal sealed record EntityType(string Group, string Version, string Kind, string Plural)
 {

@@ -19,7 +19,6 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
     /// <summary>The media type of server-side apply.</summary>
     public const string ApplyPatch = "application/apply-patch+yaml";
 
-    /// <summary>The media type of a merge.</summary>
     public const string MergePatch = "application/merge-patch+json";
 
     private const string Json = "application/json";
@@ -62,9 +61,6 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
         cancellationToken);
 
     /// <summary>Sends a request for plain text, such as a log.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="bytesMax">The most bytes to read.</param>
-    /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The text, and whether it was cut.</returns>
     /// <exception cref="ApiServerException">The server rejected the request, or did not respond in time.</exception>
     public Task<(string Text, bool IsCut)> ReadTextAsync(ApiRequest request, int bytesMax, CancellationToken cancellationToken) =>

@@ -68,6 +68,5 @@ public sealed record Quantity
         return quantity is not null;
     }
 
-    /// <inheritdoc/>
     public override string ToString() => Text;
 }

@@ -25,7 +25,6 @@ public static class Planner
     ];
 
     /// <param name="cluster">A valid resource.</param>
-    /// <param name="observed">The actual state.</param>
     /// <param name="now">When it was read.</param>
     public static Plan Plan(PaxosCluster cluster, ObservedState observed, DateTimeOffset now) =>
         Plan(ClusterView.Of(cluster, observed, now));

@@ -2,7 +2,6 @@ namespace Paxos.Operator.Runtime;
 
 /// <summary>The delay after several failures in a row.</summary>
 /// <param name="Base">The delay after the first failure.</param>
-/// <param name="Max">The longest delay.</param>
 internal sealed record Backoff(TimeSpan Base, TimeSpan Max)
 {
     /// <summary>

@@ -9,10 +9,8 @@ namespace Paxos.Operator;
 /// Checks an installation: the operator must report over the network that it is ready, and its account must be able to list PaxosClusters.
 /// The chart's test runs this check.
 /// </summary>
-/// <param name="client">The connection to the API server.</param>
 /// <param name="web">The connection to the operator. Its timeout limits each request.</param>
 /// <param name="settings">Name the namespaces whose clusters are listed.</param>
-/// <param name="time">The clock.</param>
 internal sealed class InstallationCheck(KubernetesClient client, HttpClient web, OperatorSettings settings, TimeProvider time)
 {
     /// <summary>A new operator needs time for its first lists, and its service's name for becoming known to DNS.</summary>
@@ -23,7 +21,6 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
     /// <summary>Repeats the check until it succeeds, at most <see cref="AttemptsMax"/> times.</summary>
     /// <param name="address">The address of the operator.</param>
     /// <param name="output">Receives the findings when they change.</param>
-    /// <param name="cancellationToken">Cancels the check.</param>
     /// <returns>Whether it succeeded.</returns>
     public async Task<bool> RunAsync(Uri address, TextWriter output, CancellationToken cancellationToken)
     {

@@ -61,7 +61,6 @@ internal sealed partial class OperatorCommand
         (kubeconfig.Recursive, watched.Recursive) = (true, true);
     }
 
-    /// <summary>Creates the command.</summary>
     /// <param name="run">Runs the operator and returns the exit code.</param>
     /// <param name="check">Runs the verb <c>check</c> with the address of an operator and returns the exit code.</param>
     public RootCommand Create(
@@ -175,10 +174,7 @@ internal sealed partial class OperatorCommand
 }
 
 /// <summary>The options of the command line.</summary>
-/// <param name="Settings">The settings of the runtime.</param>
-/// <param name="Platform">The defaults of this Kubernetes installation.</param>
 /// <param name="Kubeconfig">The kubeconfig; null to search for one, or else use the pod's service account.</param>
-/// <param name="LogLevel">The lowest level that is logged.</param>
 /// <param name="IsJson">Whether log lines are JSON instead of plain text.</param>
 internal sealed record OperatorOptions(
     OperatorSettings Settings, PlatformDefaults Platform, string? Kubeconfig, LogLevel LogLevel, bool IsJson);

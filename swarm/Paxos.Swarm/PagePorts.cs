@@ -9,7 +9,6 @@ namespace Paxos.Swarm;
 internal static class PagePorts
 {
     /// <summary>Gives each node a port; none where no page is published.</summary>
-    /// <param name="spec">The resource's spec.</param>
     /// <param name="nodes">The names of all nodes, in their order.</param>
     /// <param name="running">The ports of nodes that run already.</param>
     public static IReadOnlyDictionary<string, int> Assign(

@@ -9,8 +9,6 @@ namespace Paxos.Swarm;
 /// <summary>Makes the service of one node.</summary>
 internal static class ServiceBuilder
 {
-    /// <param name="cluster">The resource.</param>
-    /// <param name="role">The node's role.</param>
     /// <param name="number">Its number within the role, from 1.</param>
     /// <param name="webPort">The port of its page on the host; null where none is published.</param>
     public static ServicePlan Build(PaxosCluster cluster, string role, int number, int? webPort)

@@ -11,7 +11,6 @@ internal static class StackGenerator
     private static readonly IReadOnlyDictionary<string, int> NoPages = new Dictionary<string, int>();
 
     /// <summary>Makes the stack of a resource that keeps every rule of <see cref="ClusterRules"/>.</summary>
-    /// <param name="cluster">The resource.</param>
     /// <param name="runningPages">The published web ports of nodes that run already; those nodes keep them.</param>
     /// <exception cref="ArgumentException">The resource breaks a rule.</exception>
     public static StackPlan Generate(PaxosCluster cluster, IReadOnlyDictionary<string, int>? runningPages = null)

@@ -18,7 +18,6 @@ internal sealed record StackPlan(
 
     /// <summary>Adapts the stack to the engine that is going to run it.</summary>
     /// <param name="loggingDriver">The engine's default driver.</param>
-    /// <param name="engineMajor">The first number of the engine's version.</param>
     public StackPlan AdaptTo(string loggingDriver, int engineMajor) => this with
     {
         Services =

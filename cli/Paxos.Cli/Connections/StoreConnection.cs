@@ -26,7 +26,6 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
     private int current;
     private DateTime healthyUntil;
 
-    /// <summary>Makes one call.</summary>
     /// <param name="cancellationToken">Ends the waiting; the request may still be executed.</param>
     /// <exception cref="CommandFailure">The request was rejected, or no endpoint responded in time.</exception>
     public Task<TResponse> CallAsync<TResponse>(

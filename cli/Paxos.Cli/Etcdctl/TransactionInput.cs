@@ -42,7 +42,6 @@ internal sealed partial class TransactionInput
         operations.Add(del.Command);
     }
 
-    /// <summary>Reads one transaction.</summary>
     /// <param name="input">Bytes that need not be valid text.</param>
     /// <param name="prompt">The output for prompts; null without prompts.</param>
     /// <exception cref="CommandFailure">A line is invalid, or the input ends too early.</exception>

@@ -70,7 +70,6 @@ internal sealed class ClusterApi : IDisposable
             },
             cancellationToken);
 
-    /// <summary>Lists objects.</summary>
     /// <param name="namespace">Null for all namespaces.</param>
     /// <param name="labels">A label selector; null for all.</param>
     /// <param name="fields">A field selector; null for all.</param>

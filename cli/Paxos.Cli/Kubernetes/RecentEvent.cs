@@ -5,7 +5,6 @@ using Paxos.Kubernetes;
 namespace Paxos.Cli.Kubernetes;
 
 /// <summary>Equal events of one object.</summary>
-/// <param name="Count">The number of occurrences.</param>
 internal sealed record RecentEvent(DateTimeOffset LastSeen, string Type, string Reason, long Count, string Message)
 {
     /// <summary>Reads the newest events of an object, in the order of time.</summary>

@@ -11,7 +11,6 @@ namespace Paxos.Cli.Operator;
 /// <summary><c>operator report NAME [-o FILE.tar.gz]</c>.</summary>
 internal static class ReportVerb
 {
-    /// <summary>The archive's extension.</summary>
     public const string Extension = ".tar.gz";
 
     /// <summary>The server may need a while for a log.</summary>

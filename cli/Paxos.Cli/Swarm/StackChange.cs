@@ -4,7 +4,6 @@ using Paxos.Swarm;
 namespace Paxos.Cli.Swarm;
 
 /// <summary>Changes the services of a stack to what the resource says, with a stack file that has only the services to change.</summary>
-/// <param name="docker">The engine.</param>
 /// <param name="stack">The stack as the resource wants it.</param>
 /// <param name="image">The image for services that run no pinned build yet.</param>
 internal sealed class StackChange(DockerCli docker, StackPlan stack, string image) : IRollingUpdateTarget

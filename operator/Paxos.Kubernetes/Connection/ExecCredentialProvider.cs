@@ -15,7 +15,6 @@ namespace Paxos.Kubernetes.Connection;
 /// Gets credentials from a program, such as that of a cloud provider (<c>exec</c> in a kubeconfig). The client package's own implementation
 /// joins the arguments with spaces, and needs reflection, which a program compiled ahead of time does not support.
 /// </summary>
-/// <param name="execution">The program.</param>
 /// <param name="cluster">The cluster that the credentials are for. Some programs request it.</param>
 internal sealed class ExecCredentialProvider(ExternalExecution execution, ClusterEndpoint cluster) : ITokenProvider
 {
@@ -44,7 +43,6 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
         }
     }
 
-    /// <inheritdoc/>
     public async Task<AuthenticationHeaderValue> GetAuthenticationHeaderAsync(CancellationToken cancellationToken)
     {
         if (DateTimeOffset.UtcNow + RenewBefore > expires)

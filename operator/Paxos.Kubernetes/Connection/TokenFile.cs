@@ -27,7 +27,6 @@ internal sealed class TokenFile : ITokenProvider
         }
     }
 
-    /// <inheritdoc/>
     public async Task<AuthenticationHeaderValue> GetAuthenticationHeaderAsync(CancellationToken cancellationToken)
     {
         if (time.GetUtcNow() >= nextRead)

@@ -19,7 +19,6 @@ public static class CelRules
     private const string Nodes =
         "(self.proposers.replicas + self.acceptors.replicas + self.learners.replicas + self.clients.replicas)";
 
-    /// <summary>Every rule.</summary>
     public static IReadOnlyList<CelRule> All { get; } =
     [
         new("name-length", "", "metadata.name", $"size(self.metadata.name) <= {ClusterMetadata.NameLengthMax}",

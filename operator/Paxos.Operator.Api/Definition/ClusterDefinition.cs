@@ -13,7 +13,6 @@ public static class ClusterDefinition
     /// <summary>The resource's name in paths.</summary>
     public const string Plural = "paxosclusters";
 
-    /// <summary>The name of the definition.</summary>
     public const string Name = $"{Plural}.{PaxosCluster.Group}";
 
     private const string ReadyCondition = ".status.conditions[?(@.type==\"Ready\")]";
@@ -22,7 +21,6 @@ public static class ClusterDefinition
     public static string ToYaml() =>
         "# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 makes it anew.\n" + YamlWriter.Write(ToJson());
 
-    /// <summary>Returns the definition as JSON.</summary>
     public static JsonObject ToJson() => new()
     {
         ["apiVersion"] = "apiextensions.k8s.io/v1",

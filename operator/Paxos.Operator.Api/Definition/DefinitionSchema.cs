@@ -6,8 +6,6 @@ namespace Paxos.Operator.Api.Definition;
 /// <summary>Converts the schema of an object to the structural schema of a custom resource definition.</summary>
 internal static class DefinitionSchema
 {
-    /// <param name="schema">The schema.</param>
-    /// <param name="description">The description of the object.</param>
     /// <param name="path">Its path, such as <c>spec.acceptors</c>. The rules with this scope are attached to it.</param>
     public static JsonObject Build(ObjectSchema schema, string description, string path)
     {

@@ -11,7 +11,6 @@ namespace Paxos.Operator.Api.Reading;
 /// </summary>
 public static class ApiReader
 {
-    /// <summary>Reads a resource.</summary>
     /// <returns>
     /// The resource with the metadata and status that the server keeps. If the spec has errors, the returned one has only defaults.
     /// </returns>

@@ -3,7 +3,6 @@ using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Operator.Api.Reading;
 
-/// <summary>The result of reading a resource.</summary>
 /// <param name="Cluster">The resource; null if it has errors.</param>
 /// <param name="Findings">All errors and warnings, in the order of the text.</param>
 public sealed record ClusterReadResult(PaxosCluster? Cluster, IReadOnlyList<Finding> Findings)

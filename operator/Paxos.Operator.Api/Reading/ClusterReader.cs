@@ -55,7 +55,6 @@ public static class ClusterReader
     }
 
     /// <summary>Reads a document and checks every rule.</summary>
-    /// <param name="document">The document.</param>
     /// <param name="warnings">What is known of the text already.</param>
     internal static ClusterReadResult Read(DocumentMapping document, params IEnumerable<Finding> warnings)
     {

@@ -13,7 +13,6 @@ public static class ClusterWriter
     /// <summary>Returns the resource as YAML.</summary>
     public static string Write(PaxosCluster cluster) => YamlWriter.Write(ToJson(cluster));
 
-    /// <summary>Returns the resource as JSON.</summary>
     public static JsonObject ToJson(PaxosCluster cluster) => ToJson(cluster, PaxosCluster.Schema);
 
     private static JsonObject ToJson(object owner, ObjectSchema schema)

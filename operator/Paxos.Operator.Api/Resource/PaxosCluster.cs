@@ -40,7 +40,6 @@ public sealed record PaxosCluster
     public ClusterStatus Status { get; init; } = new();
 }
 
-/// <summary>The metadata of the resource.</summary>
 public sealed record ClusterMetadata
 {
     /// <summary>Names of pods and services begin with it and have at most 63 characters, such as <c>orders-acceptor9-0</c>.</summary>

@@ -120,7 +120,6 @@ public sealed class FieldSchema
     public bool Accepts(int number) => number >= (Minimum ?? 0) && number <= (Maximum ?? int.MaxValue);
 }
 
-/// <summary>The type of a field.</summary>
 public enum FieldType
 {
     /// <summary>An object with fields of its own.</summary>

@@ -14,6 +14,5 @@ public sealed record PodPart
 
     public JsonNode ToJson() => JsonNode.Parse(json)!;
 
-    /// <inheritdoc/>
     public override string ToString() => json;
 }

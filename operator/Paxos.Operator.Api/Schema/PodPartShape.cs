@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 namespace Paxos.Operator.Api.Schema;
 
 /// <summary>The structure of a value in a part of a pod. The reader and the custom resource definition use it.</summary>
-/// <param name="Kind">The kind of value.</param>
 internal sealed record PodPartShape(PodPartKind Kind)
 {
     public static PodPartShape Text { get; } = new(PodPartKind.Text);

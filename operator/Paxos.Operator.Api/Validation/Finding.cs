@@ -3,7 +3,6 @@ using Paxos.Operator.Api.Yaml;
 namespace Paxos.Operator.Api.Validation;
 
 /// <summary>An error or a warning about a resource.</summary>
-/// <param name="Severity">Which of the two.</param>
 /// <param name="Rule">
 /// The name of the broken rule, such as <c>acceptors-odd</c>. It never changes, and the CEL rules use the same names.
 /// </param>
@@ -21,7 +20,6 @@ public sealed record Finding(Severity Severity, string Rule, string Path, string
     public override string ToString() => Position is { } place ? $"{place}: {Text}" : Text;
 }
 
-/// <summary>How severe a finding is.</summary>
 public enum Severity
 {
     /// <summary>The resource cannot be used.</summary>

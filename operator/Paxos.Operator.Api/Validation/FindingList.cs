@@ -1,6 +1,5 @@
 namespace Paxos.Operator.Api.Validation;
 
-/// <summary>Collects the findings of rules.</summary>
 public sealed class FindingList
 {
     private readonly List<Finding> all = [];
@@ -8,9 +7,6 @@ public sealed class FindingList
     /// <summary>The findings in the order in which they were added.</summary>
     public IReadOnlyList<Finding> All => all;
 
-    /// <summary>Adds an error.</summary>
-    /// <param name="rule">The rule's name.</param>
-    /// <param name="path">The field.</param>
     /// <param name="text">A sentence with path, rule and value.</param>
     /// <param name="otherPath">Another field that the rule depends on.</param>
     public void AddError(string rule, string path, string text, string otherPath = "") =>
@@ -20,9 +16,6 @@ public sealed class FindingList
     public void AddError(string rule, (string Path, object Value) one, (string Path, object Value) other, string must, string reason) =>
         AddError(rule, one.Path, $"{one.Path} {must} {other.Path}, {reason}. They are {one.Value} and {other.Value}.", other.Path);
 
-    /// <summary>Adds a warning.</summary>
-    /// <param name="rule">The rule's name.</param>
-    /// <param name="path">The field.</param>
     /// <param name="text">A sentence with path, value and consequence.</param>
     public void AddWarning(string rule, string path, string text) => all.Add(new Finding(Severity.Warning, rule, path, text));
 }

@@ -2,12 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace Paxos.Operator.Api.Yaml;
 
-/// <summary>A node of a YAML document.</summary>
-/// <param name="Position">Where it begins.</param>
+/// <summary>A node of a YAML document, with the position at which it begins.</summary>
 internal abstract record DocumentNode(TextPosition Position);
 
 /// <summary>A single value.</summary>
-/// <param name="Position">Where it begins.</param>
 /// <param name="Text">The value without quotes.</param>
 /// <param name="IsPlain">Whether it has no quotes, so that YAML may read it as a number or a boolean.</param>
 internal sealed partial record DocumentScalar(TextPosition Position, string Text, bool IsPlain) : DocumentNode(Position)
@@ -25,13 +23,9 @@ internal sealed partial record DocumentScalar(TextPosition Position, string Text
     private static partial Regex Number();
 }
 
-/// <summary>A sequence of values.</summary>
-/// <param name="Position">Where it begins.</param>
-/// <param name="Items">The values.</param>
 internal sealed record DocumentSequence(TextPosition Position, IReadOnlyList<DocumentNode> Items) : DocumentNode(Position);
 
 /// <summary>A mapping of names to values. A name that was given twice is in it twice.</summary>
-/// <param name="Position">Where it begins.</param>
 /// <param name="Entries">Names and values in the order of the document.</param>
 internal sealed record DocumentMapping(
     TextPosition Position, IReadOnlyList<(DocumentNode Key, DocumentNode Value)> Entries) : DocumentNode(Position)

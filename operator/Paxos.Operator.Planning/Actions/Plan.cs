@@ -4,7 +4,6 @@ namespace Paxos.Operator.Planning.Actions;
 
 /// <summary>The next steps for a cluster.</summary>
 /// <param name="Actions">What to do now, in this order. No action depends on another.</param>
-/// <param name="Waits">What the cluster waits for.</param>
 public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<PlannedWait> Waits)
 {
     /// <summary>The actions that are not done because the cluster is paused.</summary>
@@ -21,8 +20,6 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     public static bool IsContestedRepair(PlannedAction action) => action is ApplyObject { Reason: Reasons.FieldHeld };
 
     /// <summary>Returns the plan for the status after some actions failed. The failures are the first thing that it waits for.</summary>
-    /// <param name="failures">Why the actions failed.</param>
-    /// <param name="view">The view that was planned from.</param>
     public Plan WithFailures(IReadOnlyList<string> failures, ClusterView view) => this with
     {
         Waits =

@@ -15,32 +15,25 @@ public abstract record PlannedAction(string Reason)
 }
 
 /// <summary>Writes a whole object by server-side apply.</summary>
-/// <param name="Target">The object.</param>
 /// <param name="IsNew">
 /// Whether it does not exist yet. If there is an object with this name after all, it must belong to the cluster, or it is not overwritten.
 /// </param>
-/// <param name="Reason">As above.</param>
 public sealed record ApplyObject(IKubernetesObject<V1ObjectMeta> Target, bool IsNew, string Reason) : PlannedAction(Reason)
 {
-    /// <inheritdoc/>
     public override string Subject => $"{Target.Kind}/{Target.Metadata.Name}";
 }
 
 /// <summary>Makes a disk larger by applying its claim with the new size. The storage class may reject that.</summary>
 /// <param name="Target">The claim with its new size.</param>
-/// <param name="Reason">As above.</param>
 public sealed record GrowClaim(V1PersistentVolumeClaim Target, string Reason) : PlannedAction(Reason)
 {
-    /// <inheritdoc/>
     public override string Subject => $"{Target.Kind}/{Target.Metadata.Name}";
 }
 
 /// <summary>Deletes an object that the spec does not need any more, if it has not changed.</summary>
 /// <param name="Target">The object as it was read.</param>
-/// <param name="Reason">As above.</param>
 public sealed record DeleteObject(IKubernetesObject<V1ObjectMeta> Target, string Reason) : PlannedAction(Reason)
 {
-    /// <inheritdoc/>
     public override string Subject => $"{Target.Kind}/{Target.Metadata.Name}";
 }
 
@@ -48,23 +41,14 @@ public sealed record DeleteObject(IKubernetesObject<V1ObjectMeta> Target, string
 /// Deletes a pod, so that its workload creates a new one with the desired template. Before the deletion, the cluster must be read again
 /// without caches, and the new plan must still contain this action.
 /// </summary>
-/// <param name="Node">The node's name.</param>
-/// <param name="Pod">The pod's name.</param>
-/// <param name="Uid">The pod's uid.</param>
-/// <param name="Reason">As above.</param>
 public sealed record DeletePod(string Node, string Pod, string Uid, string Reason) : PlannedAction(Reason)
 {
-    /// <inheritdoc/>
     public override string Subject => $"Pod/{Pod}";
 }
 
 /// <summary>Requests the leading proposer to transfer its leadership.</summary>
-/// <param name="Leader">The leading node.</param>
-/// <param name="Pod">Its pod.</param>
 /// <param name="Target">The node that should lead next.</param>
-/// <param name="Reason">As above.</param>
 public sealed record RequestLeadershipTransfer(string Leader, string Pod, string Target, string Reason) : PlannedAction(Reason)
 {
-    /// <inheritdoc/>
     public override string Subject => $"Pod/{Pod}";
 }

@@ -11,7 +11,6 @@ namespace Paxos.Operator.Planning.Objects;
 /// </summary>
 internal static class Claims
 {
-    /// <param name="cluster">The resource.</param>
     /// <param name="identity">A node with a disk.</param>
     /// <param name="clusterId">The cluster's id; null before the cluster is formed.</param>
     public static V1PersistentVolumeClaim Build(PaxosCluster cluster, PodIdentity identity, string? clusterId)

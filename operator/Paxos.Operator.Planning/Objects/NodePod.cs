@@ -31,7 +31,6 @@ internal static class NodePod
     private const string WebPort = "web";
     private const string TemporaryVolume = "tmp";
 
-    /// <param name="cluster">The resource.</param>
     /// <param name="identity">An acceptor, or any node of another role, because all of its nodes share a template.</param>
     public static V1PodTemplateSpec Template(PaxosCluster cluster, PodIdentity identity)
     {

@@ -10,8 +10,6 @@ namespace Paxos.Operator.Planning.Objects;
 /// What a resource adds to the pods of a role: the additions for all pods, merged with those for the role. If both have an item with the
 /// same name, such as a variable, that of the role counts. Tolerations have no name, so all are used.
 /// </summary>
-/// <param name="all">The additions for all pods.</param>
-/// <param name="own">The additions for the role.</param>
 internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
 {
     private readonly V1PodSpec pod = PodOf(all, own);

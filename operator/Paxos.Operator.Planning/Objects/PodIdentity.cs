@@ -8,7 +8,6 @@ namespace Paxos.Operator.Planning.Objects;
 /// and changed by itself. The nodes of another role share one. Its pods are numbered from 1, like nodes.
 /// </summary>
 /// <param name="Cluster">The name of the resource.</param>
-/// <param name="Role">The node's role.</param>
 /// <param name="Number">The node's number in its role, from 1.</param>
 public sealed record PodIdentity(string Cluster, string Role, int Number)
 {

@@ -10,7 +10,6 @@ namespace Paxos.Operator.Planning.Observing;
 /// everything that acceptors have trimmed: acceptors trim what some learners have in durable snapshots, and these may be the ones to
 /// remove.
 /// </summary>
-/// <param name="Replicas">The number.</param>
 /// <param name="Obstacle">Why there are still more than in the spec; empty if nothing prevents the removal.</param>
 public sealed record LearnerScaling(int Replicas, string Obstacle)
 {

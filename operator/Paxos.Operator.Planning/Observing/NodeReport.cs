@@ -23,7 +23,7 @@ public sealed partial record NodeReport
     /// <summary>The leader, as far as the node knows.</summary>
     public string? Leader { get; init; }
 
-    /// <summary>The last identity up to which the node knows that all are chosen.</summary>
+    /// <summary>The last slot up to which the node knows that all are chosen.</summary>
     public long ChosenSlot { get; init; }
 
     /// <summary>The node's state in one word, such as <c>CatchingUp</c>.</summary>
@@ -57,21 +57,17 @@ public sealed partial record NodeReport
     /// <param name="Sentence">The same for people, such as <c>serves, and 1 may fail</c>.</param>
     public sealed record ServiceReport(string State, int MayFail, string Sentence);
 
-    /// <summary>The status of a proposer.</summary>
     /// <param name="State">Standby, Preparing or Leading.</param>
     /// <param name="Ballot">The ballot that it prepares or leads at.</param>
     public sealed record ProposerReport(string State, string Ballot);
 
-    /// <summary>The status of an acceptor.</summary>
     /// <param name="DiskId">The disk's id; empty while the disk is blank.</param>
     /// <param name="DiskState">Blank, Recorded or Active; only an active disk votes.</param>
-    /// <param name="TrimmedTo">The last identity whose votes it has trimmed.</param>
+    /// <param name="TrimmedTo">The last slot whose votes it has trimmed.</param>
     public sealed record AcceptorReport(string DiskId, string DiskState, long TrimmedTo);
 
-    /// <summary>The status of a learner.</summary>
-    /// <param name="DiskId">The disk's id.</param>
-    /// <param name="AppliedTo">The last identity that it applied.</param>
-    /// <param name="SnapshotSlot">The last identity in its newest durable snapshot.</param>
+    /// <param name="AppliedTo">The last slot that it applied.</param>
+    /// <param name="SnapshotSlot">The last slot in its newest durable snapshot.</param>
     public sealed record LearnerReport(string DiskId, long AppliedTo, long SnapshotSlot);
 
     [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

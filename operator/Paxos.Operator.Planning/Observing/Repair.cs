@@ -11,7 +11,6 @@ namespace Paxos.Operator.Planning.Observing;
 /// <param name="Subject">The object, such as <c>StatefulSet/orders-client</c>.</param>
 /// <param name="Content">The hash of the applied content.</param>
 /// <param name="Count">How often this content was applied, each time before the last repair expired.</param>
-/// <param name="AppliedAt">When it was last applied.</param>
 public sealed record Repair(string Subject, string Content, int Count, DateTimeOffset AppliedAt)
 {
     /// <summary>Longer than a watch needs to report what was written.</summary>
@@ -36,9 +35,7 @@ public sealed record Repair(string Subject, string Content, int Count, DateTimeO
     public bool IsExpired(DateTimeOffset now) => now > NextAt + ExpiresAfter;
 
     /// <summary>Returns the record of a new repair.</summary>
-    /// <param name="target">The applied object.</param>
     /// <param name="last">The record of the last repair; null if there was none.</param>
-    /// <param name="now">The time of the repair.</param>
     public static Repair Next(IKubernetesObject<V1ObjectMeta> target, Repair? last, DateTimeOffset now) => new(
         SubjectOf(target),
         ContentOf(target),

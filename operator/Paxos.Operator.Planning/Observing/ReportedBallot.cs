@@ -16,7 +16,6 @@ internal readonly record struct ReportedBallot(ulong Epoch, ulong Round, string 
                 : default;
     }
 
-    /// <inheritdoc/>
     public int CompareTo(ReportedBallot other) => (Epoch, Round).CompareTo((other.Epoch, other.Round)) is not 0 and var order
         ? order
         : string.CompareOrdinal(Owner, other.Owner);

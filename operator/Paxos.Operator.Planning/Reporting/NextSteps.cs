@@ -65,7 +65,6 @@ public static class NextSteps
 
     /// <summary>Returns the advice for a reason; null if no action is needed, or if the reason is of a later version.</summary>
     /// <param name="cluster">The resource, with its namespace and status.</param>
-    /// <param name="reason">The reason.</param>
     /// <param name="message">The message with the reason. The commands are for the first pod that it names.</param>
     public static string? For(PaxosCluster cluster, string reason, string message) =>
         Texts.TryGetValue(reason, out var text)

@@ -15,7 +15,6 @@ internal sealed class ClaimRule : IPlanRule
     /// <summary>How long a storage system may need to resize a disk.</summary>
     private static readonly TimeSpan GrowthMax = TimeSpan.FromHours(1);
 
-    /// <inheritdoc/>
     public void Apply(ClusterView view, PlanBuilder plan)
     {
         var desired = view.Desired.OfType<V1PersistentVolumeClaim>().ToDictionary(claim => claim.Metadata.Name);

@@ -11,10 +11,6 @@ namespace Paxos.Operator.Planning.Rules;
 internal static class DriftCorrection
 {
     /// <summary>Plans the repair if a field differs.</summary>
-    /// <param name="view">The cluster.</param>
-    /// <param name="desired">The desired object.</param>
-    /// <param name="present">The existing object.</param>
-    /// <param name="reason">The reason of the repair.</param>
     /// <param name="plan">Receives the repair, a wait or an advice.</param>
     /// <returns>Whether the object is repaired now.</returns>
     public static bool Plan(

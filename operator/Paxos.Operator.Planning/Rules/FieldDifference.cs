@@ -16,8 +16,6 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
     /// difference, nor is an additional item in a list that the server merges: users, webhooks and controllers add variables, sidecars,
     /// volumes and ports.
     /// </summary>
-    /// <param name="desired">The desired object.</param>
-    /// <param name="present">The existing object.</param>
     public static FieldDifference? FindFirst(IKubernetesObject<V1ObjectMeta> desired, IKubernetesObject<V1ObjectMeta> present)
     {
         var live = ObjectJson.Serialize(present);

@@ -11,7 +11,6 @@ namespace Paxos.Operator.Planning.Rules;
 /// </summary>
 internal sealed class LeftoverRule : IPlanRule
 {
-    /// <inheritdoc/>
     public void Apply(ClusterView view, PlanBuilder plan)
     {
         var desired = view.Desired.Select(target => (target.GetType(), target.Metadata.Name)).ToHashSet();

@@ -9,7 +9,6 @@ internal sealed class NodeWaitRule : IPlanRule
     /// <summary>The reasons that mean a failure. The others also occur during changes.</summary>
     private static readonly string[] Failures = [Reasons.ImageNotPulled, Reasons.PodCrashes, Reasons.AcceptorBlank];
 
-    /// <inheritdoc/>
     public void Apply(ClusterView view, PlanBuilder plan)
     {
         var replaced = plan.Actions.OfType<DeletePod>().Select(action => action.Node).ToHashSet();

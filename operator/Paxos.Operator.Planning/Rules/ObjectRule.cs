@@ -11,7 +11,6 @@ internal sealed class ObjectRule : IPlanRule
     /// <summary>How long Kubernetes may need to delete an object that the cluster needs.</summary>
     private static readonly TimeSpan DeletionMax = TimeSpan.FromMinutes(5);
 
-    /// <inheritdoc/>
     public void Apply(ClusterView view, PlanBuilder plan)
     {
         foreach (var desired in view.Desired.Where(target => target is not V1PersistentVolumeClaim))

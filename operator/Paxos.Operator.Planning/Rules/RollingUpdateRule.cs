@@ -14,7 +14,6 @@ internal sealed class RollingUpdateRule : IPlanRule
     /// <summary>A node that has been ready for less time may fail again at once.</summary>
     public static readonly TimeSpan ReadyTimeMin = TimeSpan.FromSeconds(10);
 
-    /// <inheritdoc/>
     public void Apply(ClusterView view, PlanBuilder plan)
     {
         if (plan.Actions.OfType<DeletePod>().Any() || !view.Nodes.Any(node => node.IsOutdated) || !CanContinue(view, plan))

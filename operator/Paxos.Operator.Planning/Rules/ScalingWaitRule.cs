@@ -6,7 +6,6 @@ namespace Paxos.Operator.Planning.Rules;
 /// <summary>Reports why there are still more learners than in the spec.</summary>
 internal sealed class ScalingWaitRule : IPlanRule
 {
-    /// <inheritdoc/>
     public void Apply(ClusterView view, PlanBuilder plan)
     {
         if (view.Learners.Obstacle.Length > 0)

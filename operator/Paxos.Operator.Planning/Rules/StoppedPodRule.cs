@@ -13,7 +13,6 @@ internal sealed class StoppedPodRule : IPlanRule
     /// <summary>A new pod may start at any moment, unless the kubelet reports why it cannot.</summary>
     private static readonly TimeSpan StartMax = TimeSpan.FromSeconds(60);
 
-    /// <inheritdoc/>
     public void Apply(ClusterView view, PlanBuilder plan)
     {
         foreach (var node in view.Nodes.Where(node => node.IsOutdated && !node.IsRunning && IsStopped(view, node)))

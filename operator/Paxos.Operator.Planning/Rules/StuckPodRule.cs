@@ -12,7 +12,6 @@ internal sealed class StuckPodRule : IPlanRule
 {
     private static readonly TimeSpan StuckAfter = TimeSpan.FromSeconds(60);
 
-    /// <inheritdoc/>
     public void Apply(ClusterView view, PlanBuilder plan)
     {
         if (plan.Actions.OfType<DeletePod>().Any())

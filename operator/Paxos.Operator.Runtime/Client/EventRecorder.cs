@@ -27,11 +27,7 @@ internal sealed partial class EventRecorder(
     /// Publishes an event, to be called once for each transition. A failed write is only logged, because an event must not fail a
     /// reconciliation.
     /// </summary>
-    /// <param name="entity">The object that the event is about.</param>
     /// <param name="reason">One word for programs, such as <c>ClusterFormed</c>, without numbers or names.</param>
-    /// <param name="message">The text for people.</param>
-    /// <param name="type">Whether it is a warning.</param>
-    /// <param name="cancellationToken">Cancels the requests.</param>
     public async Task PublishAsync(
         IKubernetesObject<V1ObjectMeta> entity,
         string reason,

@@ -40,7 +40,6 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
     /// <param name="namespace">The namespace; null for all.</param>
     /// <param name="labelSelector">Selects objects by their labels; null for all.</param>
     /// <param name="transform">Replaces each object before the next page is read; null keeps the objects as they are.</param>
-    /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<EntityList<TEntity>> ListAsync<TEntity>(
         string? @namespace, string? labelSelector, Func<TEntity, TEntity>? transform, CancellationToken cancellationToken)
         where TEntity : class, IKubernetesObject<V1ObjectMeta>
@@ -121,10 +120,8 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
     }
 
     /// <summary>Writes a status by server-side apply, unless the resource had the same one when it was read.</summary>
-    /// <param name="entity">The resource.</param>
     /// <param name="current">The status that was read.</param>
     /// <param name="desired">The whole new status.</param>
-    /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>Whether it was written.</returns>
     public async Task<bool> UpdateStatusAsync(
         IKubernetesObject<V1ObjectMeta> entity, JsonObject? current, JsonObject desired, CancellationToken cancellationToken)
@@ -240,8 +237,6 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
         where TEntity : class, IKubernetesObject<V1ObjectMeta> => KubernetesJson.Deserialize<TEntity>(value);
 }
 
-/// <summary>A list of objects.</summary>
-/// <param name="Items">The objects.</param>
 /// <param name="Version">The resource version of the list. A watch continues from there.</param>
 internal sealed record EntityList<TEntity>(IReadOnlyList<TEntity> Items, string Version);
 
@@ -255,7 +250,6 @@ internal sealed class EntityPage<TEntity>
 }
 
 /// <summary>One line of a watch.</summary>
-/// <param name="Kind">What happened.</param>
 /// <param name="Entity">The object after the change. That of a bookmark has a version only.</param>
 internal sealed record WatchChange<TEntity>(WatchChangeKind Kind, TEntity Entity);
 

@@ -6,7 +6,6 @@ namespace Paxos.Operator.Runtime.Controllers;
 /// <summary>
 /// The work queue of one kind. It takes keys only while this instance leads: a new leader reconciles every resource anyway.
 /// </summary>
-/// <typeparam name="TEntity">The kind of resource.</typeparam>
 internal sealed class ControllerQueue<TEntity>(OperatorSettings settings, Leadership leadership, TimeProvider time) : IDisposable
     where TEntity : IKubernetesObject<V1ObjectMeta>
 {
@@ -22,6 +21,5 @@ internal sealed class ControllerQueue<TEntity>(OperatorSettings settings, Leader
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => Work.Dispose();
 }

@@ -17,7 +17,6 @@ internal interface IControllerRunner
 /// <summary>
 /// Calls a controller for each key of the queue, and again after failures. At intervals it adds every resource to the queue.
 /// </summary>
-/// <typeparam name="TEntity">The kind of resource.</typeparam>
 internal sealed partial class ControllerRunner<TEntity> : IControllerRunner
     where TEntity : class, IKubernetesObject<V1ObjectMeta>
 {
@@ -56,7 +55,6 @@ internal sealed partial class ControllerRunner<TEntity> : IControllerRunner
         metrics.AddGauge("paxos_operator_failing", $"resource=\"{resource}\"", () => queue.Work.Failing);
     }
 
-    /// <inheritdoc/>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var workers = Enumerable.Range(0, settings.MaxParallelReconciliations).Select(_ => WorkAsync(cancellationToken));

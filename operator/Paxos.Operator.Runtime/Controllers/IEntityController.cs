@@ -6,7 +6,6 @@ namespace Paxos.Operator.Runtime.Controllers;
 /// <summary>
 /// Reconciles the resources of one kind. Calls for the same resource never overlap; calls for different resources do.
 /// </summary>
-/// <typeparam name="TEntity">The kind of resource.</typeparam>
 internal interface IEntityController<TEntity>
     where TEntity : IKubernetesObject<V1ObjectMeta>
 {
@@ -19,11 +18,9 @@ internal interface IEntityController<TEntity>
     /// Drops what the controller remembers of a deleted resource. Kubernetes deletes the objects that the resource owned.
     /// </summary>
     /// <param name="entity">The resource as it was last seen.</param>
-    /// <param name="cancellationToken">As above.</param>
     public Task<ReconciliationResult> DeletedAsync(TEntity entity, CancellationToken cancellationToken);
 }
 
-/// <summary>The result of a controller's call.</summary>
 /// <param name="ErrorMessage">Why it failed; null when it succeeded. A failed call is repeated until it succeeds.</param>
 /// <param name="Error">The exception behind the failure, if there was one.</param>
 /// <param name="RequeueAfter">

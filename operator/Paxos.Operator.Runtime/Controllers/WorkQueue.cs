@@ -71,7 +71,6 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
     }
 
     /// <summary>Adds a key again after a failure, with a delay that grows with each one. The number of retries is not limited.</summary>
-    /// <param name="key">The key.</param>
     /// <param name="delayMin">The delay that the server requested; null for none.</param>
     public void AddAfterFailure(ObjectKey key, TimeSpan? delayMin = null)
     {
@@ -131,7 +130,6 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         lock (gate)

@@ -16,7 +16,6 @@ internal sealed class HealthServer(OperatorSettings settings, OperatorMetrics me
     /// <summary>The address of the server; null while it does not run.</summary>
     public Uri? Address => application is null ? null : new Uri(application.Urls.First());
 
-    /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (settings.HealthPort is not { } port)
@@ -50,7 +49,6 @@ internal sealed class HealthServer(OperatorSettings settings, OperatorMetrics me
         application = built;
     }
 
-    /// <inheritdoc/>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         if (application is { } running)

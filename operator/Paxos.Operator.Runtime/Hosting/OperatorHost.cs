@@ -43,7 +43,6 @@ internal sealed partial class OperatorHost : BackgroundService
         }
     }
 
-    /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var running = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);

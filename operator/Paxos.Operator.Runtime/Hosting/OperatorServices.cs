@@ -18,9 +18,6 @@ internal static class OperatorServices
     private delegate void Subscription<TEntity>(IServiceProvider provider);
 
     /// <summary>Adds the runtime.</summary>
-    /// <param name="services">The services of the process.</param>
-    /// <param name="connection">The connection to the API server.</param>
-    /// <param name="settings">The settings of the runtime.</param>
     public static void AddKubernetesOperator(
         this IServiceCollection services, KubernetesClientConfiguration connection, OperatorSettings settings)
     {
@@ -48,8 +45,6 @@ internal static class OperatorServices
     }
 
     /// <summary>Adds the controller of a kind. It is called for changes of the kind's resources.</summary>
-    /// <typeparam name="TController">The controller.</typeparam>
-    /// <typeparam name="TEntity">The kind of resource.</typeparam>
     public static void AddController<
         [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TController, TEntity>(
         this IServiceCollection services)
@@ -74,7 +69,6 @@ internal static class OperatorServices
     /// <summary>Lets changes of another kind cause calls of a controller.</summary>
     /// <typeparam name="TEntity">The controller's kind.</typeparam>
     /// <typeparam name="TWatched">The other kind. It can be added once.</typeparam>
-    /// <param name="services">The services of the process.</param>
     /// <param name="map">Returns the resources that an object belongs to.</param>
     /// <param name="labelSelector">Selects the objects to watch; null for all.</param>
     /// <param name="trim">Removes from an object what nobody reads from the cache; null removes the managed fields.</param>
@@ -102,7 +96,6 @@ internal static class OperatorServices
     }
 
     /// <summary>Logs to the console, each line with its resource, its generation and the id of the controller's call.</summary>
-    /// <param name="logging">The logging of the process.</param>
     /// <param name="isJson">Whether lines are JSON instead of plain text.</param>
     public static ILoggingBuilder AddOperatorLogs(this ILoggingBuilder logging, bool isJson)
     {

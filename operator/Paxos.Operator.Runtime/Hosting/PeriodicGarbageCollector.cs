@@ -11,7 +11,6 @@ internal sealed class PeriodicGarbageCollector(TimeProvider time) : BackgroundSe
     /// <summary>Not shorter, because each collection pauses the process for some hundredths of a second.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
-    /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(Interval, time);

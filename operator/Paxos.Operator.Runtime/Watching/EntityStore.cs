@@ -8,7 +8,6 @@ namespace Paxos.Operator.Runtime.Watching;
 /// The objects of a kind as a reflector last saw them. The server may have newer ones, so read from it before you destroy anything.
 /// Nobody may change an object in here.
 /// </summary>
-/// <typeparam name="TEntity">The kind of object.</typeparam>
 internal sealed class EntityStore<TEntity>
     where TEntity : class, IKubernetesObject<V1ObjectMeta>
 {
@@ -52,7 +51,6 @@ internal sealed class EntityStore<TEntity>
     }
 
     /// <summary>Replaces all objects by those of a list. What changed while there was no watch is reported like any other change.</summary>
-    /// <param name="entities">The objects.</param>
     /// <param name="namespace">The namespace that was listed; null for all.</param>
     public void Replace(IReadOnlyList<TEntity> entities, string? @namespace = null)
     {

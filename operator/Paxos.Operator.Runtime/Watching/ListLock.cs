@@ -20,6 +20,5 @@ internal sealed class ListLock : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => semaphore.Dispose();
 }

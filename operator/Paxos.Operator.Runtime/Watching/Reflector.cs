@@ -30,7 +30,6 @@ internal interface IReflector
 /// a watch missed is found at the next list. Where only some namespaces are watched, each has its own list and watch, because the
 /// operator's account may have no rights beyond them.
 /// </summary>
-/// <typeparam name="TEntity">The kind of object.</typeparam>
 internal sealed partial class Reflector<TEntity>(
     KubernetesClient client,
     ListLock listLock,
@@ -48,19 +47,14 @@ internal sealed partial class Reflector<TEntity>(
 
     public EntityStore<TEntity> Store { get; } = new();
 
-    /// <inheritdoc/>
     public string Resource { get; } = EntityType.Of<TEntity>().Resource;
 
-    /// <inheritdoc/>
     public int Count => Store.Count;
 
-    /// <inheritdoc/>
     public Task Listed => Task.WhenAll(namespaces.Select(watched => watched.Listed));
 
-    /// <inheritdoc/>
     public TimeSpan ListAge => namespaces.Max(watched => watched.ListAge);
 
-    /// <inheritdoc/>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         // These tasks only end by a failure, and the first failure ends the operator.
@@ -152,7 +146,6 @@ internal sealed partial class Reflector<TEntity>(
 
 /// <summary>When a namespace was listed, or all of them together.</summary>
 /// <param name="name">The namespace; null for all.</param>
-/// <param name="time">The clock.</param>
 internal sealed class WatchedNamespace(string? name, TimeProvider time)
 {
     private readonly TaskCompletionSource listed = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -115,7 +115,6 @@ internal sealed class ActionRunner(
 }
 
 /// <summary>The result of a plan.</summary>
-/// <param name="Done">The actions that succeeded.</param>
 /// <param name="Failures">Why others failed, for people.</param>
 /// <param name="RetryAfter">How long the server asks to wait before a retry; null if it does not.</param>
 internal sealed record ActionResult(IReadOnlyList<PlannedAction> Done, IReadOnlyList<string> Failures, TimeSpan? RetryAfter);

@@ -37,7 +37,6 @@ internal sealed partial class ClusterController(
     /// <summary>The time between two calls while another operator manages the cluster.</summary>
     private static readonly TimeSpan StandbyInterval = TimeSpan.FromSeconds(30);
 
-    /// <inheritdoc/>
     public async Task<ReconciliationResult> ReconcileAsync(ClusterResource entity, CancellationToken cancellationToken)
     {
         var (cluster, result) = entity.Read();
@@ -69,7 +68,6 @@ internal sealed partial class ClusterController(
             : await ReportFailureAsync(entity, failures, retryAfter, cancellationToken);
     }
 
-    /// <inheritdoc/>
     public Task<ReconciliationResult> DeletedAsync(ClusterResource entity, CancellationToken cancellationToken)
     {
         history.Forget(ObjectKey.Of(entity));

@@ -37,7 +37,6 @@ internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider tim
     }
 
     /// <summary>Decides whether this operator manages a cluster.</summary>
-    /// <param name="cluster">The cluster.</param>
     /// <param name="keptBy">The managing operator according to the cluster's status.</param>
     public ManagementStep DecideManagement(ObjectKey cluster, string? keptBy)
     {

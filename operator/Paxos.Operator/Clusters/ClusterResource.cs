@@ -13,13 +13,10 @@ internal sealed class ClusterResource : IKubernetesObject<V1ObjectMeta>
 {
     private (PaxosCluster Cluster, ClusterReadResult Result)? reading;
 
-    /// <inheritdoc/>
     public string ApiVersion { get; set; } = PaxosCluster.GroupVersion;
 
-    /// <inheritdoc/>
     public string Kind { get; set; } = PaxosCluster.KindName;
 
-    /// <inheritdoc/>
     public V1ObjectMeta Metadata { get; set; } = new();
 
     public JsonObject? Spec { get; set; }

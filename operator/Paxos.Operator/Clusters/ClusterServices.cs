@@ -12,8 +12,6 @@ internal static class ClusterServices
 {
     /// <summary>Adds the runtime and the controller.</summary>
     /// <param name="services">The services of the process. If they have a node probe or platform defaults already, those are used.</param>
-    /// <param name="connection">The connection to the API server.</param>
-    /// <param name="settings">The settings of the runtime.</param>
     public static void AddClusters(this IServiceCollection services, KubernetesClientConfiguration connection, OperatorSettings settings)
     {
         services.TryAddSingleton<INodeProbe, NodeProbe>();

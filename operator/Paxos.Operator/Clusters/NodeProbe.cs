@@ -37,14 +37,12 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         MaxResponseContentBufferSize = StatusBytesMax,
     };
 
-    /// <inheritdoc/>
     public async Task<IReadOnlyList<NodeReport>> ReadStatusAsync(IReadOnlyList<V1Pod> pods, CancellationToken cancellationToken)
     {
         var reports = await Task.WhenAll(pods.Select(pod => ReadStatusAsync(pod, cancellationToken)));
         return [.. reports.OfType<NodeReport>()];
     }
 
-    /// <inheritdoc/>
     public async Task TransferLeadershipAsync(V1Pod leader, string target, CancellationToken cancellationToken)
     {
         // The channel configures its handler, which must not have been used before.
@@ -66,7 +64,6 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         client.Dispose();

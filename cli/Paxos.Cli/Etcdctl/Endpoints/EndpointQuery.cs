@@ -14,9 +14,6 @@ internal sealed record EndpointTarget(string Name, Endpoint Address);
 
 /// <summary>Calls every endpoint at once and prints a row for each response.</summary>
 /// <param name="what">What is requested, in one word.</param>
-/// <param name="jsonName">The response's name in JSON.</param>
-/// <param name="titles">The columns' titles.</param>
-/// <param name="call">Makes the call.</param>
 /// <param name="row">The cells of one endpoint.</param>
 /// <param name="addFields">Adds one endpoint's response to the format <c>fields</c>.</param>
 internal sealed class EndpointQuery<TResponse>(
