@@ -5,13 +5,8 @@ using System.Text.Json.Nodes;
 namespace Paxos.Kubernetes;
 
 /// <summary>The API server rejected a request or did not respond.</summary>
-internal sealed class ApiServerException : Exception
+internal sealed class ApiServerException(string message, Exception? inner) : Exception(message, inner)
 {
-    private ApiServerException(string message, Exception? inner)
-        : base(message, inner)
-    {
-    }
-
     /// <summary>The HTTP status; null without a response.</summary>
     public HttpStatusCode? Code { get; private init; }
 
@@ -41,10 +36,10 @@ internal sealed class ApiServerException : Exception
         string request, HttpResponseMessage response, CancellationToken cancellationToken)
     {
         var text = await response.Content.ReadAsStringAsync(cancellationToken);
-        var failure = From(request, response.StatusCode, ParseStatus(text), text, response.Headers.RetryAfter?.Delta);
-        return IsWithoutCredentials(response)
-            ? failure.WithHint(" No credentials were sent: everybody on the way to an http address could read them.")
-            : failure;
+        var hint = IsWithoutCredentials(response)
+            ? " No credentials were sent: everybody on the way to an http address could read them."
+            : "";
+        return From(request, response.StatusCode, ParseStatus(text), text, response.Headers.RetryAfter?.Delta, hint);
     }
 
     /// <summary>Creates the exception of an error that a watch reported.</summary>
@@ -58,17 +53,10 @@ internal sealed class ApiServerException : Exception
     private static bool IsWithoutCredentials(HttpResponseMessage response) => response.StatusCode == HttpStatusCode.Unauthorized
         && response.RequestMessage is { Headers.Authorization: null, RequestUri.Scheme: "http" };
 
-    private ApiServerException WithHint(string hint) => new(Message + hint, InnerException)
+    private static ApiServerException From(
+        string request, HttpStatusCode code, JsonObject? status, string text, TimeSpan? retryAfter, string hint = "")
     {
-        Code = Code,
-        Detail = Detail + hint,
-        Reason = Reason,
-        RetryAfter = RetryAfter,
-    };
-
-    private static ApiServerException From(string request, HttpStatusCode code, JsonObject? status, string text, TimeSpan? retryAfter)
-    {
-        var message = (string?)status?["message"] ?? text;
+        var message = ((string?)status?["message"] ?? text) + hint;
         return new ApiServerException($"{request}: {(int)code} {code}: {message}", null)
         {
             Code = code,

@@ -45,6 +45,19 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
                 ?? throw ApiServerException.NoResponse(request.ToString(), "the answer is no object", null),
         cancellationToken);
 
+    /// <summary>Like <see cref="SendAsync"/>, but returns null where the object does not exist.</summary>
+    public async Task<JsonObject?> SendUnlessMissingAsync(ApiRequest request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await SendAsync(request, cancellationToken);
+        }
+        catch (ApiServerException e) when (e.IsNotFound)
+        {
+            return null;
+        }
+    }
+
     /// <summary>
     /// Sends a request and deserializes the response directly, without a tree of nodes, which would take many times the memory of the text.
     /// </summary>
@@ -148,4 +161,30 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
             throw await ApiServerException.FromAsync(request.ToString(), response, cancellationToken);
         }
     }
+}
+
+/// <summary>One request to the API server.</summary>
+/// <param name="Path">The path, relative to the server.</param>
+internal sealed record ApiRequest(HttpMethod Method, EntityType Type, string Path)
+{
+    /// <summary>The query parameters. Those with the value null are left out.</summary>
+    public IReadOnlyList<(string Name, string? Value)> Query { get; init; } = [];
+
+    public JsonObject? Body { get; init; }
+
+    /// <summary>The media type of the body; null for JSON.</summary>
+    public string? ContentType { get; init; }
+
+    public string PathAndQuery
+    {
+        get
+        {
+            var given = Query.Where(parameter => parameter.Value is not null).ToList();
+            return given.Count == 0
+                ? Path
+                : $"{Path}?{string.Join('&', given.Select(parameter => $"{parameter.Name}={Uri.EscapeDataString(parameter.Value!)}"))}";
+        }
+    }
+
+    public override string ToString() => $"{Method} {Path}";
 }

@@ -13,4 +13,21 @@ public static class ClusterLabels
     public const string Node = $"{Prefix}node";
 
     public const string Version = $"{Prefix}version";
+
+    /// <summary>Merges labels or annotations, in their order. Where both have a key, the value of the second counts.</summary>
+    public static OrderedDictionary<string, string> Merge(
+        IEnumerable<KeyValuePair<string, string>> first, IEnumerable<KeyValuePair<string, string>> second)
+    {
+        var merged = new OrderedDictionary<string, string>(first);
+        foreach (var (key, value) in second)
+        {
+            merged[key] = value;
+        }
+
+        return merged;
+    }
+
+    /// <summary>Merges the entries for all nodes with a role's own, which replace those of the same key, and sorts them.</summary>
+    public static SortedDictionary<string, string> MergeSorted(
+        IReadOnlyDictionary<string, string> all, IReadOnlyDictionary<string, string> own) => new(Merge(all, own), StringComparer.Ordinal);
 }

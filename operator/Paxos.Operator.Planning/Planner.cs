@@ -11,23 +11,10 @@ namespace Paxos.Operator.Planning;
 /// </summary>
 public static class Planner
 {
-    /// <summary>The rules in their order. Repairs come before changes. A rule that has to wait does not stop those after it.</summary>
-    private static readonly IReadOnlyList<IPlanRule> Rules =
-    [
-        new ClaimRule(),
-        new ObjectRule(),
-        new LeftoverRule(),
-        new StoppedPodRule(),
-        new StuckPodRule(),
-        new RollingUpdateRule(),
-        new NodeWaitRule(),
-        new ScalingWaitRule(),
-    ];
-
     /// <param name="cluster">A valid resource.</param>
     /// <param name="now">When it was read.</param>
     public static Plan Plan(PaxosCluster cluster, ObservedState observed, DateTimeOffset now) =>
-        Plan(ClusterView.Of(cluster, observed, now));
+        Plan(new ClusterView(cluster, observed, now));
 
     public static Plan Plan(ClusterView view)
     {
@@ -42,12 +29,15 @@ public static class Planner
             return new Plan([], [obstacle]);
         }
 
+        // Repairs come before changes. Each rule sees the view and what earlier ones added; one that has to wait does not stop the others.
         var plan = new PlanBuilder();
-        foreach (var rule in Rules)
-        {
-            rule.Apply(view, plan);
-        }
-
+        ClaimRule.Apply(view, plan);
+        ObjectRule.Apply(view, plan);
+        LeftoverRule.Apply(view, plan);
+        StoppedPodRule.Apply(view, plan);
+        StuckPodRule.Apply(view, plan);
+        RollingUpdateRule.Apply(view, plan);
+        NodeWaitRule.Apply(view, plan);
         return view.Cluster.Spec.Paused
             ? new Plan([], plan.Waits)
             {
@@ -56,4 +46,13 @@ public static class Planner
             }
             : new Plan(plan.Actions, plan.Waits) { Advice = plan.Advice };
     }
+}
+
+/// <summary>The operator's options for this Kubernetes installation. They are the defaults of fields that a resource leaves out.</summary>
+public sealed record PlatformDefaults
+{
+    public PodUser PodUser { get; init; } = PodUser.Image;
+
+    public PaxosCluster ApplyTo(PaxosCluster cluster) =>
+        cluster with { Spec = cluster.Spec with { PodUser = cluster.Spec.PodUser ?? PodUser } };
 }

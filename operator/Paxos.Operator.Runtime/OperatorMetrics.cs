@@ -45,9 +45,6 @@ internal sealed class OperatorMetrics
     /// <summary>Adds a gauge whose value is read on each scrape.</summary>
     public void AddGauge(string name, string labels, Func<double> value) => gauges[(name, labels)] = value;
 
-    /// <summary>Returns the value of a counter; 0 when it never counted.</summary>
-    public double ReadCounter(string name, string labels) => counters.GetValueOrDefault((name, labels));
-
     public string Render()
     {
         var text = new StringBuilder();

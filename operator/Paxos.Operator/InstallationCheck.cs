@@ -45,7 +45,7 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
         }
     }
 
-    private async Task<(bool IsWell, string Finding)> CheckReadyAsync(Uri address, CancellationToken cancellationToken)
+    private async Task<(bool IsOk, string Finding)> CheckReadyAsync(Uri address, CancellationToken cancellationToken)
     {
         var path = new Uri(address, "/readyz");
         try
@@ -63,7 +63,7 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
         }
     }
 
-    private async Task<(bool IsWell, string Finding)> CheckResourceAsync(CancellationToken cancellationToken)
+    private async Task<(bool IsOk, string Finding)> CheckResourceAsync(CancellationToken cancellationToken)
     {
         var namespaces = settings.WatchedNamespaces;
         var where = namespaces.Count switch

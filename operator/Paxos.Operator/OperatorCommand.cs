@@ -33,7 +33,7 @@ internal sealed partial class OperatorCommand
 
     private readonly Option<bool> withoutLeaderElection = new("--no-leader-election")
     {
-        Description = "Act without a lease. Only for a single instance on a desk.",
+        Description = "Act without a lease. Only for a single instance during development.",
     };
 
     private readonly Argument<Uri> address = new("URL")
@@ -49,14 +49,14 @@ internal sealed partial class OperatorCommand
         kubeconfig = Text(
             "--kubeconfig", "FILE", "How to reach the API server; else $KUBECONFIG, ~/.kube/config or the pod's own account.", null);
         watched = Names(
-            "--watch-namespace", "a namespace", "The only namespaces whose clusters are kept, with commas between them; else all.",
+            "--watch-namespace", "a namespace", "The only namespaces whose clusters are managed, with commas between them; else all.",
             "WATCH_NAMESPACE");
         ownNamespace = Names(
             "--namespace", "a namespace", "The operator's own namespace, where its lease is; else default.", "POD_NAMESPACE");
         lease = Names("--lease", "a name", "The lease that the instances of one installation share; else paxos-operator.", "LEASE_NAME");
-        podUser = Choice("--pod-user", "Whose users the pods of clusters run under.", "POD_USER", "Image", "Platform");
-        identity = Text("--identity", "NAME", "Who this instance is among those of one lease; else the host's name.", "POD_NAME");
-        level = Choice("--log-level", "The least level that is logged.", "LOG_LEVEL", "information", "debug", "warning", "error");
+        podUser = Choice("--pod-user", "What assigns the user ID of the clusters' pods.", "POD_USER", "Image", "Platform");
+        identity = Text("--identity", "NAME", "This instance's name in the lease; else the host's name.", "POD_NAME");
+        level = Choice("--log-level", "The lowest level that is logged.", "LOG_LEVEL", "information", "debug", "warning", "error");
         format = Choice("--log-format", "How log lines are written.", "LOG_FORMAT", "json", "text");
         (kubeconfig.Recursive, watched.Recursive) = (true, true);
     }
@@ -72,7 +72,7 @@ internal sealed partial class OperatorCommand
         };
         checking.SetAction((parsed, cancellationToken) =>
             check(ReadConnection(parsed), parsed.GetValue(address)!, cancellationToken));
-        var command = new RootCommand("Keeps PaxosClusters as their resources say.")
+        var command = new RootCommand("Runs the operator, which reconciles PaxosCluster resources.")
         {
             kubeconfig, watched, ownNamespace, lease, identity, port, withoutLeaderElection, podUser, level, format, checking,
         };

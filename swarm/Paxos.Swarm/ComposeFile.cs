@@ -4,6 +4,7 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Yaml;
+using static Paxos.Operator.Api.JsonNodes;
 
 namespace Paxos.Swarm;
 
@@ -30,12 +31,12 @@ internal static class ComposeFile
     public static JsonObject ToJson(StackPlan stack) => new()
     {
         ["version"] = stack.Services.Any(service => service.HealthCheck.StartInterval is not null) ? StartIntervalVersion : FormatVersion,
-        ["services"] = Fields([.. stack.Services.Select(service => (service.Name, (JsonNode?)Service(service)))]),
+        ["services"] = Fields(stack.Services.Select(service => (service.Name, (JsonNode?)Service(service)))),
         ["networks"] = new JsonObject
         {
             [Network] = Fields(
                 ("driver", "overlay"),
-                ("driver_opts", FieldsOrNull([.. stack.NetworkOptions.Select(option => (option.Name, (JsonNode?)option.Value))])),
+                ("driver_opts", Fields(stack.NetworkOptions.Select(option => (option.Name, (JsonNode?)option.Value))).NullIfEmpty()),
                 ("labels", new JsonObject { [ClusterLabels.Cluster] = stack.Cluster })),
         },
         ["volumes"] = Fields(
@@ -110,15 +111,15 @@ internal static class ComposeFile
     };
 
     private static JsonObject Resources(ResourcesSpec resources) => Fields(
-        ("limits", FieldsOrNull(("cpus", Cores(resources.Limits.Cpu)), ("memory", Bytes(resources.Limits.Memory)))),
+        ("limits", Fields(("cpus", Cores(resources.Limits.Cpu)), ("memory", Bytes(resources.Limits.Memory))).NullIfEmpty()),
         ("reservations", Fields(("cpus", Cores(resources.Requests.Cpu)), ("memory", Bytes(resources.Requests.Memory)))));
 
     private static string? Cores(Quantity? cpu) => cpu?.Value.ToString("0.#########", CultureInfo.InvariantCulture);
 
     // Docker's M is 1,024 squared.
     private static string? Bytes(Quantity? memory) => memory is null ? null
-        : memory.Whole % (1 << 20) == 0 ? string.Create(CultureInfo.InvariantCulture, $"{memory.Whole >> 20}M")
-        : string.Create(CultureInfo.InvariantCulture, $"{memory.Whole}b");
+        : memory.Whole % (1 << 20) == 0 ? $"{memory.Whole >> 20}M"
+        : $"{memory.Whole}b";
 
     private static JsonObject Volume(ServicePlan service) => new()
     {
@@ -126,19 +127,13 @@ internal static class ComposeFile
         ["labels"] = Texts(ServicePlan.IdentityLabels(service.Cluster, service.Role, service.Name)),
     };
 
-    private static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds}s");
+    private static string Seconds(TimeSpan time) => $"{time.TotalSeconds}s";
 
     private static JsonObject Texts(IReadOnlyDictionary<string, string> texts) =>
         new(texts.Select(text => KeyValuePair.Create<string, JsonNode?>(text.Key, Escape(text.Value))));
 
-    private static JsonArray Texts(IReadOnlyList<string> texts) => new([.. texts.Select(text => JsonValue.Create(Escape(text)))]);
+    private static JsonArray Texts(IReadOnlyList<string> texts) => texts.Select(Escape).ToJsonArray();
 
     // The engine's client replaces a dollar and the name behind it by an environment variable; two dollars stand for one.
     private static string Escape(string text) => text.Replace("$", "$$", StringComparison.Ordinal);
-
-    private static JsonObject Fields(params (string Name, JsonNode? Value)[] fields) =>
-        new(fields.Where(field => field.Value is not null).Select(field => KeyValuePair.Create(field.Name, field.Value)));
-
-    private static JsonObject? FieldsOrNull(params (string Name, JsonNode? Value)[] fields) =>
-        Fields(fields) is { Count: > 0 } some ? some : null;
 }

@@ -26,10 +26,10 @@ internal static class DockerServiceSpec
                 ["Condition"] = ServicePlan.RestartCondition,
                 ["Delay"] = Nanoseconds(ServicePlan.RestartDelay),
             },
-            ["Placement"] = new JsonObject { ["Constraints"] = Texts(service.Constraints) },
+            ["Placement"] = new JsonObject { ["Constraints"] = service.Constraints.ToJsonArray() },
             ["Networks"] = new JsonArray(new JsonObject { ["Aliases"] = new JsonArray(service.Name) }),
             ["LogDriver"] = !service.LimitsLog ? null
-                : new JsonObject { ["Name"] = ComposeFile.LogDriver, ["Options"] = Texts(ServicePlan.LogOptions) },
+                : new JsonObject { ["Name"] = ComposeFile.LogDriver, ["Options"] = ServicePlan.LogOptions.ToJsonObject() },
         },
         ["Mode"] = new JsonObject { ["Replicated"] = new JsonObject { ["Replicas"] = 1 } },
         ["UpdateConfig"] = UpdatePolicy(),
@@ -46,13 +46,13 @@ internal static class DockerServiceSpec
         ["Labels"] = Labels(service.Cluster, service.Labels),
         ["Args"] = new JsonArray("--name", service.Name),
         ["Hostname"] = service.Name,
-        ["Env"] = Texts([.. service.Environment.Select(variable => $"{variable.Key}={variable.Value}")]),
+        ["Env"] = service.Environment.Select(variable => $"{variable.Key}={variable.Value}").ToJsonArray(),
         ["ReadOnly"] = true,
         ["Mounts"] = service.HasDisk ? new JsonArray(Mount(service)) : [],
         ["StopGracePeriod"] = Nanoseconds(ServicePlan.StopGracePeriod),
         ["Healthcheck"] = new JsonObject
         {
-            ["Test"] = Texts(LivenessCheck.Test),
+            ["Test"] = LivenessCheck.Test.ToJsonArray(),
             ["Interval"] = Nanoseconds(service.HealthCheck.Interval),
             ["Timeout"] = Nanoseconds(LivenessCheck.Timeout),
             ["StartPeriod"] = Nanoseconds(LivenessCheck.StartPeriod),
@@ -95,17 +95,8 @@ internal static class DockerServiceSpec
         ["Order"] = ServicePlan.UpdateOrder,
     };
 
-    private static JsonObject Labels(string stack, IReadOnlyDictionary<string, string> labels)
-    {
-        var result = Texts(labels);
-        result[StackLabel] = stack;
-        return result;
-    }
-
-    private static JsonObject Texts(IReadOnlyDictionary<string, string> texts) =>
-        new(texts.Select(text => KeyValuePair.Create<string, JsonNode?>(text.Key, text.Value)));
-
-    private static JsonArray Texts(IReadOnlyList<string> texts) => new([.. texts.Select(text => JsonValue.Create(text))]);
+    private static JsonObject Labels(string stack, IReadOnlyDictionary<string, string> labels) =>
+        ClusterLabels.Merge(labels, [new(StackLabel, stack)]).ToJsonObject();
 
     private static long Nanoseconds(TimeSpan time) => time.Ticks * TimeSpan.NanosecondsPerTick;
 }

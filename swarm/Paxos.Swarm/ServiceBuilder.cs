@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Globalization;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
@@ -13,14 +11,14 @@ internal static class ServiceBuilder
     /// <param name="webPort">The port of its page on the host; null where none is published.</param>
     public static ServicePlan Build(PaxosCluster cluster, string role, int number, int? webPort)
     {
-        var (spec, roleSpec) = (cluster.Spec, SpecOf(cluster.Spec, role));
+        var (spec, roleSpec) = (cluster.Spec, NodeNames.SpecOf(cluster.Spec, role));
         var name = NodeNames.NameOf(role, number);
         return new ServicePlan
         {
             Cluster = cluster.Metadata.Name,
             Role = role,
             Name = name,
-            Image = $"{spec.Image.Repository}:{spec.Version}{(spec.Image.Digest is { } digest ? $"@{digest}" : "")}",
+            Image = NodeImage.Reference(spec),
             Environment = Environment(cluster, role, name, roleSpec.PodTemplate),
             Labels = Labels(cluster, role, name, roleSpec.PodTemplate),
             Ports = Ports(spec.Publish, webPort, role == NodeNames.Client ? spec.Publish.ClientFrom + number - 1 : null),
@@ -30,32 +28,12 @@ internal static class ServiceBuilder
         };
     }
 
-    private static RoleSpec SpecOf(ClusterSpec spec, string role) => role switch
-    {
-        NodeNames.Proposer => spec.Proposers,
-        NodeNames.Acceptor => spec.Acceptors,
-        NodeNames.Learner => spec.Learners,
-        NodeNames.Client => spec.Clients,
-        _ => throw new UnreachableException($"A role '{role}'."),
-    };
-
     // Settings are variables and not a config: a stack with a config would need a second file.
     private static OrderedDictionary<string, string> Environment(PaxosCluster cluster, string role, string name, PodTemplateSpec template)
     {
-        var environment = new OrderedDictionary<string, string>();
-        Set("role", role);
-        Set("listen-address", "0.0.0.0");
-        Set("advertise-address", name);
-        if (ServicePlan.NeedsDisk(role))
-        {
-            Set("data", NodeImage.DataFolder);
-        }
-
-        Set("acceptors", Acceptors(cluster));
-        foreach (var (setting, value) in NodeSettings.For(cluster))
-        {
-            Set(setting, value);
-        }
+        var acceptors = Enumerable.Range(1, cluster.Spec.Acceptors.Replicas).Select(number => NodeNames.NameOf(NodeNames.Acceptor, number));
+        var environment = new OrderedDictionary<string, string>(
+            NodeSettings.Variables(cluster, role, "0.0.0.0", name, acceptors.Select(acceptor => (acceptor, Host: acceptor))));
 
         // SwarmRules warns of variables without a value of their own.
         foreach (var variable in new[] { cluster.Spec.PodTemplate, template }
@@ -66,27 +44,13 @@ internal static class ServiceBuilder
         }
 
         return environment;
-
-        void Set(string setting, string value) => environment[NodeImage.VariableOf(setting)] = value;
     }
-
-    // Only the acceptors are listed. Gossip finds all other nodes through them, so scaling another role restarts nobody.
-    private static string Acceptors(PaxosCluster cluster) => string.Join(
-        ',',
-        Enumerable.Range(1, cluster.Spec.Acceptors.Replicas)
-            .Select(number => NodeNames.NameOf(NodeNames.Acceptor, number))
-            .Select(name => string.Create(CultureInfo.InvariantCulture, $"{name}={name}:{NodeImage.PeerPort}")));
 
     private static OrderedDictionary<string, string> Labels(PaxosCluster cluster, string role, string name, PodTemplateSpec template)
     {
         var labels = ServicePlan.IdentityLabels(cluster.Metadata.Name, role, name);
         labels[ClusterLabels.Version] = cluster.Spec.Version;
-        foreach (var (key, value) in Merge(cluster.Spec.PodTemplate.Labels, template.Labels))
-        {
-            labels[key] = value;
-        }
-
-        return labels;
+        return ClusterLabels.Merge(labels, ClusterLabels.MergeSorted(cluster.Spec.PodTemplate.Labels, template.Labels));
     }
 
     private static IReadOnlyList<PublishedPort> Ports(PublishSpec publish, int? web, int? client)
@@ -109,16 +73,12 @@ internal static class ServiceBuilder
             NodeNames.Learner => placement.LearnerNodes,
             _ => [],
         };
-        var selectors = Merge(placement.NodeSelector, template.NodeSelector).Select(label => $"node.labels.{label.Key} == {label.Value}");
+        var selectors = ClusterLabels.MergeSorted(placement.NodeSelector, template.NodeSelector)
+            .Select(label => $"node.labels.{label.Key} == {label.Value}");
 
         // A volume is on one host: a node that moved would start on an empty disk.
-        return !ServicePlan.NeedsDisk(role) ? [.. selectors]
+        return !NodeNames.HasDisk(role) ? [.. selectors]
             : hosts.Count > 0 ? [$"node.hostname == {hosts[number - 1]}", .. selectors]
             : [$"node.labels.{SwarmRules.PlacementLabel(cluster, NodeNames.NameOf(role, number))} == true", .. selectors];
     }
-
-    // A role's own entry replaces the one of the same name for all nodes.
-    private static IEnumerable<KeyValuePair<string, string>> Merge(
-        IReadOnlyDictionary<string, string> all, IReadOnlyDictionary<string, string> own) =>
-        all.Where(entry => !own.ContainsKey(entry.Key)).Concat(own).OrderBy(entry => entry.Key, StringComparer.Ordinal);
 }

@@ -63,9 +63,7 @@ internal sealed record ServicePlan
     /// <summary>Whether the service names the driver <c>json-file</c> and its limits; other drivers refuse those options.</summary>
     public bool LimitsLog { get; init; } = true;
 
-    public bool HasDisk => NeedsDisk(Role);
-
-    public static bool NeedsDisk(string role) => role is NodeNames.Acceptor or NodeNames.Learner;
+    public bool HasDisk => NodeNames.HasDisk(Role);
 
     /// <summary>The labels by which a service, a container or a volume is recognised as a node's.</summary>
     public static OrderedDictionary<string, string> IdentityLabels(string cluster, string role, string node) => new()

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
@@ -10,37 +9,41 @@ namespace Paxos.Swarm;
 /// Finds fields that Swarm cannot honour. It is an error when another field can do the same or the stack would not run, and a warning
 /// otherwise.
 /// </summary>
-internal static class SwarmRules
+internal sealed class SwarmRules(PaxosCluster cluster)
 {
     private const string PlacementRule = "swarm-pin";
     private const string IgnoredRule = "swarm-ignores";
+    private const string DomainsText = "Swarm knows hosts and no other failure domains";
+    private const string PublishText = "spec.publish says how applications come in";
+
+    private readonly FindingList findings = new();
 
     /// <summary>The label of the one host that may run an acceptor or a learner, because its disk is there.</summary>
     public static string PlacementLabel(PaxosCluster cluster, string node) => $"{cluster.Metadata.Name}.{node}";
 
-    public static IReadOnlyList<Finding> Check(PaxosCluster cluster)
+    public IReadOnlyList<Finding> Check()
     {
-        var findings = new FindingList();
-        CheckPlacement(cluster, findings);
-        CheckSelector("spec.placement.nodeSelector", cluster.Spec.Placement.NodeSelector, findings);
-        foreach (var (role, spec) in Roles(cluster.Spec))
+        var spec = cluster.Spec;
+        CheckPlacement();
+        CheckSelector("spec.placement.nodeSelector", spec.Placement.NodeSelector);
+        foreach (var role in NodeNames.AllRoles)
         {
-            CheckSelector($"spec.{role}.podTemplate.nodeSelector", spec.PodTemplate.NodeSelector, findings);
-            PodRules.Check($"spec.{role}.podTemplate", spec.PodTemplate, findings);
+            var template = NodeNames.SpecOf(spec, role).PodTemplate;
+            CheckSelector($"spec.{role}s.podTemplate.nodeSelector", template.NodeSelector);
+            CheckTemplate($"spec.{role}s.podTemplate", template);
         }
 
-        CheckPublished(cluster.Spec.Publish, findings);
-        CheckImage(cluster.Spec.Image, findings);
-        CheckStorage("spec.acceptors.storage", cluster.Spec.Acceptors.Storage, cluster.Spec.Acceptors.Storage.Size, findings);
-        CheckStorage("spec.learners.storage", cluster.Spec.Learners.Storage, cluster.Spec.Learners.Storage.Size, findings);
-        CheckKubernetesOnly(cluster, findings);
+        CheckPublished(spec.Publish);
+        CheckImage(spec.Image);
+        CheckStorage("spec.acceptors.storage", spec.Acceptors.Storage, spec.Acceptors.Storage.Size);
+        CheckStorage("spec.learners.storage", spec.Learners.Storage, spec.Learners.Storage.Size);
+        CheckMetadata(cluster.Metadata);
+        CheckTemplate("spec.podTemplate", spec.PodTemplate);
+        CheckKubernetesOnly(spec);
         return findings.All;
     }
 
-    public static void WarnIgnored(FindingList findings, string path, object value, string lost) =>
-        findings.AddWarning(IgnoredRule, path, $"{path} ({value}) has no effect in Swarm: {lost}.");
-
-    private static void CheckPlacement(PaxosCluster cluster, FindingList findings)
+    private void CheckPlacement()
     {
         var placement = cluster.Spec.Placement;
         if (placement is { AcceptorSpread: Spread.Required, AcceptorNodes.Count: 0 })
@@ -70,10 +73,7 @@ internal static class SwarmRules
         }
     }
 
-    private static IReadOnlyList<(string Name, RoleSpec Spec)> Roles(ClusterSpec spec) =>
-        [("proposers", spec.Proposers), ("acceptors", spec.Acceptors), ("learners", spec.Learners), ("clients", spec.Clients)];
-
-    private static void CheckSelector(string path, IReadOnlyDictionary<string, string> selector, FindingList findings)
+    private void CheckSelector(string path, IReadOnlyDictionary<string, string> selector)
     {
         foreach (var (key, value) in selector)
         {
@@ -88,7 +88,7 @@ internal static class SwarmRules
         }
     }
 
-    private static void CheckPublished(PublishSpec publish, FindingList findings)
+    private void CheckPublished(PublishSpec publish)
     {
         if (publish.ClientFrom is null)
         {
@@ -99,79 +99,76 @@ internal static class SwarmRules
         }
     }
 
-    private static void CheckImage(ImageSpec image, FindingList findings)
+    private void CheckImage(ImageSpec image)
     {
-        if (image.PullPolicy != PullPolicy.IfNotPresent)
-        {
-            WarnIgnored(
-                findings,
-                "spec.image.pullPolicy",
-                image.PullPolicy,
-                "a host pulls the image when it has not the very build that was deployed");
-        }
+        Ignore("spec.image.pullPolicy", Unless(PullPolicy.IfNotPresent, image.PullPolicy),
+            "a host pulls the image when it has not the very build that was deployed");
+        Ignore("spec.image.pullSecrets", Joined(image.PullSecrets),
+            "hosts get the credentials of 'docker login' by 'paxosctl swarm deploy', or by 'docker stack deploy --with-registry-auth'");
+    }
 
-        if (image.PullSecrets.Count > 0)
+    private void CheckStorage(string path, StorageSpec storage, Quantity? size)
+    {
+        Ignore($"{path}.size", size, "a local volume takes what its host's disk has, and nothing keeps that much free");
+        Ignore($"{path}.storageClassName", storage.StorageClassName, "every volume is a local one");
+        Ignore($"{path}.reclaimPolicy", Unless(ReclaimPolicy.Retain, storage.ReclaimPolicy),
+            "'docker stack rm' leaves volumes; 'docker volume rm' on their hosts deletes them");
+    }
+
+    private void CheckMetadata(ClusterMetadata metadata)
+    {
+        Ignore("metadata.namespace", metadata.Namespace, "Swarm has no namespaces; the stack's name keeps clusters apart");
+        Ignore("metadata.labels", Keys(metadata.Labels), "Swarm keeps no resource; podTemplate.labels go on services and containers");
+        Ignore("metadata.annotations", Keys(metadata.Annotations), "Swarm keeps no resource");
+    }
+
+    private void CheckTemplate(string path, PodTemplateSpec template)
+    {
+        Ignore($"{path}.tolerations", template.Tolerations, "hosts have no taints; labels and nodeSelector choose among them");
+        Ignore($"{path}.priorityClassName", template.PriorityClassName, "no container gives way to another");
+        Ignore($"{path}.affinity", template.Affinity, "spec.placement says where nodes run");
+        Ignore($"{path}.securityContext", template.SecurityContext, "a node runs as the image's user, without capabilities");
+        Ignore($"{path}.volumes", template.Volumes, "a node has its own volume only");
+        Ignore($"{path}.volumeMounts", template.VolumeMounts, "a node has its own volume only");
+        Ignore($"{path}.annotations", Keys(template.Annotations), "Swarm has labels only");
+        foreach (var variable in (template.Env?.ToJson().AsArray() ?? []).Where(variable => variable!["valueFrom"] is not null))
         {
-            WarnIgnored(
-                findings,
-                "spec.image.pullSecrets",
-                string.Join(", ", image.PullSecrets),
-                "hosts get the credentials of 'docker login' by 'paxosctl swarm deploy', or by 'docker stack deploy --with-registry-auth'");
+            Ignore($"{path}.env", variable!["name"], "a stack file has no variables with valueFrom; give a value");
         }
     }
 
-    private static void CheckStorage(string path, StorageSpec storage, Quantity? size, FindingList findings)
+    private void CheckKubernetesOnly(ClusterSpec spec)
     {
-        WarnIgnored(findings, $"{path}.size", size!, "a local volume takes what its host's disk has, and nothing keeps that much free");
-        if (storage.StorageClassName is { } name)
-        {
-            WarnIgnored(findings, $"{path}.storageClassName", name, "every volume is a local one");
-        }
+        var service = spec.Clients.Service;
+        Ignore("spec.placement.topologyKey", Unless(new PlacementSpec().TopologyKey, spec.Placement.TopologyKey), DomainsText);
+        Ignore("spec.placement.zoneSpread", spec.Placement.ZoneSpread, DomainsText);
+        Ignore("spec.podUser", spec.PodUser, "a node runs as the image's user");
+        Ignore("spec.network.ipFamilyPolicy", spec.Network.IpFamilyPolicy, "the stack's network has IPv4");
+        Ignore("spec.network.ipFamilies", Joined(spec.Network.IpFamilies), "the stack's network has IPv4");
+        Ignore("spec.clients.service.loadBalancerClass", service.LoadBalancerClass, PublishText);
+        Ignore("spec.clients.service.loadBalancerSourceRanges", Joined(service.LoadBalancerSourceRanges), PublishText);
+        Ignore("spec.clients.service.externalTrafficPolicy", service.ExternalTrafficPolicy, PublishText);
+        Ignore("spec.clients.stopDelaySeconds", Unless(new ClientsSpec().StopDelaySeconds, spec.Clients.StopDelaySeconds),
+            "a client node ends as soon as it is asked to");
+        Ignore("spec.clients.service.annotations", Keys(service.Annotations), "there is no Kubernetes service");
+        Ignore("spec.clients.service.type", Unless(ServiceType.ClusterIP, service.Type), PublishText);
+        Ignore("spec.networkPolicy.enabled", spec.NetworkPolicy.Enabled ? null : "false",
+            "the stack's own network keeps others out all the same");
+        Ignore("spec.paused", spec.Paused ? "true" : null, "nothing watches a stack, so nothing is paused; deploying it changes it");
+    }
 
-        if (storage.ReclaimPolicy == ReclaimPolicy.Delete)
+    /// <summary>Warns that a field has no effect. A field that is not given has the value null and needs no warning.</summary>
+    private void Ignore(string path, object? value, string reason)
+    {
+        if (value is not null)
         {
-            WarnIgnored(
-                findings,
-                $"{path}.reclaimPolicy",
-                storage.ReclaimPolicy,
-                "'docker stack rm' leaves volumes; 'docker volume rm' on their hosts deletes them");
+            findings.AddWarning(IgnoredRule, path, $"{path} ({value}) has no effect in Swarm: {reason}.");
         }
     }
 
-    private static void CheckKubernetesOnly(PaxosCluster cluster, FindingList findings)
-    {
-        var spec = cluster.Spec;
-        if (cluster.Metadata.Namespace is { } name)
-        {
-            WarnIgnored(findings, "metadata.namespace", name, "Swarm has no namespaces; the stack's name keeps clusters apart");
-        }
+    private static object? Unless(object defaultValue, object value) => value.Equals(defaultValue) ? null : value;
 
-        IgnoreKeys("metadata.labels", cluster.Metadata.Labels, "Swarm keeps no resource; podTemplate.labels go on services and containers");
-        IgnoreKeys("metadata.annotations", cluster.Metadata.Annotations, "Swarm keeps no resource");
-        PodRules.Check("spec.podTemplate", spec.PodTemplate, findings);
-        PodRules.CheckCluster(spec, findings);
-        IgnoreKeys("spec.clients.service.annotations", spec.Clients.Service.Annotations, "there is no Kubernetes service");
-        if (spec.Clients.Service.Type != ServiceType.ClusterIP)
-        {
-            WarnIgnored(findings, "spec.clients.service.type", spec.Clients.Service.Type, "spec.publish says how applications come in");
-        }
+    private static string? Joined(IReadOnlyList<string> values) => values.Count > 0 ? string.Join(", ", values) : null;
 
-        if (!spec.NetworkPolicy.Enabled)
-        {
-            WarnIgnored(findings, "spec.networkPolicy.enabled", "false", "the stack's own network keeps others out all the same");
-        }
-
-        if (spec.Paused)
-        {
-            WarnIgnored(findings, "spec.paused", "true", "nothing watches a stack, so nothing is paused; deploying it changes it");
-        }
-
-        void IgnoreKeys(string path, IReadOnlyDictionary<string, string> map, string lost)
-        {
-            if (map.Count > 0)
-            {
-                WarnIgnored(findings, path, string.Join(", ", map.Keys.ToImmutableSortedSet(StringComparer.Ordinal)), lost);
-            }
-        }
-    }
+    private static string? Keys(IReadOnlyDictionary<string, string> map) => Joined([.. map.Keys.Order(StringComparer.Ordinal)]);
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
 using Paxos.ApiServer;
 using Paxos.Operator.Runtime.Watching;
@@ -74,7 +75,7 @@ public sealed class ReflectorTests : IAsyncLifetime
         await _time.RunUntilAsync(Calls("third", isGone: false), Soon);
 
         var metrics = _operator.Services.GetRequiredService<OperatorMetrics>();
-        Assert.Equal(1, metrics.ReadCounter("paxos_operator_watch_restarts_total", "resource=\"widgets.test.dev\",reason=\"expired\""));
+        Assert.Equal(1, CountRestarts(metrics, "expired"));
     }
 
     [Fact]
@@ -113,7 +114,7 @@ public sealed class ReflectorTests : IAsyncLifetime
             await _time.ToNextTimerAsync(Soon);
         }
 
-        var tries = metrics.ReadCounter("paxos_operator_watch_restarts_total", "resource=\"widgets.test.dev\",reason=\"failed\"");
+        var tries = CountRestarts(metrics, "failed");
         await _server.ListenAsync();
 
         Assert.InRange(tries, 4, 10);
@@ -153,4 +154,9 @@ public sealed class ReflectorTests : IAsyncLifetime
 
     private Task<ProbeCall> Calls(string name, bool isGone) =>
         _operator.Script.NextAsync(call => call.Name == name && call.IsGone == isGone);
+
+    private static double CountRestarts(OperatorMetrics metrics, string reason) => metrics.Render().Split('\n')
+        .Select(line => line.Split(' '))
+        .Where(words => words[0] == $"paxos_operator_watch_restarts_total{{resource=\"widgets.test.dev\",reason=\"{reason}\"}}")
+        .Sum(words => double.Parse(words[1], CultureInfo.InvariantCulture));
 }

@@ -48,7 +48,7 @@ internal sealed record StackService(
     public string NamedImage => ImageName.IsId(Image) ? Spec["Labels"]?[ServicePlan.ImageLabel]?.GetValue<string>() ?? Image : Image;
 
     /// <summary>Whether the node has a disk and so must stay on its host.</summary>
-    public bool HasDisk => ServicePlan.NeedsDisk(Role);
+    public bool HasDisk => NodeNames.HasDisk(Role);
 
     /// <summary>The ids of the hosts of all other nodes of the same role.</summary>
     public IReadOnlyCollection<string> HostsOfOthers(IReadOnlyList<StackService> all) =>

@@ -36,7 +36,7 @@ internal static class Kubeconfig
     /// <exception cref="KubeConfigException">A file is not a kubeconfig.</exception>
     public static K8SConfiguration Read(IReadOnlyList<FileInfo> files)
     {
-        var all = files.Select(ReadOne).ToList();
+        var all = files.Select(KubeconfigFile.Read).ToList();
         return new K8SConfiguration
         {
             CurrentContext = all.Select(one => one.CurrentContext).FirstOrDefault(name => !string.IsNullOrEmpty(name)),
@@ -45,33 +45,4 @@ internal static class Kubeconfig
             Users = [.. all.SelectMany(one => one.Users).DistinctBy(user => user.Name)],
         };
     }
-
-    private static K8SConfiguration ReadOne(FileInfo file)
-    {
-        var loaded = KubeconfigFile.Read(file);
-        foreach (var endpoint in loaded.Clusters.Select(cluster => cluster.ClusterEndpoint).OfType<ClusterEndpoint>())
-        {
-            endpoint.CertificateAuthority = ResolvePath(file, endpoint.CertificateAuthority);
-        }
-
-        foreach (var user in loaded.Users.Select(user => user.UserCredentials).OfType<UserCredentials>())
-        {
-            (user.ClientCertificate, user.ClientKey) = (ResolvePath(file, user.ClientCertificate), ResolvePath(file, user.ClientKey));
-            if (user is KubeconfigUser { TokenFile: { } token } own)
-            {
-                own.TokenFile = ResolvePath(file, token);
-            }
-
-            // A command without a folder is found through PATH.
-            if (user.ExternalExecution is { Command: { } command } execution && command.Contains('/', StringComparison.Ordinal))
-            {
-                execution.Command = ResolvePath(file, command);
-            }
-        }
-
-        return loaded;
-    }
-
-    private static string? ResolvePath(FileInfo file, string? path) =>
-        string.IsNullOrEmpty(path) ? path : Path.GetFullPath(path, file.DirectoryName!);
 }

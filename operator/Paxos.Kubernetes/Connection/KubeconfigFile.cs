@@ -12,7 +12,7 @@ namespace Paxos.Kubernetes.Connection;
 /// </summary>
 internal static class KubeconfigFile
 {
-    /// <summary>Reads a file. Relative paths in it stay relative.</summary>
+    /// <summary>Reads a file. Relative paths in it start at its folder.</summary>
     /// <exception cref="KubeConfigException">It is not a kubeconfig.</exception>
     /// <exception cref="IOException">It cannot be read.</exception>
     public static K8SConfiguration Read(FileInfo file)
@@ -34,12 +34,12 @@ internal static class KubeconfigFile
 
         // Like kubectl, it reads the first document only.
         return documents.Documents.Select(document => document.RootNode).FirstOrDefault(root => !FieldReader.IsNull(root)) is { } root
-            ? new FieldReader(file.ToString()).Configuration(root)
+            ? new FieldReader(file).Configuration(root)
             : throw new KubeConfigException($"{file} is empty.");
     }
 
     // A field without a value is null, as if it were missing.
-    private sealed class FieldReader(string file)
+    private sealed class FieldReader(FileInfo file)
     {
         public K8SConfiguration Configuration(YamlNode root) => new()
         {
@@ -59,7 +59,7 @@ internal static class KubeconfigFile
         private KubeconfigCluster? Endpoint(YamlNode? cluster) => cluster is null ? null : new KubeconfigCluster
         {
             Server = Text(cluster, "server"),
-            CertificateAuthority = Text(cluster, "certificate-authority"),
+            CertificateAuthority = ResolvePath(Text(cluster, "certificate-authority")),
             CertificateAuthorityData = Text(cluster, "certificate-authority-data"),
             TlsServerName = Text(cluster, "tls-server-name"),
             SkipTlsVerify = Boolean(cluster, "insecure-skip-tls-verify"),
@@ -68,12 +68,12 @@ internal static class KubeconfigFile
 
         private KubeconfigUser? Credentials(YamlNode? user) => user is null ? null : new KubeconfigUser
         {
-            ClientCertificate = Text(user, "client-certificate"),
+            ClientCertificate = ResolvePath(Text(user, "client-certificate")),
             ClientCertificateData = Text(user, "client-certificate-data"),
-            ClientKey = Text(user, "client-key"),
+            ClientKey = ResolvePath(Text(user, "client-key")),
             ClientKeyData = Text(user, "client-key-data"),
             Token = Text(user, "token"),
-            TokenFile = Text(user, "tokenFile"),
+            TokenFile = ResolvePath(Text(user, "tokenFile")),
             Impersonate = Text(user, "as"),
             UserName = Text(user, "username"),
             Password = Text(user, "password"),
@@ -90,13 +90,18 @@ internal static class KubeconfigFile
         private KubeconfigExecution? Execution(YamlNode? exec) => exec is null ? null : new KubeconfigExecution
         {
             ApiVersion = Text(exec, "apiVersion"),
-            Command = Text(exec, "command"),
+            Command = ResolveCommand(Text(exec, "command")),
             Arguments = List(exec, "args", Scalar),
             EnvironmentVariables = List(exec, "env", Texts),
             InstallHint = Text(exec, "installHint"),
             ProvideClusterInfo = Boolean(exec, "provideClusterInfo"),
             InteractiveMode = Text(exec, "interactiveMode"),
         };
+
+        private string? ResolvePath(string? path) => string.IsNullOrEmpty(path) ? path : Path.GetFullPath(path, file.DirectoryName!);
+
+        // A command without a folder is found through PATH.
+        private string? ResolveCommand(string? command) => command?.Contains('/') == true ? ResolvePath(command) : command;
 
         private Dictionary<string, string> Texts(YamlNode node) =>
             Mapping(node).Children.ToDictionary(pair => Scalar(pair.Key), pair => Scalar(pair.Value));
@@ -147,7 +152,7 @@ internal sealed class KubeconfigCluster : ClusterEndpoint
 internal sealed class KubeconfigUser : UserCredentials
 {
     /// <summary>A file with the token, which may be replaced at any time.</summary>
-    public string? TokenFile { get; set; }
+    public string? TokenFile { get; init; }
 }
 
 /// <summary>A credential program with the field that the client package lacks.</summary>

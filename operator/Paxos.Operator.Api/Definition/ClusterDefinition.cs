@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Api.Yaml;
+using static Paxos.Operator.Api.JsonNodes;
 
 namespace Paxos.Operator.Api.Definition;
 
@@ -82,7 +83,7 @@ public static class ClusterDefinition
         // Without the default, tools that wait for the status would take a new resource for settled.
         status["default"] = new JsonObject { ["observedGeneration"] = -1 };
         var fields = PaxosCluster.Schema;
-        var root = new JsonObject
+        return new JsonObject
         {
             ["description"] = "A strongly consistent key-value store, replicated by Multi-Paxos.",
             ["type"] = "object",
@@ -95,19 +96,10 @@ public static class ClusterDefinition
                 ["spec"] = DefinitionSchema.Build(fields.Find("spec")!.Fields!, fields.Find("spec")!.Description, "spec"),
                 ["status"] = status,
             },
+            ["x-kubernetes-validations"] = DefinitionSchema.Validations(""),
         };
-        DefinitionSchema.AddRules(root, "");
-        return root;
     }
 
-    private static JsonObject Column(string name, string path, string type, string description, bool isWide = false)
-    {
-        var column = new JsonObject { ["name"] = name, ["type"] = type, ["jsonPath"] = path, ["description"] = description };
-        if (isWide)
-        {
-            column["priority"] = 1;
-        }
-
-        return column;
-    }
+    private static JsonObject Column(string name, string path, string type, string description, bool isWide = false) =>
+        Fields(("name", name), ("type", type), ("jsonPath", path), ("description", description), ("priority", isWide ? 1 : null));
 }

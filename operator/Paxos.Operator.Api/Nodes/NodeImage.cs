@@ -1,3 +1,5 @@
+using Paxos.Operator.Api.Resource;
+
 namespace Paxos.Operator.Api.Nodes;
 
 /// <summary>
@@ -25,4 +27,8 @@ public static class NodeImage
 
     /// <summary>Returns the environment variable of a setting, such as <c>PAXOS_WEB_PORT</c> of <c>web-port</c>.</summary>
     public static string VariableOf(string setting) => EnvironmentPrefix + setting.ToUpperInvariant().Replace('-', '_');
+
+    /// <summary>Returns the image's name with its tag, and with its digest where the spec has one.</summary>
+    public static string Reference(ClusterSpec spec) =>
+        $"{spec.Image.Repository}:{spec.Version}{(spec.Image.Digest is { } digest ? $"@{digest}" : "")}";
 }

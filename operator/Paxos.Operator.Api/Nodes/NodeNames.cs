@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
 using System.Globalization;
 using Paxos.Operator.Api.Resource;
 
@@ -14,6 +16,8 @@ public static class NodeNames
 
     public const string Client = "client";
 
+    public static ImmutableArray<string> AllRoles { get; } = [Proposer, Acceptor, Learner, Client];
+
     /// <summary>Returns a node's name, such as <c>acceptor1</c>. Numbers begin at 1.</summary>
     public static string NameOf(string role, int number) => role + number.ToString(CultureInfo.InvariantCulture);
 
@@ -25,4 +29,15 @@ public static class NodeNames
         (Learner, cluster.Spec.Learners.Replicas),
         (Client, cluster.Spec.Clients.Replicas),
     ];
+
+    public static RoleSpec SpecOf(ClusterSpec spec, string role) => role switch
+    {
+        Proposer => spec.Proposers,
+        Acceptor => spec.Acceptors,
+        Learner => spec.Learners,
+        Client => spec.Clients,
+        _ => throw new UnreachableException($"A role '{role}'."),
+    };
+
+    public static bool HasDisk(string role) => role is Acceptor or Learner;
 }

@@ -17,23 +17,32 @@ public static class NodeSettings
     /// defaults does not change the cluster. Settings that nodes of the resource's version do not know are left out, because such a node
     /// would not start with them.
     /// </summary>
-    public static IReadOnlyList<(string Setting, string Value)> For(PaxosCluster cluster)
-    {
-        var values = new List<(string, string)>();
-        Add(cluster.Spec.Consensus);
-        Add(cluster.Spec.Gossip);
-        Add(cluster.Spec.Logging);
-        return values;
+    public static IReadOnlyList<(string Setting, string Value)> For(PaxosCluster cluster) =>
+    [
+        .. from section in new object[] { cluster.Spec.Consensus, cluster.Spec.Gossip, cluster.Spec.Logging }
+           from field in ObjectSchema.Of(section.GetType()).Fields
+           where field.Since.Length == 0 || NodeVersion.IsAtLeast(cluster, field.Since)
+           select (field.NodeSetting!, TextOf(field.ValueIn(section) ?? ValueOfAbsent(field.NodeSetting!, cluster))),
+    ];
 
-        void Add(object section)
-        {
-            var known = ObjectSchema.Of(section.GetType()).Fields.Where(
-                field => field.Since.Length == 0 || NodeVersion.IsAtLeast(cluster, field.Since));
-            foreach (var field in known)
-            {
-                values.Add((field.NodeSetting!, TextOf(field.ValueIn(section) ?? ValueOfAbsent(field.NodeSetting!, cluster))));
-            }
-        }
+    /// <summary>Returns the environment variables of one node: its own settings, then those of <see cref="For"/>.</summary>
+    /// <param name="acceptors">
+    /// Names and hosts. Only the acceptors are listed: gossip finds all other nodes through them, so scaling another role restarts nobody.
+    /// </param>
+    public static IEnumerable<KeyValuePair<string, string>> Variables(
+        PaxosCluster cluster, string role, string listenAddress, string host, IEnumerable<(string Name, string Host)> acceptors)
+    {
+        (string Setting, string? Value)[] settings =
+        [
+            ("role", role),
+            ("listen-address", listenAddress),
+            ("advertise-address", host),
+            ("data", NodeNames.HasDisk(role) ? NodeImage.DataFolder : null),
+            ("acceptors", string.Join(',', acceptors.Select(acceptor => $"{acceptor.Name}={acceptor.Host}:{NodeImage.PeerPort}"))),
+            .. For(cluster),
+        ];
+        return settings.Where(one => one.Value is not null)
+            .Select(one => KeyValuePair.Create(NodeImage.VariableOf(one.Setting), one.Value!));
     }
 
     private static string TextOf(object value) => value is bool truth
@@ -43,4 +52,22 @@ public static class NodeSettings
     private static int ValueOfAbsent(string setting, PaxosCluster cluster) => setting == TrimCopies
         ? Math.Min(TrimCopiesDefault, cluster.Spec.Learners.Replicas)
         : throw new System.Diagnostics.UnreachableException($"The setting {setting} has neither a value nor a default.");
+}
+
+/// <summary>Compares versions of the nodes. A node does not start with a setting that it does not know.</summary>
+public static class NodeVersion
+{
+    /// <summary>The first version that also accepts the address <c>::</c> on hosts without IPv6.</summary>
+    public const string AnyAddress = "0.2.0";
+
+    /// <summary>Whether a cluster's nodes have at least this version. A pre-release counts as its release.</summary>
+    public static bool IsAtLeast(PaxosCluster cluster, string version) =>
+        NumbersOf(cluster.Spec.Version).CompareTo(NumbersOf(version)) >= 0;
+
+    private static (decimal Major, decimal Minor, decimal Patch) NumbersOf(string version)
+    {
+        var numbers = version.Split('-')[0].Split('.').Select(text =>
+            decimal.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0).ToArray();
+        return numbers is [var major, var minor, var patch] ? (major, minor, patch) : default;
+    }
 }

@@ -29,40 +29,27 @@ public static class ApiReader
             },
             ["spec"] = resource["spec"]?.DeepClone(),
         };
-        var nodes = 0;
-        var result = ClusterReader.Read((DocumentMapping)ToDocument(written, ref nodes));
+        var result = ClusterReader.Read((DocumentMapping)ToDocument(written));
         var cluster = result.Cluster ?? new PaxosCluster();
         cluster = cluster with { Metadata = MetadataOf(metadata), Status = StatusJson.Read(resource["status"]) };
         return (cluster, result with { Cluster = result.Cluster is null ? null : cluster });
     }
 
     // The positions are not those of a text. They only keep the findings in the order of the fields.
-    private static DocumentNode ToDocument(JsonNode? node, ref int nodes)
+    private static DocumentNode ToDocument(JsonObject root)
     {
-        var position = new TextPosition(1, ++nodes);
-        switch (node)
+        var nodes = 0;
+        return Convert(root);
+
+        TextPosition Next() => new(1, ++nodes);
+
+        DocumentNode Convert(JsonNode? node) => node switch
         {
-            case JsonObject members:
-                var entries = new List<(DocumentNode, DocumentNode)>();
-                foreach (var (name, value) in members)
-                {
-                    entries.Add((new DocumentScalar(new TextPosition(1, ++nodes), name, IsPlain: false), ToDocument(value, ref nodes)));
-                }
-
-                return new DocumentMapping(position, entries);
-            case JsonArray array:
-                var items = new List<DocumentNode>();
-                foreach (var item in array)
-                {
-                    items.Add(ToDocument(item, ref nodes));
-                }
-
-                return new DocumentSequence(position, items);
-            case JsonValue text when text.GetValueKind() == JsonValueKind.String:
-                return new DocumentScalar(position, text.GetValue<string>(), IsPlain: false);
-            default:
-                return new DocumentScalar(position, node?.ToJsonString() ?? "null", IsPlain: true);
-        }
+            JsonObject members => new DocumentMapping(Next(), [.. members.Select(member => (Convert(member.Key), Convert(member.Value)))]),
+            JsonArray items => new DocumentSequence(Next(), [.. items.Select(Convert)]),
+            _ when node?.GetValueKind() == JsonValueKind.String => new DocumentScalar(Next(), node.GetValue<string>(), IsPlain: false),
+            _ => new DocumentScalar(Next(), node?.ToJsonString() ?? "null", IsPlain: true),
+        };
     }
 
     private static ClusterMetadata MetadataOf(JsonObject metadata) => new()

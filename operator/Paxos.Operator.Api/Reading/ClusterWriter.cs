@@ -15,45 +15,19 @@ public static class ClusterWriter
 
     public static JsonObject ToJson(PaxosCluster cluster) => ToJson(cluster, PaxosCluster.Schema);
 
-    private static JsonObject ToJson(object owner, ObjectSchema schema)
-    {
-        var result = new JsonObject();
-        foreach (var field in schema.Fields)
-        {
-            if (field.ValueIn(owner) is { } value && NodeOf(field, value) is { } node)
-            {
-                result.Add(field.Name, node);
-            }
-        }
+    private static JsonObject ToJson(object owner, ObjectSchema schema) =>
+        JsonNodes.Fields(schema.Fields.Select(field => (field.Name, ToNode(field, field.ValueIn(owner)))));
 
-        return result;
-    }
-
-    private static JsonNode? NodeOf(FieldSchema field, object value)
+    private static JsonNode? ToNode(FieldSchema field, object? value) => value switch
     {
-        switch (field.Type)
-        {
-            case FieldType.Section:
-                var inner = ToJson(value, field.Fields!);
-                return inner.Count == 0 ? null : inner;
-            case FieldType.TextList:
-                var items = (IReadOnlyList<string>)value;
-                return items.Count == 0 ? null : new JsonArray([.. items.Select(item => JsonValue.Create(item))]);
-            case FieldType.TextMap:
-                var map = ((IReadOnlyDictionary<string, string>)value).OrderBy(pair => pair.Key, StringComparer.Ordinal);
-                var entries = new JsonObject(map.Select(pair => KeyValuePair.Create<string, JsonNode?>(pair.Key, pair.Value)));
-                return entries.Count == 0 ? null : entries;
-            case FieldType.PodPart:
-                return ((PodPart)value).ToJson();
-            default:
-                return !field.IsRequired && value.Equals(field.Default) ? null : ScalarOf(value);
-        }
-    }
-
-    private static JsonValue ScalarOf(object value) => value switch
-    {
-        int number => JsonValue.Create(number),
-        bool truth => JsonValue.Create(truth),
-        _ => JsonValue.Create(value.ToString()!),
+        null => null,
+        _ when field.Type == FieldType.Section => ToJson(value, field.Fields!).NullIfEmpty(),
+        IReadOnlyList<string> items => items.ToJsonArray().NullIfEmpty(),
+        IReadOnlyDictionary<string, string> map => map.OrderBy(pair => pair.Key, StringComparer.Ordinal).ToJsonObject().NullIfEmpty(),
+        PodPart part => part.ToJson(),
+        _ when !field.IsRequired && value.Equals(field.Default) => null,
+        int number => number,
+        bool truth => truth,
+        _ => value.ToString(),
     };
 }

@@ -14,6 +14,26 @@ internal sealed class FieldBinder(FindingCollector findings)
 {
     private static readonly Regex KeyForm = TextPatterns.ToRegex(TextPatterns.KeyPattern);
 
+    /// <summary>
+    /// Fields that an API server or kubectl adds. They are ignored, so that the output of <c>kubectl get -o yaml</c> can be read.
+    /// </summary>
+    private static readonly HashSet<string> ServerFields =
+    [
+        "status",
+        "metadata.creationTimestamp",
+        "metadata.deletionGracePeriodSeconds",
+        "metadata.deletionTimestamp",
+        "metadata.finalizers",
+        "metadata.generateName",
+        "metadata.generation",
+        "metadata.managedFields",
+        "metadata.ownerReferences",
+        "metadata.resourceVersion",
+        "metadata.selfLink",
+        "metadata.uid",
+        "metadata.annotations[kubectl.kubernetes.io/last-applied-configuration]",
+    ];
+
     private readonly Dictionary<string, TextPosition> positions = [];
 
     public PaxosCluster Bind(DocumentMapping document)
@@ -23,19 +43,8 @@ internal sealed class FieldBinder(FindingCollector findings)
     }
 
     /// <summary>Returns where a field begins. If it is missing, that is the position of the object that should contain it.</summary>
-    public TextPosition PositionOf(string path)
-    {
-        while (true)
-        {
-            if (positions.TryGetValue(path, out var position))
-            {
-                return position;
-            }
-
-            var dot = path.LastIndexOf('.');
-            path = dot < 0 ? "" : path[..dot];
-        }
-    }
+    public TextPosition PositionOf(string path) =>
+        positions.TryGetValue(path, out var position) ? position : PositionOf(path[..Math.Max(0, path.LastIndexOf('.'))]);
 
     private object BindObject(DocumentMapping mapping, ObjectSchema schema, string path)
     {
@@ -119,7 +128,7 @@ internal sealed class FieldBinder(FindingCollector findings)
             case FieldType.Text when scalar.IsText && !field.Accepts(scalar.Text):
                 return (null, field.Values.Count > 0 ? "enum" : "pattern");
             case FieldType.Text when scalar.IsText:
-                return (field.Enumeration is { } names ? Enum.Parse(names, scalar.Text) : scalar.Text, null);
+                return (field.ValueType.IsEnum ? Enum.Parse(field.ValueType, scalar.Text) : scalar.Text, null);
             default:
                 return (null, "type");
         }
@@ -134,9 +143,8 @@ internal sealed class FieldBinder(FindingCollector findings)
         }
 
         var items = ImmutableArray.CreateBuilder<string>();
-        for (var index = 0; index < sequence.Items.Count; index++)
+        foreach (var (index, item) in sequence.Items.Index())
         {
-            var item = sequence.Items[index];
             if (item is DocumentScalar { IsText: true } scalar && field.Accepts(scalar.Text))
             {
                 items.Add(scalar.Text);

@@ -8,12 +8,12 @@ public sealed class FieldSchema
 {
     private readonly Regex? pattern;
 
-    internal FieldSchema(PropertyInfo property, FieldAttribute field, FieldType type, Type? enumeration, object? fallback)
+    internal FieldSchema(PropertyInfo property, FieldAttribute field, FieldType type, Type valueType, object? fallback)
     {
         Property = property;
         Attribute = field;
         Type = type;
-        Enumeration = enumeration;
+        ValueType = valueType;
         Name = char.ToLowerInvariant(property.Name[0]) + property.Name[1..];
         IsOwnRequired = property.IsDefined(typeof(RequiredAttribute));
         NodeSetting = property.GetCustomAttribute<NodeSettingAttribute>()?.Name;
@@ -26,7 +26,7 @@ public sealed class FieldSchema
         };
         Part = type == FieldType.PodPart ? PodParts.ShapeOf(Name) : null;
         Default = IsOwnRequired || Fields is not null ? null : fallback;
-        Values = enumeration is null ? field.Values : Enum.GetNames(enumeration);
+        Values = valueType.IsEnum ? Enum.GetNames(valueType) : field.Values;
         Pattern = field.Pattern.Length > 0 ? field.Pattern : type == FieldType.Quantity ? Quantity.Pattern : null;
         PatternText = field.Pattern.Length > 0 ? field.PatternText : type == FieldType.Quantity ? Quantity.PatternText : null;
         pattern = Pattern is null ? null : TextPatterns.ToRegex(Pattern);
@@ -91,7 +91,8 @@ public sealed class FieldSchema
 
     internal PropertyInfo Property { get; }
 
-    internal Type? Enumeration { get; }
+    /// <summary>The type of the property, without <see cref="Nullable"/>.</summary>
+    internal Type ValueType { get; }
 
     private FieldAttribute Attribute { get; }
 

@@ -45,19 +45,11 @@ public sealed class ObjectSchema
     internal FieldSchema? Find(string name) => Fields.FirstOrDefault(field => field.Name == name);
 
     // The fields of base types come last, so that a role begins with its own.
-    private static IEnumerable<PropertyInfo> Properties(Type type)
-    {
-        for (var level = type; level is not null && level != typeof(object); level = level.BaseType)
-        {
-            var own = level.GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
-                .Where(property => property.IsDefined(typeof(FieldAttribute)))
-                .OrderBy(property => property.GetCustomAttribute<FieldAttribute>()!.Line);
-            foreach (var property in own)
-            {
-                yield return property;
-            }
-        }
-    }
+    private static IEnumerable<PropertyInfo> Properties(Type? type) => type is null ? [] : type
+        .GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+        .Where(property => property.IsDefined(typeof(FieldAttribute)))
+        .OrderBy(property => property.GetCustomAttribute<FieldAttribute>()!.Line)
+        .Concat(Properties(type.BaseType));
 
     private static FieldSchema FieldOf(PropertyInfo property, object? fallback)
     {
@@ -76,6 +68,6 @@ public sealed class ObjectSchema
             _ when type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>) => FieldType.SectionList,
             _ => FieldType.Section,
         };
-        return new FieldSchema(property, field, kind, type.IsEnum ? type : null, fallback);
+        return new FieldSchema(property, field, kind, type, fallback);
     }
 }

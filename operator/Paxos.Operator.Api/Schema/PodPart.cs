@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using static Paxos.Operator.Api.JsonNodes;
 
 namespace Paxos.Operator.Api.Schema;
 
@@ -15,4 +16,86 @@ public sealed record PodPart
     public JsonNode ToJson() => JsonNode.Parse(json)!;
 
     public override string ToString() => json;
+}
+
+/// <summary>The structure of a value in a part of a pod. The reader and the custom resource definition use it.</summary>
+internal sealed record PodPartShape(PodPartKind Kind)
+{
+    public static PodPartShape Text { get; } = new(PodPartKind.Text);
+
+    public static PodPartShape Number { get; } = new(PodPartKind.Number);
+
+    public static PodPartShape Bool { get; } = new(PodPartKind.Boolean);
+
+    public static PodPartShape Quantity { get; } = new(PodPartKind.Quantity);
+
+    public static PodPartShape Map { get; } = new(PodPartKind.Map);
+
+    /// <summary>The valid texts; empty if any text is valid.</summary>
+    public IReadOnlyList<string> Values { get; private init; } = [];
+
+    /// <summary>The longest list. Without a limit, an API server would estimate the cost of its rules too high and reject them.</summary>
+    public const int ItemsMax = 64;
+
+    /// <summary>The shape of each item of a list.</summary>
+    public PodPartShape? Item { get; private init; }
+
+    /// <summary>The names in an object, each with its shape.</summary>
+    public IReadOnlyList<(string Name, PodPartShape Shape)> Members { get; private init; } = [];
+
+    public IReadOnlyList<string> RequiredNames { get; private init; } = [];
+
+    /// <summary>The rule in words, as the end of "it must be …".</summary>
+    public string Rule => Kind switch
+    {
+        PodPartKind.Text when Values.Count > 0 => $"{string.Join(", ", Values.SkipLast(1))} or {Values[^1]}",
+        PodPartKind.Text => "a text, in quotes where it looks like a number or a truth value",
+        PodPartKind.Number => "a whole number without quotes",
+        PodPartKind.Boolean => "true or false without quotes",
+        PodPartKind.Quantity => Api.Quantity.PatternText,
+        PodPartKind.List => $"a list of at most {ItemsMax} items",
+        PodPartKind.Map => "a mapping of texts to texts",
+        PodPartKind.Members => $"a mapping with {string.Join(", ", Members.Select(member => member.Name))}",
+        _ => throw new System.Diagnostics.UnreachableException($"A kind {Kind}."),
+    };
+
+    public static PodPartShape OneOf(params string[] values) => Text with { Values = values };
+
+    public static PodPartShape ListOf(PodPartShape item) => new(PodPartKind.List) { Item = item };
+
+    public static PodPartShape Of(params (string Name, PodPartShape Shape)[] members) => new(PodPartKind.Members) { Members = members };
+
+    public PodPartShape Requires(params string[] names) => this with { RequiredNames = names };
+
+    /// <summary>Returns the structural schema, without descriptions: Kubernetes' own documentation has them.</summary>
+    public JsonObject ToSchema() => Kind switch
+    {
+        PodPartKind.Number => Fields(("type", "integer"), ("format", "int64")),
+        PodPartKind.Boolean => Fields(("type", "boolean")),
+        PodPartKind.Quantity => Fields(("x-kubernetes-int-or-string", true)),
+        PodPartKind.List => Fields(("type", "array"), ("maxItems", ItemsMax), ("items", Item!.ToSchema())),
+        PodPartKind.Map => Fields(("type", "object"), ("additionalProperties", Text.ToSchema())),
+        PodPartKind.Members => Fields(
+            ("type", "object"),
+            ("required", RequiredNames.ToJsonArray().NullIfEmpty()),
+            ("properties", Fields(Members.Select(member => (member.Name, (JsonNode?)member.Shape.ToSchema()))))),
+        _ => Fields(("type", "string"), ("enum", Values.ToJsonArray().NullIfEmpty())),
+    };
+}
+
+internal enum PodPartKind
+{
+    Text,
+    Number,
+    Boolean,
+
+    /// <summary>A number, or a text with a unit.</summary>
+    Quantity,
+    List,
+
+    /// <summary>Texts by names that the user chooses.</summary>
+    Map,
+
+    /// <summary>Values by names that Kubernetes defines.</summary>
+    Members,
 }

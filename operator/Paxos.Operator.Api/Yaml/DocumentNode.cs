@@ -34,3 +34,9 @@ internal sealed record DocumentMapping(
     public DocumentNode? Find(string name) =>
         Entries.FirstOrDefault(entry => entry.Key is DocumentScalar key && key.Text == name).Value;
 }
+
+/// <summary>A position in a text. Both numbers begin at 1.</summary>
+public readonly record struct TextPosition(long Line, long Column)
+{
+    public override string ToString() => $"line {Line}, column {Column}";
+}

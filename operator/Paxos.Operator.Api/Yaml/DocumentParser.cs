@@ -7,7 +7,7 @@ namespace Paxos.Operator.Api.Yaml;
 /// Parses YAML into <see cref="DocumentNode"/>s. YamlDotNet's own tree stops at the first name that is given twice. This one keeps both
 /// values, so that all mistakes can be reported at once.
 /// </summary>
-internal sealed class DocumentParser
+internal sealed class DocumentParser(TextReader text)
 {
     /// <summary>Far more levels than a resource has. It keeps a text of many brackets from exhausting the stack.</summary>
     private const int DepthMax = 32;
@@ -17,14 +17,9 @@ internal sealed class DocumentParser
     /// </summary>
     private const int NodesMax = 20_000;
 
-    private readonly Parser parser;
+    private readonly Parser parser = new(text);
     private readonly Dictionary<AnchorName, DocumentNode> anchors = [];
     private int nodes;
-
-    private DocumentParser(TextReader text)
-    {
-        parser = new Parser(text);
-    }
 
     /// <summary>Parses the documents of a text.</summary>
     /// <exception cref="YamlException">The text is not YAML, or is too deep or too large. The exception has the position.</exception>

@@ -34,7 +34,7 @@ public static class YamlWriter
         switch (node)
         {
             case JsonObject members:
-                emitter.Emit(new MappingStart(null, null, isImplicit: true, StyleOf(members.Count == 0)));
+                emitter.Emit(new MappingStart(null, null, isImplicit: true, members.Count == 0 ? MappingStyle.Flow : MappingStyle.Block));
                 foreach (var (name, value) in members)
                 {
                     EmitString(name, emitter);
@@ -57,12 +57,10 @@ public static class YamlWriter
                 EmitString(value.GetValue<string>(), emitter);
                 break;
             default:
-                EmitPlain(node?.ToJsonString() ?? "null", emitter);
+                EmitScalar(node?.ToJsonString() ?? "null", plain: true, emitter);
                 break;
         }
     }
-
-    private static MappingStyle StyleOf(bool empty) => empty ? MappingStyle.Flow : MappingStyle.Block;
 
     // Plain strings start with a letter and are not one of YAML's own words. YAML 1.1 has more of these than 1.2.
     private static void EmitString(string text, Emitter emitter)
@@ -72,17 +70,9 @@ public static class YamlWriter
             && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '/' or '.')
             && text.ToLowerInvariant() is not (
                 "y" or "n" or "yes" or "no" or "on" or "off" or "true" or "false" or "null");
-        if (plain)
-        {
-            EmitPlain(text, emitter);
-        }
-        else
-        {
-            emitter.Emit(new Scalar(
-                null, null, text, ScalarStyle.DoubleQuoted, isPlainImplicit: false, isQuotedImplicit: true));
-        }
+        EmitScalar(text, plain, emitter);
     }
 
-    private static void EmitPlain(string text, Emitter emitter) => emitter.Emit(new Scalar(
-        null, null, text, ScalarStyle.Plain, isPlainImplicit: true, isQuotedImplicit: false));
+    private static void EmitScalar(string text, bool plain, Emitter emitter) => emitter.Emit(new Scalar(
+        null, null, text, plain ? ScalarStyle.Plain : ScalarStyle.DoubleQuoted, isPlainImplicit: plain, isQuotedImplicit: !plain));
 }

@@ -53,3 +53,24 @@ public sealed record PlannedWait(string Subject, string Reason, string Message, 
 /// <param name="Reason">One of <see cref="Reasons"/>.</param>
 /// <param name="Message">What it is, and what can be done.</param>
 public sealed record PlannedAdvice(string Reason, string Message);
+
+/// <summary>Collects what the rules of the planner find.</summary>
+internal sealed class PlanBuilder
+{
+    private readonly List<PlannedWait> waits = [];
+
+    public List<PlannedAction> Actions { get; } = [];
+
+    public IReadOnlyList<PlannedWait> Waits => waits;
+
+    public List<PlannedAdvice> Advice { get; } = [];
+
+    /// <summary>Adds a wait, unless there is one with the same subject.</summary>
+    public void AddWait(PlannedWait wait)
+    {
+        if (waits.All(known => known.Subject != wait.Subject))
+        {
+            waits.Add(wait);
+        }
+    }
+}

@@ -46,7 +46,7 @@ public static class DesiredObjects
         objects.Add(Workloads.Shared(cluster, NodeNames.Client, cluster.Spec.Clients.Replicas));
         foreach (var target in objects)
         {
-            AddAppliedHash(target);
+            target.SetAnnotation(ObjectMetadata.AppliedHash, ObjectJson.Hash(ObjectJson.SerializeComparable(target)));
         }
 
         return objects;
@@ -63,19 +63,6 @@ public static class DesiredObjects
         ["kind"] = "List",
         ["items"] = new JsonArray([.. objects.Select(ObjectJson.Serialize)]),
     };
-
-    // Without a claim's spec: only its size can change, and the rule of claims compares that by itself.
-    private static void AddAppliedHash(IKubernetesObject<V1ObjectMeta> target)
-    {
-        var content = ObjectJson.Serialize(target);
-        if (target is V1PersistentVolumeClaim)
-        {
-            content.Remove("spec");
-        }
-
-        target.Metadata.Annotations ??= new Dictionary<string, string>();
-        target.Metadata.Annotations[ObjectMetadata.AppliedHash] = ContentHash.Compute(content);
-    }
 
     private static V1ServiceAccount Account(PaxosCluster cluster) => new()
     {

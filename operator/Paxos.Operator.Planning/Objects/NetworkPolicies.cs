@@ -20,15 +20,12 @@ internal static class NetworkPolicies
         ObjectMetadata.Selector(cluster),
         new V1NetworkPolicyIngressRule
         {
-            FromProperty = [Own(cluster), Operator],
+            FromProperty = [new() { PodSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster) } }, Operator],
             Ports = [Port(NodeImage.PeerPort), Port(NodeImage.WebPort)],
         },
         new V1NetworkPolicyIngressRule
         {
-            FromProperty =
-            [
-                new V1NetworkPolicyPeer { NamespaceSelector = Labelled(ScrapeLabel, "true") },
-            ],
+            FromProperty = [new() { NamespaceSelector = Labelled(ScrapeLabel, "true") }],
             Ports = [Port(NodeImage.WebPort)],
         });
 
@@ -44,11 +41,6 @@ internal static class NetworkPolicies
         // In any namespace.
         NamespaceSelector = new V1LabelSelector(),
         PodSelector = Labelled(NameLabel, ObjectMetadata.FieldManager),
-    };
-
-    private static V1NetworkPolicyPeer Own(PaxosCluster cluster) => new()
-    {
-        PodSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster) },
     };
 
     private static V1LabelSelector Labelled(string key, string value) => new()

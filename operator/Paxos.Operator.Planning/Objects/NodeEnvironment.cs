@@ -25,33 +25,16 @@ internal static class NodeEnvironment
             variables.Add(Field(PodNumber, "metadata.labels['apps.kubernetes.io/pod-index']"));
         }
 
-        Set("role", identity.Role);
-
         // All addresses of both families, because some clusters only have IPv6.
-        Set("listen-address", NodeVersion.IsAtLeast(cluster, NodeVersion.AnyAddress) ? "::" : "0.0.0.0");
-        Set("advertise-address", $"$({PodName}).{ObjectNames.PeerService(cluster)}");
-        if (identity.HasDisk)
-        {
-            Set("data", NodeImage.DataFolder);
-        }
+        var listen = NodeVersion.IsAtLeast(cluster, NodeVersion.AnyAddress) ? "::" : "0.0.0.0";
 
-        Set("acceptors", Acceptors(cluster));
-        foreach (var (setting, value) in NodeSettings.For(cluster))
-        {
-            Set(setting, value);
-        }
-
-        return variables;
-
-        void Set(string setting, string value) => variables.Add(new V1EnvVar { Name = NodeImage.VariableOf(setting), Value = value });
+        // The names are relative, because the cluster's domain need not be cluster.local.
+        var domain = ObjectNames.PeerService(cluster);
+        var acceptors = PodIdentity.ForRole(cluster, NodeNames.Acceptor, cluster.Spec.Acceptors.Replicas)
+            .Select(acceptor => (acceptor.Name, $"{acceptor.Pod}.{domain}"));
+        var settings = NodeSettings.Variables(cluster, identity.Role, listen, $"$({PodName}).{domain}", acceptors);
+        return [.. variables, .. settings.Select(setting => new V1EnvVar { Name = setting.Key, Value = setting.Value })];
     }
-
-    // Only the acceptors, because gossip finds the other nodes through them. So scaling another role restarts no pod. The names are
-    // relative, because the cluster's domain need not be cluster.local.
-    private static string Acceptors(PaxosCluster cluster) => string.Join(
-        ',',
-        PodIdentity.ForRole(cluster, NodeNames.Acceptor, cluster.Spec.Acceptors.Replicas).Select(identity =>
-            $"{identity.Name}={identity.Pod}.{ObjectNames.PeerService(cluster)}:{NodeImage.PeerPort}"));
 
     private static V1EnvVar Field(string name, string path) => new()
     {

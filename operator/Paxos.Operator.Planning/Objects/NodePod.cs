@@ -34,20 +34,15 @@ internal static class NodePod
     /// <param name="identity">An acceptor, or any node of another role, because all of its nodes share a template.</param>
     public static V1PodTemplateSpec Template(PaxosCluster cluster, PodIdentity identity)
     {
-        var extras = new PodExtras(cluster.Spec.PodTemplate, RoleOf(cluster.Spec, identity.Role).PodTemplate);
+        var extras = new PodExtras(cluster.Spec.PodTemplate, NodeNames.SpecOf(cluster.Spec, identity.Role).PodTemplate);
         var labels = ObjectMetadata.Labels(cluster, identity.Role, identity.IsAcceptor ? identity.Name : null);
         labels[ClusterLabels.Version] = cluster.Spec.Version;
-        foreach (var (key, value) in extras.Labels)
-        {
-            labels[key] = value;
-        }
-
         var pod = Pod(cluster, identity, extras);
         var template = new V1PodTemplateSpec
         {
             Metadata = new V1ObjectMeta
             {
-                Labels = labels,
+                Labels = ClusterLabels.Merge(labels, extras.Labels),
                 Annotations = new Dictionary<string, string>(extras.Annotations),
             },
             Spec = pod,
@@ -55,7 +50,7 @@ internal static class NodePod
         template.Metadata.Annotations.TryAdd(
             SafeToEvictAnnotation,
             string.Join(',', pod.Volumes.Where(volume => volume.EmptyDir is not null).Select(volume => volume.Name)));
-        template.Metadata.Annotations[ObjectMetadata.TemplateHash] = ContentHash.Compute(ObjectJson.Serialize(template));
+        template.Metadata.Annotations[ObjectMetadata.TemplateHash] = ObjectJson.Hash(ObjectJson.Serialize(template));
         return template;
     }
 
@@ -99,12 +94,12 @@ internal static class NodePod
     private static V1Container ContainerOf(PaxosCluster cluster, PodIdentity identity, PodExtras extras) => new()
     {
         Name = Container,
-        Image = Image(cluster.Spec),
+        Image = NodeImage.Reference(cluster.Spec),
         ImagePullPolicy = cluster.Spec.Image.PullPolicy.ToString(),
         Args = ["--name", NodeEnvironment.NameOf(identity)],
         Env = [.. NodeEnvironment.Build(cluster, identity), .. extras.Env],
         Ports = Ports(identity),
-        Resources = ResourcesOf(RoleOf(cluster.Spec, identity.Role).Resources),
+        Resources = ResourcesOf(NodeNames.SpecOf(cluster.Spec, identity.Role).Resources),
         SecurityContext = new V1SecurityContext
         {
             AllowPrivilegeEscalation = false,
@@ -127,25 +122,12 @@ internal static class NodePod
         ? null
         : new V1Lifecycle { PreStop = new V1LifecycleHandler { Sleep = new V1SleepAction { Seconds = stopDelay } } };
 
-    private static string Image(ClusterSpec spec)
-    {
-        var tagged = $"{spec.Image.Repository}:{spec.Version}";
-        return spec.Image.Digest is { } digest ? $"{tagged}@{digest}" : tagged;
-    }
-
     private static List<V1ContainerPort> Ports(PodIdentity identity)
     {
-        var ports = new List<V1ContainerPort>
-        {
-            new() { Name = WebPort, ContainerPort = NodeImage.WebPort, Protocol = "TCP" },
-            new() { Name = "peer", ContainerPort = NodeImage.PeerPort, Protocol = "TCP" },
-        };
-        if (identity.Role == NodeNames.Client)
-        {
-            ports.Add(new V1ContainerPort { Name = "client", ContainerPort = NodeImage.ClientPort, Protocol = "TCP" });
-        }
+        List<V1ContainerPort> ports = [Port(WebPort, NodeImage.WebPort), Port("peer", NodeImage.PeerPort)];
+        return identity.Role == NodeNames.Client ? [.. ports, Port("client", NodeImage.ClientPort)] : ports;
 
-        return ports;
+        static V1ContainerPort Port(string name, int number) => new() { Name = name, ContainerPort = number, Protocol = "TCP" };
     }
 
     private static V1Probe Probe(string path, int periodSeconds, int failures) => new()
@@ -156,61 +138,31 @@ internal static class NodePod
         FailureThreshold = failures,
     };
 
-    private static V1ResourceRequirements ResourcesOf(ResourcesSpec resources)
+    private static V1ResourceRequirements ResourcesOf(ResourcesSpec resources) => new()
     {
-        var limits = new Dictionary<string, ResourceQuantity>();
-        Add(limits, "cpu", resources.Limits.Cpu);
-        Add(limits, "memory", resources.Limits.Memory);
-        var requests = new Dictionary<string, ResourceQuantity>();
-        Add(requests, "cpu", resources.Requests.Cpu);
-        Add(requests, "memory", resources.Requests.Memory);
-        return new V1ResourceRequirements { Limits = limits.Count == 0 ? null : limits, Requests = requests };
-
-        static void Add(Dictionary<string, ResourceQuantity> amounts, string what, Quantity? amount)
-        {
-            if (amount is not null)
-            {
-                amounts[what] = new ResourceQuantity(amount.Text);
-            }
-        }
-    }
-
-    private static RoleSpec RoleOf(ClusterSpec spec, string role) => role switch
-    {
-        NodeNames.Proposer => spec.Proposers,
-        NodeNames.Acceptor => spec.Acceptors,
-        NodeNames.Learner => spec.Learners,
-        NodeNames.Client => spec.Clients,
-        _ => throw new System.Diagnostics.UnreachableException($"A role '{role}'."),
+        Limits = Amounts(("cpu", resources.Limits.Cpu), ("memory", resources.Limits.Memory)) is { Count: > 0 } limits ? limits : null,
+        Requests = Amounts(("cpu", resources.Requests.Cpu), ("memory", resources.Requests.Memory)),
     };
 
-    private static List<V1VolumeMount> Mounts(PodIdentity identity)
+    private static Dictionary<string, ResourceQuantity> Amounts(params (string Name, Quantity? Amount)[] amounts) =>
+        amounts.Where(one => one.Amount is not null).ToDictionary(one => one.Name, one => new ResourceQuantity(one.Amount!.Text));
+
+    private static IEnumerable<V1VolumeMount> Mounts(PodIdentity identity)
     {
-        var mounts = new List<V1VolumeMount> { new() { Name = TemporaryVolume, MountPath = "/tmp" } };
+        yield return new() { Name = TemporaryVolume, MountPath = "/tmp" };
         if (identity.HasDisk)
         {
-            mounts.Add(new V1VolumeMount { Name = DataVolume, MountPath = NodeImage.DataFolder });
+            yield return new() { Name = DataVolume, MountPath = NodeImage.DataFolder };
         }
-
-        return mounts;
     }
 
     // Learners' volumes come from the claim template of their StatefulSet, which assigns a claim to each pod.
-    private static List<V1Volume> Volumes(PodIdentity identity)
+    private static IEnumerable<V1Volume> Volumes(PodIdentity identity)
     {
-        var volumes = new List<V1Volume>
-        {
-            new() { Name = TemporaryVolume, EmptyDir = new V1EmptyDirVolumeSource { SizeLimit = new ResourceQuantity("64Mi") } },
-        };
+        yield return new() { Name = TemporaryVolume, EmptyDir = new() { SizeLimit = new ResourceQuantity("64Mi") } };
         if (identity.IsAcceptor)
         {
-            volumes.Add(new V1Volume
-            {
-                Name = DataVolume,
-                PersistentVolumeClaim = new V1PersistentVolumeClaimVolumeSource { ClaimName = identity.Claim },
-            });
+            yield return new() { Name = DataVolume, PersistentVolumeClaim = new() { ClaimName = identity.Claim } };
         }
-
-        return volumes;
     }
 }

@@ -1,10 +1,31 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json.Nodes;
 using k8s;
+using k8s.Models;
 
 namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>Converts objects to JSON. Quantities get the server's form, so that desired and existing objects can be compared.</summary>
 internal static class ObjectJson
 {
+    private const int HashDigits = 16;
+
     public static JsonObject Serialize(object value) => JsonNode.Parse(KubernetesJson.Serialize(value))!.AsObject();
+
+    // Only the size in a claim's spec can change, and the rule of claims compares that by itself.
+    public static JsonObject SerializeComparable(IKubernetesObject<V1ObjectMeta> desired)
+    {
+        var content = ObjectJson.Serialize(desired);
+        if (desired is V1PersistentVolumeClaim)
+        {
+            content.Remove("spec");
+        }
+
+        return content;
+    }
+
+    /// <summary>Returns a short hash that is the same in every process. It depends on the order of the members, which is fixed.</summary>
+    public static string Hash(JsonNode document) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(document.ToJsonString())))[..HashDigits];
 }

@@ -1,5 +1,6 @@
 using k8s.Models;
 using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
@@ -59,12 +60,7 @@ public static class ObjectMetadata
             labels["app.kubernetes.io/component"] = role;
         }
 
-        foreach (var (key, value) in Selector(cluster, role, node))
-        {
-            labels[key] = value;
-        }
-
-        return labels;
+        return labels.Concat(Selector(cluster, role, node)).ToDictionary();
     }
 
     /// <summary>Returns the metadata of an object that is deleted together with the cluster.</summary>
@@ -103,4 +99,22 @@ public static class ObjectMetadata
                 BlockOwnerDeletion = true,
             },
         ];
+}
+
+/// <summary>The names of objects that a cluster has once.</summary>
+public static class ObjectNames
+{
+    /// <summary>Returns the name of the headless service, whose domain has the names of the pods.</summary>
+    public static string PeerService(PaxosCluster cluster) => $"{cluster.Metadata.Name}-peers";
+
+    public static string ClientService(PaxosCluster cluster) => $"{cluster.Metadata.Name}-client";
+
+    public static string ServiceAccount(PaxosCluster cluster) => $"{cluster.Metadata.Name}-node";
+
+    /// <summary>Returns the name of a role's disruption budget and network policy.</summary>
+    public static string ForRole(PaxosCluster cluster, string role) => $"{cluster.Metadata.Name}-{role}";
+
+    /// <summary>Returns the address for applications in Kubernetes.</summary>
+    public static string ClientEndpoint(PaxosCluster cluster) =>
+        $"{ClientService(cluster)}.{cluster.Metadata.Namespace ?? "default"}.svc:{NodeImage.ClientPort}";
 }

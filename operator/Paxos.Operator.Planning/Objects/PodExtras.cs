@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
 
@@ -14,9 +15,9 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
 {
     private readonly V1PodSpec pod = PodOf(all, own);
 
-    public IReadOnlyDictionary<string, string> Labels { get; } = Merged(all.Labels, own.Labels);
+    public IReadOnlyDictionary<string, string> Labels { get; } = ClusterLabels.MergeSorted(all.Labels, own.Labels);
 
-    public IReadOnlyDictionary<string, string> Annotations { get; } = Merged(all.Annotations, own.Annotations);
+    public IReadOnlyDictionary<string, string> Annotations { get; } = ClusterLabels.MergeSorted(all.Annotations, own.Annotations);
 
     public IReadOnlyDictionary<string, string> NodeSelector { get; } = own.NodeSelector;
 
@@ -37,14 +38,16 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
     // The parts have Kubernetes' own form, so its JSON reader converts them.
     private static V1PodSpec PodOf(PodTemplateSpec all, PodTemplateSpec own)
     {
-        var container = new JsonObject { ["name"] = NodePod.Container };
-        var spec = new JsonObject { ["containers"] = new JsonArray(container) };
-        Add(spec, "tolerations", ListOf(all.Tolerations, own.Tolerations, nameOfItem: null));
-        Add(spec, "affinity", MembersOf(all.Affinity, own.Affinity));
-        Add(spec, "securityContext", MembersOf(all.SecurityContext, own.SecurityContext));
-        Add(spec, "volumes", ListOf(all.Volumes, own.Volumes, "name"));
-        Add(container, "env", ListOf(all.Env, own.Env, "name"));
-        Add(container, "volumeMounts", ListOf(all.VolumeMounts, own.VolumeMounts, "mountPath"));
+        var container = JsonNodes.Fields(
+            ("name", NodePod.Container),
+            ("env", ListOf(all.Env, own.Env, "name")),
+            ("volumeMounts", ListOf(all.VolumeMounts, own.VolumeMounts, "mountPath")));
+        var spec = JsonNodes.Fields(
+            ("containers", new JsonArray(container)),
+            ("tolerations", ListOf(all.Tolerations, own.Tolerations, nameOfItem: null)),
+            ("affinity", MembersOf(all.Affinity, own.Affinity)),
+            ("securityContext", MembersOf(all.SecurityContext, own.SecurityContext)),
+            ("volumes", ListOf(all.Volumes, own.Volumes, "name")));
         if (spec.Count == 1 && container.Count == 1)
         {
             // A shortcut for most clusters, because templates are built in every reconciliation.
@@ -52,14 +55,6 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
         }
 
         return KubernetesJson.Deserialize<V1PodSpec>(spec.ToJsonString());
-    }
-
-    private static void Add(JsonObject owner, string name, JsonNode? value)
-    {
-        if (value is not null)
-        {
-            owner[name] = value;
-        }
     }
 
     private static JsonNode? MembersOf(PodPart? all, PodPart? own)
@@ -88,16 +83,4 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
 
     private static List<JsonObject> ItemsOf(PodPart? part) =>
         part is null ? [] : [.. part.ToJson().AsArray().Select(item => item!.AsObject())];
-
-    private static SortedDictionary<string, string> Merged(
-        IReadOnlyDictionary<string, string> all, IReadOnlyDictionary<string, string> own)
-    {
-        var merged = new SortedDictionary<string, string>(all.ToDictionary(), StringComparer.Ordinal);
-        foreach (var (key, value) in own)
-        {
-            merged[key] = value;
-        }
-
-        return merged;
-    }
 }

@@ -27,7 +27,7 @@ public sealed record PodIdentity(string Cluster, string Role, int Number)
 
     public bool IsAcceptor => Role == NodeNames.Acceptor;
 
-    public bool HasDisk => Role is NodeNames.Acceptor or NodeNames.Learner;
+    public bool HasDisk => NodeNames.HasDisk(Role);
 
     /// <summary>The name of its disk's claim; null if it has no disk.</summary>
     public string? Claim => Role switch

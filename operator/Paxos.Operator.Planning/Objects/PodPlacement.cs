@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
@@ -10,16 +11,8 @@ internal static class PodPlacement
     private const string HostLabel = "kubernetes.io/hostname";
     private const string ZoneLabel = "topology.kubernetes.io/zone";
 
-    public static Dictionary<string, string>? SelectorOf(PaxosCluster cluster, PodExtras extras)
-    {
-        var selector = cluster.Spec.Placement.NodeSelector.ToDictionary();
-        foreach (var (key, value) in extras.NodeSelector)
-        {
-            selector[key] = value;
-        }
-
-        return selector.Count == 0 ? null : selector;
-    }
+    public static OrderedDictionary<string, string>? SelectorOf(PaxosCluster cluster, PodExtras extras) =>
+        ClusterLabels.Merge(cluster.Spec.Placement.NodeSelector, extras.NodeSelector) is { Count: > 0 } selector ? selector : null;
 
     /// <summary>Returns the affinity of the resource, with the node's hosts and, for acceptors, the distance from each other.</summary>
     public static V1Affinity? AffinityOf(PaxosCluster cluster, PodIdentity identity, PodExtras extras)
@@ -82,12 +75,7 @@ internal static class PodPlacement
             term.MatchExpressions =
             [
                 .. term.MatchExpressions ?? [],
-                new V1NodeSelectorRequirement
-                {
-                    Key = HostLabel,
-                    OperatorProperty = "In",
-                    Values = [.. hosts.Distinct(StringComparer.Ordinal)],
-                },
+                new() { Key = HostLabel, OperatorProperty = "In", Values = [.. hosts.Distinct()] },
             ];
         }
 

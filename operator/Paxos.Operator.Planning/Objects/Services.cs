@@ -34,7 +34,7 @@ internal static class Services
         var metadata = ObjectMetadata.Owned(cluster, ObjectNames.ClientService(cluster), NodeNames.Client);
         metadata.Annotations = service.Annotations.Count == 0
             ? null
-            : service.Annotations.ToDictionary(pair => pair.Key, pair => pair.Value);
+            : service.Annotations.ToDictionary();
         return new V1Service
         {
             ApiVersion = "v1",
@@ -42,13 +42,7 @@ internal static class Services
             Metadata = metadata,
             Spec = new V1ServiceSpec
             {
-                Type = service.Type switch
-                {
-                    ServiceType.ClusterIP => "ClusterIP",
-                    ServiceType.NodePort => "NodePort",
-                    ServiceType.LoadBalancer => "LoadBalancer",
-                    _ => throw new System.Diagnostics.UnreachableException($"A type {service.Type}."),
-                },
+                Type = service.Type.ToString(),
                 LoadBalancerClass = service.LoadBalancerClass,
                 LoadBalancerSourceRanges = service.LoadBalancerSourceRanges.Count == 0 ? null : [.. service.LoadBalancerSourceRanges],
                 ExternalTrafficPolicy = service.ExternalTrafficPolicy?.ToString(),

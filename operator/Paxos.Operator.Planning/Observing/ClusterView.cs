@@ -14,7 +14,7 @@ public sealed class ClusterView
 {
     private const string Leading = "Leading";
 
-    private ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
+    public ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {
         Cluster = cluster;
         Observed = observed;
@@ -64,8 +64,6 @@ public sealed class ClusterView
     /// <summary>Whether there may be votes: the cluster is formed, or an acceptor runs that does not respond.</summary>
     public bool MayBeFormed => IsFormed || Acceptors.Any(node => node is { IsRunning: true, IsResponding: false });
 
-    public static ClusterView Of(PaxosCluster cluster, ObservedState observed, DateTimeOffset now) => new(cluster, observed, now);
-
     public IEnumerable<NodeView> OfRole(string role) => Nodes.Where(node => node.Identity.Role == role);
 
     /// <summary>Returns the existing StatefulSet of a node; null if there is none.</summary>
@@ -91,16 +89,14 @@ public sealed class ClusterView
     private static List<string> IdsOf(PaxosCluster cluster, ObservedState observed) =>
     [
         .. new[] { cluster.Status.ClusterId }
-            .Concat(observed.Objects.OfType<V1PersistentVolumeClaim>().Where(IsAcceptors).Select(claim => claim.Metadata.Labels
-                .TryGetValue(ObjectMetadata.ClusterIdLabel, out var id) ? id : null))
+            .Concat(observed.Objects.OfType<V1PersistentVolumeClaim>()
+                .Where(claim => claim.GetLabel(ClusterLabels.Role) == NodeNames.Acceptor)
+                .Select(claim => claim.GetLabel(ObjectMetadata.ClusterIdLabel)))
             .Concat(observed.Reports.Where(report => report.Acceptor?.DiskState == "Active").Select(report => report.KnownCluster))
             .OfType<string>()
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),
     ];
-
-    private static bool IsAcceptors(V1PersistentVolumeClaim claim) =>
-        claim.Metadata.Labels?.TryGetValue(ClusterLabels.Role, out var role) == true && role == NodeNames.Acceptor;
 
     private List<NodeView> Join()
     {

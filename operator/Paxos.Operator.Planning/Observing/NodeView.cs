@@ -4,32 +4,21 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>A node: its identity, its pod, its claim and the status that it reports.</summary>
-public sealed class NodeView
+public sealed class NodeView(
+    PodIdentity identity, string desiredTemplate, V1Pod? pod, V1PersistentVolumeClaim? claim, NodeReport? report, bool needsRestart)
 {
     private const string ActiveDisk = "Active";
     private const string BlankDisk = "Blank";
     private const string ReadyCondition = "Ready";
 
-    internal NodeView(
-        PodIdentity identity, string desiredTemplate, V1Pod? pod, V1PersistentVolumeClaim? claim, NodeReport? report, bool needsRestart)
-    {
-        Identity = identity;
-        Pod = pod;
-        Claim = claim;
-        Report = report;
-        NeedsRestart = needsRestart;
-        HasDesiredTemplate = pod?.Metadata.Annotations?.TryGetValue(ObjectMetadata.TemplateHash, out var hash) == true
-            && hash == desiredTemplate;
-    }
+    public PodIdentity Identity => identity;
 
-    public PodIdentity Identity { get; }
+    public V1Pod? Pod { get; } = pod;
 
-    public V1Pod? Pod { get; }
-
-    public V1PersistentVolumeClaim? Claim { get; }
+    public V1PersistentVolumeClaim? Claim => claim;
 
     /// <summary>The status that it reports; null if it does not respond.</summary>
-    public NodeReport? Report { get; }
+    public NodeReport? Report => report;
 
     public bool IsTerminating => Pod?.Metadata.DeletionTimestamp is not null;
 
@@ -55,14 +44,14 @@ public sealed class NodeView
     /// <summary>Whether it is an acceptor that runs and does not report a blank disk.</summary>
     public bool MayVote => Identity.IsAcceptor && IsRunning && Report?.Acceptor?.DiskState != BlankDisk;
 
-    public bool HasDesiredTemplate { get; }
+    public bool HasDesiredTemplate { get; } = pod?.GetAnnotation(ObjectMetadata.TemplateHash) == desiredTemplate;
 
     /// <summary>Whether its disk has grown and the file system can grow only with a new pod.</summary>
     public bool NeedsResize => Claim?.Status?.Conditions?.Any(condition =>
         condition is { Type: "FileSystemResizePending", Status: "True" }) == true;
 
     /// <summary>Whether a user requested a restart after its pod was created.</summary>
-    public bool NeedsRestart { get; }
+    public bool NeedsRestart => needsRestart;
 
     /// <summary>Whether its pod has the desired template and needs no replacement.</summary>
     public bool IsUpdated => HasDesiredTemplate && !NeedsResize && !NeedsRestart;

@@ -203,3 +203,46 @@ public static class ConditionReport
         return waits.Count == 0 ? nothing : shown + more;
     }
 }
+
+/// <summary>Collects conditions. A condition with an unchanged status keeps its transition time.</summary>
+internal sealed class ConditionList(PaxosCluster cluster, DateTimeOffset now)
+{
+    private readonly List<StatusCondition> all = [];
+
+    public IReadOnlyList<StatusCondition> All => all;
+
+    public void Add(string type, bool isTrue, string reason, string message) => Add(type, isTrue ? "True" : "False", reason, message);
+
+    public void Add(string type, string status, string reason, string message)
+    {
+        var before = cluster.Status.Conditions.FirstOrDefault(condition => condition.Type == type);
+        all.Add(new StatusCondition
+        {
+            Type = type,
+            Status = status,
+            Reason = reason,
+            Message = message,
+            ObservedGeneration = cluster.Metadata.Generation,
+            LastTransitionTime = before?.Status == status ? before.LastTransitionTime : now,
+        });
+    }
+}
+
+/// <summary>Whether the cluster serves requests, in a sentence that the nodes report.</summary>
+internal static class ServiceSummary
+{
+    /// <summary>Returns the sentence, such as <c>serves, and 1 may fail</c>; null if no node reports one.</summary>
+    public static string? Find(ClusterView view) =>
+
+        // A node without a connection to the others reports a wrong sentence. The leader has one; without a leader the most frequent
+        // sentence counts.
+        view.Leader?.Report?.Service?.Sentence ?? view.Nodes
+            .Select(node => node.Report?.Service?.Sentence)
+            .OfType<string>()
+            .GroupBy(sentence => sentence)
+            .MaxBy(same => same.Count())?.Key;
+
+    /// <summary>Returns the sentence followed by a message.</summary>
+    public static string PrependTo(ClusterView view, string message) =>
+        Find(view) is { } sentence ? $"The cluster {sentence.TrimEnd('.')}. {message}" : message;
+}

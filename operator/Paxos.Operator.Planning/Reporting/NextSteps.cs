@@ -51,18 +51,6 @@ public static class NextSteps
         [Reasons.SpecRefused] = $"Correct the spec: {Edit}. Nothing is changed until then.",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    /// <summary>Reasons that need no action.</summary>
-    private static readonly FrozenSet<string> ReasonsWithoutSteps = new[]
-    {
-        Reasons.Settling, Reasons.ClaimMissing, Reasons.ClaimChanged, Reasons.ObjectMissing, Reasons.ObjectChanged,
-        Reasons.ObjectNotWanted, Reasons.PodStopped, Reasons.PodStuck, Reasons.FileSystemResize, Reasons.TemplateChanged,
-        Reasons.AllNodesReady, Reasons.NodesNotReady, Reasons.ChangesPending, Reasons.NotFormed, Reasons.QuorumHealthy,
-        Reasons.AllNodesWell, Reasons.SpecAdvice, Reasons.RestartAsked, Reasons.FieldHeld,
-    }.ToFrozenSet(StringComparer.Ordinal);
-
-    /// <summary>Whether this version has the reason.</summary>
-    public static bool IsKnown(string reason) => Texts.ContainsKey(reason) || ReasonsWithoutSteps.Contains(reason);
-
     /// <summary>Returns the advice for a reason; null if no action is needed, or if the reason is of a later version.</summary>
     /// <param name="cluster">The resource, with its namespace and status.</param>
     /// <param name="message">The message with the reason. The commands are for the first pod that it names.</param>
@@ -75,16 +63,11 @@ public static class NextSteps
             : null;
 
     private static string? PodIn(string message, IReadOnlyList<MemberStatus> members) => members
-        .Select(member => (member.Pod, Place: PlaceOf(message, member)))
-        .Where(named => named.Place >= 0)
-        .OrderBy(named => named.Place)
-        .Select(named => named.Pod)
-        .FirstOrDefault();
+        .Select(member => (member.Pod, Mention: FindMention(message, member)))
+        .Where(named => named.Mention.Success)
+        .OrderBy(named => named.Mention.Index)
+        .FirstOrDefault().Pod;
 
-    private static int PlaceOf(string message, MemberStatus member)
-    {
-        var found = Regex.Match(
-            message, $@"(?<![\w-])({Regex.Escape(member.Id)}|{Regex.Escape(member.Pod)})(?![\w-])", RegexOptions.CultureInvariant);
-        return found.Success ? found.Index : -1;
-    }
+    private static Match FindMention(string message, MemberStatus member) =>
+        Regex.Match(message, $@"(?<![\w-])({Regex.Escape(member.Id)}|{Regex.Escape(member.Pod)})(?![\w-])", RegexOptions.CultureInvariant);
 }

@@ -12,6 +12,8 @@ namespace Paxos.Operator.Planning.Reporting;
 /// <summary>Builds the status of a cluster from its view and its plan.</summary>
 public static class StatusReport
 {
+    private const string StalledPhase = "Stalled";
+
     public static ClusterStatus Build(ClusterView view, Plan plan)
     {
         var cluster = view.Cluster;
@@ -20,7 +22,7 @@ public static class StatusReport
         return new ClusterStatus
         {
             ObservedGeneration = cluster.Metadata.Generation,
-            Phase = PhaseReport.Choose(view, plan, conditions),
+            Phase = ChoosePhase(view, plan, conditions),
             ClusterId = cluster.Status.ClusterId ?? (view.ClusterIds is [var id] ? id : null),
             Initialized = view.IsFormed ? true : null,
             Epoch = reports.Count == 0 ? cluster.Status.Epoch : reports.Max(report => report.Epoch),
@@ -45,7 +47,7 @@ public static class StatusReport
         PaxosCluster cluster, IReadOnlyList<Finding> errors, DateTimeOffset now) => cluster.Status with
         {
             ObservedGeneration = cluster.Metadata.Generation,
-            Phase = PhaseReport.Stalled,
+            Phase = StalledPhase,
             Service = null,
             Conditions = ConditionReport.BuildRejected(cluster, errors, now),
         };
@@ -97,15 +99,12 @@ public static class StatusReport
         return status with
         {
             Desired = desired,
-            Current = view.Observed.Pods.Count(pod => RoleOf(pod) == role && pod.Metadata.DeletionTimestamp is null),
+            Current = view.Observed.Pods.Count(pod => pod.GetLabel(ClusterLabels.Role) == role && pod.Metadata.DeletionTimestamp is null),
             Ready = ready,
             Updated = nodes.Count(node => node.HasDesiredTemplate),
             Summary = $"{ready}/{desired}",
         };
     }
-
-    private static string? RoleOf(V1Pod pod) =>
-        pod.Metadata.Labels?.TryGetValue(ClusterLabels.Role, out var role) == true ? role : null;
 
     private static RolloutStatus? RolloutOf(ClusterView view, Plan plan)
     {
@@ -118,4 +117,62 @@ public static class StatusReport
             Waiting = plan.Waits.Count == 0 ? null : plan.Waits[0].Message,
         };
     }
+
+    /// <summary>Returns the most urgent of the phases that apply: the state in one word, for people only.</summary>
+    private static string ChoosePhase(ClusterView view, Plan plan, IReadOnlyList<StatusCondition> conditions)
+    {
+        bool Is(string type, string status = "True") => conditions.Any(condition => condition.Type == type && condition.Status == status);
+
+        return view.Cluster.Metadata.DeletionTimestamp is not null ? "Deleting"
+            : view.Cluster.Spec.Paused ? "Paused"
+            : Is(ConditionReport.Stalled) ? StalledPhase
+            : Is(ConditionReport.Ready) ? "Ready"
+            : conditions.Any(condition => condition.Reason == Reasons.NotFormed) ? "Forming"
+            : Is(ConditionReport.QuorumAvailable, "False") ? "QuorumLost"
+            : Is(ConditionReport.QuorumAvailable, "Unknown") ? "NotHeard"
+            : Is(ConditionReport.Degraded) ? "Degraded"
+            : view.Nodes.Any(node => node.IsOutdated) || plan.Actions.OfType<DeletePod>().Any() ? "Rolling"
+            : "Reconciling";
+    }
+}
+
+/// <summary>Builds the entry of a node in the status.</summary>
+internal static class MemberReport
+{
+    public static MemberStatus Build(ClusterView view, NodeView node) => new()
+    {
+        Id = node.Identity.Name,
+        Role = node.Identity.Role,
+        Pod = node.Identity.Pod,
+        Node = node.Pod?.Spec?.NodeName,
+        Claim = node.Identity.Claim,
+        ClaimUid = node.Claim?.Metadata.Uid,
+        DiskId = DiskOf(node.Report),
+        State = StateOf(node),
+        Reason = string.IsNullOrEmpty(node.Report?.Reason) ? null : node.Report.Reason,
+        Ready = node.IsReady,
+        Updated = node.IsUpdated,
+        Version = node.Report?.Version,
+        Lag = LagOf(view, node),
+    };
+
+    /// <summary>
+    /// Returns how many slots a learner has not applied, up to the highest that any node knows to be chosen; null if the learner does not
+    /// respond.
+    /// </summary>
+    public static long? LagOf(ClusterView view, NodeView node) => node is { Identity.Role: NodeNames.Learner, Report.Learner: { } learner }
+        ? Math.Max(0, view.Nodes.Max(other => other.Report?.ChosenSlot ?? 0) - learner.AppliedTo)
+        : null;
+
+    private static string? DiskOf(NodeReport? report) =>
+        (report?.Acceptor?.DiskId ?? report?.Learner?.DiskId) is { Length: > 0 } id ? id : null;
+
+    private static string StateOf(NodeView node) => node switch
+    {
+        { Pod: null } => "Missing",
+        { IsTerminating: true } => "Terminating",
+        { IsRunning: false } => node.Waiting?.Reason ?? node.Pod!.Status?.Phase ?? "Pending",
+        { Report: null } => "NotHeard",
+        _ => node.Report!.Condition,
+    };
 }

@@ -35,8 +35,7 @@ internal static class Adoption
         new(view.Cluster.Metadata.Name, reason, message, view.Now);
 
     private static int? AcceptorsOf(V1PersistentVolumeClaim? claim) =>
-        claim?.Metadata.Annotations?.TryGetValue(ObjectMetadata.AcceptorsAnnotation, out var text) == true
-        && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+        int.TryParse(claim?.GetAnnotation(ObjectMetadata.AcceptorsAnnotation), NumberStyles.None, null, out var number) ? number : null;
 
     private static bool IsFormed(V1PersistentVolumeClaim? claim) =>
         claim?.Metadata.Labels?.ContainsKey(ObjectMetadata.ClusterIdLabel) == true;

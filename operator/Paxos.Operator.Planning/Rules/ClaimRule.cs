@@ -10,12 +10,12 @@ namespace Paxos.Operator.Planning.Rules;
 /// them grow. After the cluster was formed, a missing claim of an acceptor is not replaced: an empty disk would only hide the loss, and the
 /// old volume can still be restored under the claim's name.
 /// </summary>
-internal sealed class ClaimRule : IPlanRule
+internal static class ClaimRule
 {
     /// <summary>How long a storage system may need to resize a disk.</summary>
     private static readonly TimeSpan GrowthMax = TimeSpan.FromHours(1);
 
-    public void Apply(ClusterView view, PlanBuilder plan)
+    public static void Apply(ClusterView view, PlanBuilder plan)
     {
         var desired = view.Desired.OfType<V1PersistentVolumeClaim>().ToDictionary(claim => claim.Metadata.Name);
         foreach (var node in view.Nodes.Where(node => node.Identity.HasDisk))
@@ -38,7 +38,7 @@ internal sealed class ClaimRule : IPlanRule
             }
             else
             {
-                plan.AddAction(new ApplyObject(desired, IsNew: true, Reasons.ClaimMissing));
+                plan.Actions.Add(new ApplyObject(desired, IsNew: true, Reasons.ClaimMissing));
             }
         }
         else if (node.Claim.Status?.Phase == "Lost")
@@ -81,7 +81,7 @@ internal sealed class ClaimRule : IPlanRule
 
         if (size.ToDecimal() > present.ToDecimal())
         {
-            plan.AddAction(new GrowClaim(desired, Reasons.StorageGrows));
+            plan.Actions.Add(new GrowClaim(desired, Reasons.StorageGrows));
         }
         else if (claim.Status?.Capacity?.TryGetValue("storage", out var capacity) == true && capacity.ToDecimal() < size.ToDecimal())
         {

@@ -30,12 +30,12 @@ internal static class DriftCorrection
             repair.Subject == subject && repair.Content == Repair.ContentOf(desired) && !repair.IsExpired(view.Now));
         if (last?.IsContested == true)
         {
-            plan.AddAdvice(new PlannedAdvice(Reasons.FieldHeld, Describe(subject, difference)));
+            plan.Advice.Add(new PlannedAdvice(Reasons.FieldHeld, Describe(subject, difference)));
         }
 
         if (last is null || view.Now >= last.NextAt)
         {
-            plan.AddAction(new ApplyObject(desired, IsNew: false, last?.IsContested == true ? Reasons.FieldHeld : reason));
+            plan.Actions.Add(new ApplyObject(desired, IsNew: false, last?.IsContested == true ? Reasons.FieldHeld : reason));
             return true;
         }
 

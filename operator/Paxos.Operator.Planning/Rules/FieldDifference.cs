@@ -19,19 +19,7 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
     public static FieldDifference? FindFirst(IKubernetesObject<V1ObjectMeta> desired, IKubernetesObject<V1ObjectMeta> present)
     {
         var live = ObjectJson.Serialize(present);
-        return CompareObjects(Compared(desired), live, FieldOwners.FromManagedFields(live), "");
-    }
-
-    // Only the size in a claim's spec can change, and the rule of claims compares that by itself.
-    private static JsonObject Compared(IKubernetesObject<V1ObjectMeta> desired)
-    {
-        var content = ObjectJson.Serialize(desired);
-        if (desired is V1PersistentVolumeClaim)
-        {
-            content.Remove("spec");
-        }
-
-        return content;
+        return CompareObjects(ObjectJson.SerializeComparable(desired), live, FieldOwners.FromManagedFields(live), "");
     }
 
     private static FieldDifference? Compare(

@@ -9,9 +9,9 @@ namespace Paxos.Operator.Planning.Rules;
 /// Deletes objects that only an earlier spec needed, such as network policies that are disabled now. It never deletes claims, because they
 /// are data, nor StatefulSets, because every cluster needs all roles.
 /// </summary>
-internal sealed class LeftoverRule : IPlanRule
+internal static class LeftoverRule
 {
-    public void Apply(ClusterView view, PlanBuilder plan)
+    public static void Apply(ClusterView view, PlanBuilder plan)
     {
         var desired = view.Desired.Select(target => (target.GetType(), target.Metadata.Name)).ToHashSet();
         var leftovers = view.Observed.Objects
@@ -20,7 +20,7 @@ internal sealed class LeftoverRule : IPlanRule
             .Where(present => !desired.Contains((present.GetType(), present.Metadata.Name)));
         foreach (var leftover in leftovers)
         {
-            plan.AddAction(new DeleteObject(leftover, Reasons.ObjectNotWanted));
+            plan.Actions.Add(new DeleteObject(leftover, Reasons.ObjectNotWanted));
         }
     }
 

@@ -3,13 +3,13 @@ using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
 
-/// <summary>Adds a wait for each node that is not ready, with the reason and the next step for users.</summary>
-internal sealed class NodeWaitRule : IPlanRule
+/// <summary>Adds a wait for each node that is not ready or cannot be removed yet, with the reason and the next step for users.</summary>
+internal static class NodeWaitRule
 {
     /// <summary>The reasons that mean a failure. The others also occur during changes.</summary>
     private static readonly string[] Failures = [Reasons.ImageNotPulled, Reasons.PodCrashes, Reasons.AcceptorBlank];
 
-    public void Apply(ClusterView view, PlanBuilder plan)
+    public static void Apply(ClusterView view, PlanBuilder plan)
     {
         var replaced = plan.Actions.OfType<DeletePod>().Select(action => action.Node).ToHashSet();
 
@@ -24,11 +24,15 @@ internal sealed class NodeWaitRule : IPlanRule
             });
         }
 
+        var deadline = view.UnreadySince + PlannedWait.ProgressDeadline;
         if (view.Leader is null && view.Nodes.All(node => node is { IsReady: true, IsResponding: true }))
         {
-            plan.AddWait(
-                new PlannedWait(
-                    "leader", Reasons.NoLeader, "No proposer reports that it leads.", view.UnreadySince + PlannedWait.ProgressDeadline));
+            plan.AddWait(new PlannedWait("leader", Reasons.NoLeader, "No proposer reports that it leads.", deadline));
+        }
+
+        if (view.Learners.Obstacle is { Length: > 0 } obstacle)
+        {
+            plan.AddWait(new PlannedWait("learners", Reasons.LearnersStay, $"A learner cannot be removed yet: {obstacle}", deadline));
         }
     }
 

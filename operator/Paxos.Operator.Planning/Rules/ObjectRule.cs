@@ -6,12 +6,12 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>Creates missing objects and repairs changed ones. Claims have their own rule.</summary>
-internal sealed class ObjectRule : IPlanRule
+internal static class ObjectRule
 {
     /// <summary>How long Kubernetes may need to delete an object that the cluster needs.</summary>
     private static readonly TimeSpan DeletionMax = TimeSpan.FromMinutes(5);
 
-    public void Apply(ClusterView view, PlanBuilder plan)
+    public static void Apply(ClusterView view, PlanBuilder plan)
     {
         foreach (var desired in view.Desired.Where(target => target is not V1PersistentVolumeClaim))
         {
@@ -19,7 +19,7 @@ internal sealed class ObjectRule : IPlanRule
                 candidate.GetType() == desired.GetType() && candidate.Metadata.Name == desired.Metadata.Name);
             if (present is null)
             {
-                plan.AddAction(new ApplyObject(desired, IsNew: true, Reasons.ObjectMissing));
+                plan.Actions.Add(new ApplyObject(desired, IsNew: true, Reasons.ObjectMissing));
             }
             else if (NodeView.ToUtc(present.Metadata.DeletionTimestamp) is { } deleted)
             {

@@ -9,12 +9,12 @@ namespace Paxos.Operator.Planning.Rules;
 /// nodes. The update pauses while a replaced pod is not ready, so it stops at the first pod of a bad version. A node that was broken before
 /// delays it only for a while. It then replaces every pod that the others can do without, and reports the rest.
 /// </summary>
-internal sealed class RollingUpdateRule : IPlanRule
+internal static class RollingUpdateRule
 {
     /// <summary>A node that has been ready for less time may fail again at once.</summary>
     public static readonly TimeSpan ReadyTimeMin = TimeSpan.FromSeconds(10);
 
-    public void Apply(ClusterView view, PlanBuilder plan)
+    public static void Apply(ClusterView view, PlanBuilder plan)
     {
         if (plan.Actions.OfType<DeletePod>().Any() || !view.Nodes.Any(node => node.IsOutdated) || !CanContinue(view, plan))
         {
@@ -84,12 +84,12 @@ internal sealed class RollingUpdateRule : IPlanRule
     {
         if (next == view.Leader && Successor(view) is { } successor)
         {
-            plan.AddAction(new RequestLeadershipTransfer(
+            plan.Actions.Add(new RequestLeadershipTransfer(
                 next.Identity.Name, next.Identity.Pod, successor.Identity.Name, PodReplacement.ReasonOf(next)));
         }
         else
         {
-            plan.AddAction(PodReplacement.Delete(next, PodReplacement.ReasonOf(next)));
+            plan.Actions.Add(PodReplacement.Delete(next, PodReplacement.ReasonOf(next)));
         }
     }
 

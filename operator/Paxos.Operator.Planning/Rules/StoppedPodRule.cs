@@ -8,18 +8,18 @@ namespace Paxos.Operator.Planning.Rules;
 /// They do no work, and only the desired template can help them. So all are replaced at once, whatever else is wrong. This is how a cluster
 /// recovers when the user reverts a bad spec.
 /// </summary>
-internal sealed class StoppedPodRule : IPlanRule
+internal static class StoppedPodRule
 {
     /// <summary>A new pod may start at any moment, unless the kubelet reports why it cannot.</summary>
     private static readonly TimeSpan StartMax = TimeSpan.FromSeconds(60);
 
-    public void Apply(ClusterView view, PlanBuilder plan)
+    public static void Apply(ClusterView view, PlanBuilder plan)
     {
         foreach (var node in view.Nodes.Where(node => node.IsOutdated && !node.IsRunning && IsStopped(view, node)))
         {
             if (PodReplacement.IsRecreatedAsDesired(view, node))
             {
-                plan.AddAction(PodReplacement.Delete(node, Reasons.PodStopped));
+                plan.Actions.Add(PodReplacement.Delete(node, Reasons.PodStopped));
             }
         }
     }

@@ -8,11 +8,11 @@ namespace Paxos.Operator.Planning.Rules;
 /// not ready may still vote. Short interruptions do not count: during an election no node is ready. Neither does it count that a node does
 /// not respond to the operator, because it may do its work although the network path from the operator is blocked.
 /// </summary>
-internal sealed class StuckPodRule : IPlanRule
+internal static class StuckPodRule
 {
     private static readonly TimeSpan StuckAfter = TimeSpan.FromSeconds(60);
 
-    public void Apply(ClusterView view, PlanBuilder plan)
+    public static void Apply(ClusterView view, PlanBuilder plan)
     {
         if (plan.Actions.OfType<DeletePod>().Any())
         {
@@ -25,7 +25,7 @@ internal sealed class StuckPodRule : IPlanRule
             && !view.OfRole(node.Identity.Role).Any(other => other != node && IsStarting(view, other)));
         if (stuck is not null)
         {
-            plan.AddAction(PodReplacement.Delete(stuck, Reasons.PodStuck));
+            plan.Actions.Add(PodReplacement.Delete(stuck, Reasons.PodStuck));
         }
     }
 

@@ -20,8 +20,7 @@ internal sealed partial class EventRecorder(
     private static readonly TimeSpan RepeatInterval = TimeSpan.FromMinutes(1);
 
     private readonly Lock gate = new();
-    private readonly Dictionary<string, Series> known = [];
-    private readonly Queue<string> oldest = new();
+    private readonly OrderedDictionary<string, Series> known = [];
 
     /// <summary>
     /// Publishes an event, to be called once for each transition. A failed write is only logged, because an event must not fail a
@@ -100,7 +99,12 @@ internal sealed partial class EventRecorder(
         {
             if (!known.TryGetValue(name, out var series))
             {
-                AddSeries(name, series = new Series());
+                if (known.Count >= SeriesMax)
+                {
+                    known.RemoveAt(0);
+                }
+
+                known[name] = series = new Series();
             }
 
             pending = ++series.Pending;
@@ -112,17 +116,6 @@ internal sealed partial class EventRecorder(
 
             return isDue;
         }
-    }
-
-    private void AddSeries(string name, Series series)
-    {
-        if (known.Count >= SeriesMax)
-        {
-            known.Remove(oldest.Dequeue());
-        }
-
-        known[name] = series;
-        oldest.Enqueue(name);
     }
 
     [LoggerMessage(3201, LogLevel.Warning, "The event {Reason} of {Entity} could not be written: {Why}")]

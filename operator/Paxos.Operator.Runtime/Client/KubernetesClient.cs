@@ -24,17 +24,8 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
         await GetAsync(EntityType.Of<TEntity>(), name, @namespace, cancellationToken) is { } found ? Read<TEntity>(found) : null;
 
     /// <summary>Reads an object from the server as JSON; null when it does not exist.</summary>
-    public async Task<JsonObject?> GetAsync(EntityType type, string name, string? @namespace, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await api.SendAsync(new ApiRequest(HttpMethod.Get, type, type.ObjectPath(@namespace, name)), cancellationToken);
-        }
-        catch (ApiServerException e) when (e.IsNotFound)
-        {
-            return null;
-        }
-    }
+    public Task<JsonObject?> GetAsync(EntityType type, string name, string? @namespace, CancellationToken cancellationToken) =>
+        api.SendUnlessMissingAsync(new ApiRequest(HttpMethod.Get, type, type.ObjectPath(@namespace, name)), cancellationToken);
 
     /// <summary>Lists the objects of a kind, page by page.</summary>
     /// <param name="namespace">The namespace; null for all.</param>
@@ -106,9 +97,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
     /// </summary>
     public Task ApplyAsync(IKubernetesObject<V1ObjectMeta> entity, CancellationToken cancellationToken)
     {
-        var type = EntityType.Of(entity.GetType());
         var body = JsonNode.Parse(KubernetesJson.Serialize(entity))!.AsObject();
-        (body["apiVersion"], body["kind"]) = (type.GroupVersion, type.Kind);
         body.Remove("status");
         var metadata = (JsonObject)body["metadata"]!;
         foreach (var name in new[] { "managedFields", "resourceVersion", "uid", "creationTimestamp", "generation", "selfLink" })
@@ -132,11 +121,8 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
         }
 
         // The uid keeps the status off a resource that was deleted and created again under the same name.
-        var type = EntityType.Of(entity.GetType());
         var body = new JsonObject
         {
-            ["apiVersion"] = type.GroupVersion,
-            ["kind"] = type.Kind,
             ["metadata"] = new JsonObject
             {
                 ["name"] = entity.Metadata.Name,
@@ -165,22 +151,15 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
                 ["preconditions"] = conditions,
             },
         };
-        try
-        {
-            leadership.ThrowIfNotLeading();
-            await api.SendAsync(request, cancellationToken);
-            return true;
-        }
-        catch (ApiServerException e) when (e.IsNotFound)
-        {
-            return false;
-        }
+        leadership.ThrowIfNotLeading();
+        return await api.SendUnlessMissingAsync(request, cancellationToken) is not null;
     }
 
     private Task<JsonObject> ApplyAsync(
         IKubernetesObject<V1ObjectMeta> entity, JsonObject body, string subresource, CancellationToken cancellationToken)
     {
         var type = EntityType.Of(entity.GetType());
+        (body["apiVersion"], body["kind"]) = (type.GroupVersion, type.Kind);
         var request = new ApiRequest(HttpMethod.Patch, type, type.ObjectPath(entity) + subresource)
         {
             Query = [("fieldManager", settings.Name), ("force", "true")],

@@ -17,39 +17,29 @@ internal interface IControllerRunner
 /// <summary>
 /// Calls a controller for each key of the queue, and again after failures. At intervals it adds every resource to the queue.
 /// </summary>
-internal sealed partial class ControllerRunner<TEntity> : IControllerRunner
+internal sealed partial class ControllerRunner<TEntity>(
+    IEntityController<TEntity> controller,
+    EntityStore<TEntity> store,
+    ControllerQueue<TEntity> queue,
+    OperatorSettings settings,
+    OperatorMetrics metrics,
+    Leadership leadership,
+    TimeProvider time,
+    ILogger<ControllerRunner<TEntity>> logger) : IControllerRunner
     where TEntity : class, IKubernetesObject<V1ObjectMeta>
 {
     // Plain text logs show the sentence, JSON logs also its parts.
     private static readonly Func<ILogger, string, long?, string, IDisposable?> Scope =
         LoggerMessage.DefineScope<string, long?, string>("{Cluster}, generation {Generation}, call {ReconcileId}");
 
-    private readonly IEntityController<TEntity> controller;
-    private readonly EntityStore<TEntity> store;
-    private readonly ControllerQueue<TEntity> queue;
-    private readonly OperatorSettings settings;
-    private readonly OperatorMetrics metrics;
-    private readonly Leadership leadership;
-    private readonly TimeProvider time;
-    private readonly ILogger logger;
     private readonly string resource = EntityType.Of<TEntity>().Resource;
 
     // Deleted resources that the controller does not know of yet. Entries are added only while leading, so each key is in the queue, too.
     private readonly ConcurrentDictionary<ObjectKey, TEntity> deleted = new();
 
-    /// <summary>Creates the runner and subscribes it to changes of the store.</summary>
-    public ControllerRunner(
-        IEntityController<TEntity> controller,
-        Reflector<TEntity> reflector,
-        ControllerQueue<TEntity> queue,
-        OperatorSettings settings,
-        OperatorMetrics metrics,
-        Leadership leadership,
-        TimeProvider time,
-        ILogger<ControllerRunner<TEntity>> logger)
+    /// <summary>Subscribes the runner to changes of the store, and the metrics to its queue.</summary>
+    public void Subscribe()
     {
-        (this.controller, store, this.queue, this.settings) = (controller, reflector.Store, queue, settings);
-        (this.metrics, this.leadership, this.time, this.logger) = (metrics, leadership, time, logger);
         store.Changed += OnChanged;
         metrics.AddGauge("paxos_operator_queue_depth", $"resource=\"{resource}\"", () => queue.Work.Depth);
         metrics.AddGauge("paxos_operator_failing", $"resource=\"{resource}\"", () => queue.Work.Failing);

@@ -1,4 +1,7 @@
-using System.Diagnostics.CodeAnalysis;
+using System.Collections.Concurrent;
+using System.Threading.Channels;
+using k8s;
+using k8s.Models;
 
 namespace Paxos.Operator.Runtime.Controllers;
 
@@ -10,37 +13,18 @@ namespace Paxos.Operator.Runtime.Controllers;
 internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposable
 {
     private readonly Lock gate = new();
-    private readonly Queue<ObjectKey> due = new();
+    private readonly Channel<ObjectKey> due = Channel.CreateUnbounded<ObjectKey>();
     private readonly HashSet<ObjectKey> dirty = [];
     private readonly HashSet<ObjectKey> processing = [];
     private readonly Dictionary<ObjectKey, DateTimeOffset> delayed = [];
-    private readonly Dictionary<ObjectKey, int> failures = [];
-    private TaskCompletionSource added = New();
+    private readonly ConcurrentDictionary<ObjectKey, int> failures = [];
     private ITimer? timer;
 
     /// <summary>The number of keys that wait for a worker.</summary>
-    public int Depth
-    {
-        get
-        {
-            lock (gate)
-            {
-                return due.Count;
-            }
-        }
-    }
+    public int Depth => due.Reader.Count;
 
     /// <summary>The number of keys whose last call failed.</summary>
-    public int Failing
-    {
-        get
-        {
-            lock (gate)
-            {
-                return failures.Count;
-            }
-        }
-    }
+    public int Failing => failures.Count;
 
     public void Add(ObjectKey key)
     {
@@ -74,24 +58,12 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
     /// <param name="delayMin">The delay that the server requested; null for none.</param>
     public void AddAfterFailure(ObjectKey key, TimeSpan? delayMin = null)
     {
-        TimeSpan delay;
-        lock (gate)
-        {
-            var count = failures[key] = failures.GetValueOrDefault(key) + 1;
-            delay = backoff.After(count, Random.Shared.NextDouble());
-        }
-
+        var delay = backoff.After(failures.AddOrUpdate(key, 1, (_, count) => count + 1), Random.Shared.NextDouble());
         AddAfter(key, delayMin > delay ? delayMin.Value : delay);
     }
 
     /// <summary>Resets the back-off of a key after a success.</summary>
-    public void Forget(ObjectKey key)
-    {
-        lock (gate)
-        {
-            failures.Remove(key);
-        }
-    }
+    public void Forget(ObjectKey key) => failures.TryRemove(key, out _);
 
     /// <summary>
     /// Waits for a due key and returns the one that has waited longest. A delayed addition of the same key is dropped, because the call
@@ -101,18 +73,18 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
     {
         while (true)
         {
-            Task next;
             lock (gate)
             {
-                if (TryTake(out var key))
+                if (due.Reader.TryRead(out var key))
                 {
-                    return key.Value;
+                    dirty.Remove(key);
+                    delayed.Remove(key);
+                    processing.Add(key);
+                    return key;
                 }
-
-                next = added.Task;
             }
 
-            await next.WaitAsync(cancellationToken);
+            await due.Reader.WaitToReadAsync(cancellationToken);
         }
     }
 
@@ -124,8 +96,7 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
             processing.Remove(key);
             if (dirty.Contains(key))
             {
-                due.Enqueue(key);
-                Signal();
+                due.Writer.TryWrite(key);
             }
         }
     }
@@ -139,36 +110,12 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
         }
     }
 
-    private static TaskCompletionSource New() => new(TaskCreationOptions.RunContinuationsAsynchronously);
-
     private void AddDue(ObjectKey key)
     {
         if (dirty.Add(key) && !processing.Contains(key))
         {
-            due.Enqueue(key);
-            Signal();
+            due.Writer.TryWrite(key);
         }
-    }
-
-    private bool TryTake([NotNullWhen(true)] out ObjectKey? key)
-    {
-        key = due.TryDequeue(out var first) ? first : null;
-        if (key is null)
-        {
-            return false;
-        }
-
-        dirty.Remove(first);
-        delayed.Remove(first);
-        processing.Add(first);
-        return true;
-    }
-
-    private void Signal()
-    {
-        var waited = added;
-        added = New();
-        waited.SetResult();
     }
 
     private void SetTimer()
@@ -179,15 +126,8 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
         }
 
         var wait = delayed.Values.Min() - time.GetUtcNow();
-        wait = wait > TimeSpan.Zero ? wait : TimeSpan.Zero;
-        if (timer is null)
-        {
-            timer = time.CreateTimer(_ => MoveDue(), null, wait, Timeout.InfiniteTimeSpan);
-        }
-        else
-        {
-            timer.Change(wait, Timeout.InfiniteTimeSpan);
-        }
+        timer ??= time.CreateTimer(_ => MoveDue(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        timer.Change(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
     }
 
     private void MoveDue()
@@ -204,4 +144,25 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
             SetTimer();
         }
     }
+}
+
+/// <summary>
+/// The work queue of one kind. It takes keys only while this instance leads: a new leader reconciles every resource anyway.
+/// </summary>
+internal sealed class ControllerQueue<TEntity>(OperatorSettings settings, Leadership leadership, TimeProvider time) : IDisposable
+    where TEntity : IKubernetesObject<V1ObjectMeta>
+{
+    public WorkQueue Work { get; } = new(new Backoff(settings.ErrorBackoffBase, settings.ErrorBackoffMax), time);
+
+    public void Add(ObjectKey key) => AddAfter(key, TimeSpan.Zero);
+
+    public void AddAfter(ObjectKey key, TimeSpan delay)
+    {
+        if (leadership.IsLeading)
+        {
+            Work.AddAfter(key, delay);
+        }
+    }
+
+    public void Dispose() => Work.Dispose();
 }

@@ -10,7 +10,6 @@ namespace Paxos.Operator.Runtime.Hosting;
 /// <summary>Serves <c>/livez</c>, <c>/readyz</c> and <c>/metrics</c>.</summary>
 internal sealed class HealthServer(OperatorSettings settings, OperatorMetrics metrics, IEnumerable<IReflector> reflectors) : IHostedService
 {
-    private readonly IReadOnlyList<IReflector> reflectors = [.. reflectors];
     private WebApplication? application;
 
     /// <summary>The address of the server; null while it does not run.</summary>

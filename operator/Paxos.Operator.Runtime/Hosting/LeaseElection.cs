@@ -125,7 +125,7 @@ internal sealed partial class LeaseElection(
             ["metadata"] = new JsonObject { ["name"] = settings.LeaseName, ["namespace"] = settings.Namespace },
         };
         var now = time.GetUtcNow().UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'", CultureInfo.InvariantCulture);
-        var spec = result["spec"] as JsonObject ?? [];
+        var spec = result["spec"] ??= new JsonObject();
         if (lease is null || HolderOf(lease) != settings.Identity)
         {
             spec["acquireTime"] = now;
@@ -135,25 +135,11 @@ internal sealed partial class LeaseElection(
         spec["holderIdentity"] = settings.Identity;
         spec["leaseDurationSeconds"] = (int)settings.LeaseDuration.TotalSeconds;
         spec["renewTime"] = now;
-        if (spec.Parent is null)
-        {
-            result["spec"] = spec;
-        }
-
         return result;
     }
 
-    private async Task<JsonObject?> FindAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await api.SendAsync(new ApiRequest(HttpMethod.Get, Type, Path), cancellationToken);
-        }
-        catch (ApiServerException e) when (e.IsNotFound)
-        {
-            return null;
-        }
-    }
+    private Task<JsonObject?> FindAsync(CancellationToken cancellationToken) =>
+        api.SendUnlessMissingAsync(new ApiRequest(HttpMethod.Get, Type, Path), cancellationToken);
 
     private string Path => Type.ObjectPath(settings.Namespace, settings.LeaseName);
 

@@ -9,42 +9,21 @@ namespace Paxos.Operator.Runtime.Hosting;
 /// Runs an operator: it starts the watches, waits for the lease, and then runs the controllers. To stop, it first ends the controllers and
 /// then releases the lease. When it loses the lease, the process ends, because what it has in memory may be wrong from then on.
 /// </summary>
-internal sealed partial class OperatorHost : BackgroundService
+internal sealed partial class OperatorHost(
+    IEnumerable<IReflector> reflectors,
+    IEnumerable<IControllerRunner> runners,
+    LeaseElection election,
+    Leadership leadership,
+    OperatorSettings settings,
+    OperatorMetrics metrics,
+    TimeProvider time,
+    ExitStatus exitStatus,
+    IHostApplicationLifetime lifetime,
+    ILogger<OperatorHost> logger) : BackgroundService
 {
-    private readonly IReadOnlyList<IReflector> reflectors;
-    private readonly IReadOnlyList<IControllerRunner> runners;
-    private readonly LeaseElection election;
-    private readonly Leadership leadership;
-    private readonly OperatorSettings settings;
-    private readonly TimeProvider time;
-    private readonly ExitStatus exitStatus;
-    private readonly IHostApplicationLifetime lifetime;
-    private readonly ILogger<OperatorHost> logger;
-
-    public OperatorHost(
-        IEnumerable<IReflector> reflectors,
-        IEnumerable<IControllerRunner> runners,
-        LeaseElection election,
-        Leadership leadership,
-        OperatorSettings settings,
-        OperatorMetrics metrics,
-        TimeProvider time,
-        ExitStatus exitStatus,
-        IHostApplicationLifetime lifetime,
-        ILogger<OperatorHost> logger)
-    {
-        (this.reflectors, this.runners, this.election, this.leadership) = ([.. reflectors], [.. runners], election, leadership);
-        (this.settings, this.time, this.exitStatus, this.lifetime, this.logger) = (settings, time, exitStatus, lifetime, logger);
-        metrics.AddGauge("paxos_operator_leader", "", () => leadership.IsLeading ? 1 : 0);
-        foreach (var reflector in this.reflectors)
-        {
-            metrics.AddGauge("paxos_operator_objects", $"resource=\"{reflector.Resource}\"", () => reflector.Count);
-            metrics.AddGauge("paxos_operator_list_age_seconds", $"resource=\"{reflector.Resource}\"", () => reflector.ListAge.TotalSeconds);
-        }
-    }
-
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        AddGauges();
         using var running = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
         var tasks = reflectors.Select(reflector => reflector.RunAsync(running.Token)).ToList();
         var isHolding = false;
@@ -77,6 +56,16 @@ internal sealed partial class OperatorHost : BackgroundService
         }
 
         lifetime.StopApplication();
+    }
+
+    private void AddGauges()
+    {
+        metrics.AddGauge("paxos_operator_leader", "", () => leadership.IsLeading ? 1 : 0);
+        foreach (var reflector in reflectors)
+        {
+            metrics.AddGauge("paxos_operator_objects", $"resource=\"{reflector.Resource}\"", () => reflector.Count);
+            metrics.AddGauge("paxos_operator_list_age_seconds", $"resource=\"{reflector.Resource}\"", () => reflector.ListAge.TotalSeconds);
+        }
     }
 
     private Task AcquireLeadershipAsync(CancellationToken cancellationToken)

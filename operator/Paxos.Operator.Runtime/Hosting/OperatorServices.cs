@@ -62,7 +62,9 @@ internal static class OperatorServices
                 subscribe(provider);
             }
 
-            return ActivatorUtilities.CreateInstance<ControllerRunner<TEntity>>(provider);
+            var runner = ActivatorUtilities.CreateInstance<ControllerRunner<TEntity>>(provider);
+            runner.Subscribe();
+            return runner;
         });
     }
 

@@ -75,7 +75,7 @@ internal sealed class ActionRunner(
                 await probe.TransferLeadershipAsync(leader, transfer.Target, cancellationToken);
                 return true;
             default:
-                throw new UnreachableException($"No rule to do {action.GetType().Name}.");
+                throw new UnreachableException($"Unknown action {action.GetType().Name}.");
         }
     }
 

@@ -54,7 +54,7 @@ internal sealed partial class ClusterController(
 
         cluster = platform.ApplyTo(cluster);
         var observed = await observer.FromCacheAsync(ObjectKey.Of(entity), cancellationToken);
-        var view = ClusterView.Of(cluster, observed, time.GetUtcNow());
+        var view = new ClusterView(cluster, observed, time.GetUtcNow());
         var plan = Planner.Plan(view);
         var (done, failures, retryAfter) = await actions.RunAsync(cluster, observed, plan, cancellationToken);
         await events.PublishActionsAsync(entity, done, cancellationToken);

@@ -14,7 +14,7 @@ namespace Paxos.Operator.Clusters;
 internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider time)
 {
     private readonly ConcurrentDictionary<ObjectKey, IReadOnlyList<Repair>> repairs = new();
-    private readonly ConcurrentDictionary<ObjectKey, ConfirmationState> confirmations = new();
+    private readonly ConcurrentDictionary<ObjectKey, ConfirmationState?> confirmations = new();
 
     /// <summary>
     /// The name of this operator in the status of clusters. It is that of the lease, which all pods of an installation share.
@@ -41,15 +41,7 @@ internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider tim
     public ManagementStep DecideManagement(ObjectKey cluster, string? keptBy)
     {
         var (step, state) = ManagingOperator.Decide(OperatorName, keptBy, confirmations.GetValueOrDefault(cluster), time.GetUtcNow());
-        if (state is null)
-        {
-            confirmations.TryRemove(cluster, out _);
-        }
-        else
-        {
-            confirmations[cluster] = state;
-        }
-
+        confirmations[cluster] = state;
         return step;
     }
 

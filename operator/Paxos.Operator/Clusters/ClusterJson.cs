@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using k8s.KubeConfigModels;
 using k8s.Models;
 using Paxos.Operator.Runtime.Client;
 
@@ -23,7 +22,4 @@ namespace Paxos.Operator.Clusters;
 [JsonSerializable(typeof(Corev1Event))]
 // For fields of any type.
 [JsonSerializable(typeof(JsonElement))]
-// For the response of a credential program (exec in a kubeconfig), and a part of its input.
-[JsonSerializable(typeof(ExecCredentialResponse))]
-[JsonSerializable(typeof(Dictionary<string, bool>))]
 internal sealed partial class ClusterJson : JsonSerializerContext;

@@ -1,6 +1,8 @@
 using k8s;
+using k8s.Models;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Paxos.Operator.Api;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Runtime;
 using Paxos.Operator.Runtime.Hosting;
@@ -24,4 +26,43 @@ internal static class ClusterServices
         services.AddController<ClusterController, ClusterResource>();
         services.AddClusterWatches();
     }
+}
+
+/// <summary>The kinds of objects that a cluster consists of, and how they are watched.</summary>
+internal static class ClusterKinds
+{
+    /// <summary>Selects the objects of all clusters.</summary>
+    public const string Selector = ClusterLabels.Cluster;
+
+    /// <summary>
+    /// Lets changes of a cluster's objects cause calls of its controller. Objects are found by their label and not by their owner, because
+    /// retained claims have none.
+    /// </summary>
+    public static void AddClusterWatches(this IServiceCollection services)
+    {
+        services.AddWatch<ClusterResource, V1Pod>(ClusterOf, Selector, TrimPod);
+        services.AddWatch<ClusterResource, V1StatefulSet>(ClusterOf, Selector, TrimManagedFields);
+        services.AddWatch<ClusterResource, V1PersistentVolumeClaim>(ClusterOf, Selector, TrimManagedFields);
+        services.AddWatch<ClusterResource, V1Service>(ClusterOf, Selector, TrimManagedFields);
+        services.AddWatch<ClusterResource, V1ServiceAccount>(ClusterOf, Selector, TrimManagedFields);
+        services.AddWatch<ClusterResource, V1PodDisruptionBudget>(ClusterOf, Selector, TrimManagedFields);
+        services.AddWatch<ClusterResource, V1NetworkPolicy>(ClusterOf, Selector, TrimManagedFields);
+    }
+
+    /// <summary>Whether an object is in the cluster's namespace and has its label.</summary>
+    public static bool BelongsTo(IKubernetesObject<V1ObjectMeta> candidate, ObjectKey cluster) => ClusterOf(candidate).Contains(cluster);
+
+    // Most objects in the caches are pods, and the hash in their annotations is enough to compare their templates.
+    private static void TrimPod(V1Pod pod)
+    {
+        pod.Spec = new V1PodSpec { NodeName = pod.Spec?.NodeName };
+        pod.Metadata.ManagedFields = null;
+    }
+
+    // The managed fields tell the operator's fields, which it restores, from those that others added. Entries of the status are not needed.
+    private static void TrimManagedFields(IKubernetesObject<V1ObjectMeta> owned) =>
+        owned.Metadata.ManagedFields = owned.Metadata.ManagedFields?.Where(entry => string.IsNullOrEmpty(entry.Subresource)).ToList();
+
+    private static IEnumerable<ObjectKey> ClusterOf(IKubernetesObject<V1ObjectMeta> labelled) =>
+        labelled.GetLabel(ClusterLabels.Cluster) is { } name ? [new ObjectKey(labelled.Namespace() ?? "", name)] : [];
 }

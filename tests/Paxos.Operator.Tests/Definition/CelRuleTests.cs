@@ -17,7 +17,7 @@ public sealed class CelRuleTests
 
     private static readonly string[] Validators =
     [
-        "ClusterRules", "PublishRules", "PlacementRules", "TransitionRules", "PodTemplateRules", "ServiceRules", "CompactionRules",
+        "ClusterRules", "PublishRules", "PlacementRules", "PodTemplateRules", "ServiceRules", "CompactionRules",
     ];
 
     // Rules that only the validator checks, each with the reason.
@@ -67,6 +67,7 @@ public sealed class CelRuleTests
     {
         var cited = Validators
             .Select(type => Path.Combine(Repository.Root, "operator", "Paxos.Operator.Api", "Validation", $"{type}.cs"))
+            .Append(Path.Combine(Folder, "..", "Definition", "TransitionRules.cs"))
             .SelectMany(file => Regex.Matches(File.ReadAllText(file), "(?:AddError|AddWarning)\\(\\s*\"([a-z-]+)\""))
             .Select(match => match.Groups[1].Value)
             .Distinct()

@@ -1,5 +1,4 @@
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Tests.Api;
 
 namespace Paxos.Operator.Tests.Definition;

@@ -12,16 +12,24 @@ public sealed class NextStepTests
         .. typeof(Reasons).GetFields(BindingFlags.Public | BindingFlags.Static).Select(constant => (string)constant.GetRawConstantValue()!),
     ];
 
+    /// <summary>Reasons that need no action.</summary>
+    private static readonly string[] ReasonsWithoutSteps =
+    [
+        Reasons.Settling, Reasons.ClaimMissing, Reasons.ClaimChanged, Reasons.ObjectMissing, Reasons.ObjectChanged,
+        Reasons.ObjectNotWanted, Reasons.PodStopped, Reasons.PodStuck, Reasons.FileSystemResize, Reasons.TemplateChanged,
+        Reasons.AllNodesReady, Reasons.NodesNotReady, Reasons.ChangesPending, Reasons.NotFormed, Reasons.QuorumHealthy,
+        Reasons.AllNodesWell, Reasons.SpecAdvice, Reasons.RestartAsked, Reasons.FieldHeld,
+    ];
+
     public static TheoryData<string> All => [.. Names];
 
     [Theory]
     [MemberData(nameof(All))]
     public void Every_reason_has_a_next_step_or_is_one_that_needs_none(string reason)
     {
-        Assert.True(NextSteps.IsKnown(reason), $"{reason} is in neither table of {nameof(NextSteps)}.");
+        var text = StepFor(reason, "acceptor2 does something.");
 
-        var text = Of(reason, "acceptor2 does something.");
-
+        Assert.Equal(ReasonsWithoutSteps.Contains(reason), text is null);
         Assert.DoesNotContain("{", text ?? "", StringComparison.Ordinal);
         Assert.DoesNotContain("POD", text ?? "", StringComparison.Ordinal);
     }
@@ -38,7 +46,7 @@ public sealed class NextStepTests
         Assert.All(reasons, reason => Assert.Contains(reason, Names));
         Assert.All(
             plan.Waits.Where(wait => wait.Reason != Reasons.Settling),
-            wait => Assert.NotNull(Of(wait.Reason, wait.Message)));
+            wait => Assert.NotNull(StepFor(wait.Reason, wait.Message)));
     }
 
     [Theory]
@@ -46,12 +54,12 @@ public sealed class NextStepTests
     [InlineData("acceptor10 is slow, acceptor2 crashes.", "paxos-acceptor2-0")]
     [InlineData("No node is named.", "POD")]
     public void The_pod_in_a_command_is_the_one_that_the_message_names(string message, string pod) =>
-        Assert.Contains($"kubectl logs {pod} -n prod --previous", Of(Reasons.PodCrashes, message), StringComparison.Ordinal);
+        Assert.Contains($"kubectl logs {pod} -n prod --previous", StepFor(Reasons.PodCrashes, message), StringComparison.Ordinal);
 
     [Fact]
-    public void A_reason_of_a_later_version_has_no_step() => Assert.Null(Of("SomethingNew", ""));
+    public void A_reason_of_a_later_version_has_no_step() => Assert.Null(StepFor("SomethingNew", ""));
 
-    private static string? Of(string reason, string message)
+    private static string? StepFor(string reason, string message)
     {
         var simulation = SimulatedClusters.Settled();
         return NextSteps.For(simulation.Cluster with { Status = simulation.Status() }, reason, message);

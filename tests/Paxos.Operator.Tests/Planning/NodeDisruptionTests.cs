@@ -169,7 +169,7 @@ public sealed class NodeDisruptionTests
 
     private static void CheckQuorum(SimulatedCluster simulation, Plan plan)
     {
-        var view = ClusterView.Of(simulation.Cluster, simulation.Observe(), simulation.Now);
+        var view = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now);
         var taken = plan.Actions.OfType<DeletePod>().Select(delete => delete.Node).ToHashSet();
         Assert.True(
             taken.Count == 0 || view.Acceptors.Count(node => node.IsVoting && !taken.Contains(node.Identity.Name)) >= view.Majority

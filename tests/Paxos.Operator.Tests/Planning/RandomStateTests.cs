@@ -169,7 +169,7 @@ public sealed class RandomStateTests
 
     private static void CheckSafe(SimulatedCluster simulation, DeletePod delete, string what)
     {
-        var view = ClusterView.Of(simulation.Cluster, simulation.Observe(), simulation.Now);
+        var view = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now);
         var node = view.Nodes.Single(candidate => candidate.Identity.Name == delete.Node);
         Assert.True(node.IsOutdated, what);
         if (node.MayVote)
@@ -193,7 +193,7 @@ public sealed class RandomStateTests
 
     private static void CheckOrder(SimulatedCluster simulation, Plan plan, string what)
     {
-        var view = ClusterView.Of(simulation.Cluster, simulation.Observe(), simulation.Now);
+        var view = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now);
         var running = plan.Actions.OfType<DeletePod>().Count(
             delete => view.Nodes.Single(node => node.Identity.Name == delete.Node).IsRunning);
         Assert.True(running <= 1, $"{what}: {running} pods that run are deleted in one pass.");

@@ -73,7 +73,7 @@ internal sealed class SimulatedCluster
     public Plan Plan() => Planner.Plan(Cluster, Observe(), Now);
 
     /// <summary>The status that the planner's finding gives.</summary>
-    public ClusterStatus Status() => StatusReport.Build(ClusterView.Of(Cluster, Observe(), Now), Plan());
+    public ClusterStatus Status() => StatusReport.Build(new ClusterView(Cluster, Observe(), Now), Plan());
 
     /// <summary>Does what is planned.</summary>
     public void Execute(Plan plan)
@@ -192,7 +192,7 @@ internal sealed class SimulatedCluster
         for (var pass = 0; pass < passes; pass++)
         {
             var plan = Plan();
-            Cluster = Cluster with { Status = StatusReport.Build(ClusterView.Of(Cluster, Observe(), Now), plan) };
+            Cluster = Cluster with { Status = StatusReport.Build(new ClusterView(Cluster, Observe(), Now), plan) };
             if (plan.IsSettled && plan.Withheld.Count == 0)
             {
                 return;

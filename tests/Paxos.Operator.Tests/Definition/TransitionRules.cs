@@ -1,9 +1,11 @@
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Api.Validation;
 
-namespace Paxos.Operator.Api.Validation;
+namespace Paxos.Operator.Tests.Definition;
 
-/// <summary>Rules about changes of a spec.</summary>
-public static class TransitionRules
+/// <summary>A model of the CEL rules about changes of a spec. In the product only the API server checks them.</summary>
+internal static class TransitionRules
 {
     /// <summary>
     /// Checks a change between two resources that are each valid by <see cref="ClusterRules"/>. The rules depend on the status of the
