@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using Paxos.Cli.Output;
 
@@ -44,18 +43,16 @@ internal sealed record BenchReport(BenchOptions Options, TimeSpan Elapsed, Bench
         {
             ("OPERATION", $"{Options.Operation.ToString().ToLowerInvariant()}, {Options.Workers} workers, "
                 + $"{Options.ValueBytes} bytes, {Options.Keys} keys"),
-            ("MEASURED", Text($"{Elapsed.TotalSeconds:F1} s")),
-            ("THROUGHPUT", Text($"{OperationsPerSecond:F1} operations/s")),
+            ("MEASURED", $"{Elapsed.TotalSeconds:F1} s"),
+            ("THROUGHPUT", $"{OperationsPerSecond:F1} operations/s"),
         };
         facts.AddRange(Quantiles.Select(quantile => (
             quantile.Name.ToUpperInvariant(),
-            Text($"{Counters.Latencies.Quantile(quantile.Fraction).TotalMilliseconds:F2} ms"))));
-        facts.Add(("MAX", Text($"{Counters.Latencies.Longest.TotalMilliseconds:F2} ms")));
-        facts.Add(("FAILED", Text($"{Counters.Failed}")));
+            $"{Counters.Latencies.Quantile(quantile.Fraction).TotalMilliseconds:F2} ms")));
+        facts.Add(("MAX", $"{Counters.Latencies.Longest.TotalMilliseconds:F2} ms"));
+        facts.Add(("FAILED", $"{Counters.Failed}"));
         facts.AddRange(Counters.Failures.OrderBy(failure => failure.Key)
-            .Select(failure => ($"  {failure.Key}", Text($"{failure.Value}"))));
+            .Select(failure => ($"  {failure.Key}", $"{failure.Value}")));
         Table.WriteFacts(output, facts);
     }
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

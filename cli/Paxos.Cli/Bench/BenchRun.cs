@@ -1,4 +1,3 @@
-using System.Globalization;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Cli.CommandLine;
@@ -44,21 +43,10 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
     private async Task<IReadOnlyList<Endpoint>> ServingEndpointsAsync(CancellationToken cancellationToken)
     {
         var request = new RangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Prefix) };
-        var checks = await Task.WhenAll((await context.FindEndpointsAsync(cancellationToken)).Select(async endpoint =>
-        {
-            using var connection = new StoreConnection([endpoint], context.Timeout);
-            try
-            {
-                await connection.CallAsync(
-                    Effect.None, (channel, call) => channel.Store.RangeAsync(request, call), cancellationToken);
-                return (endpoint, failure: (CommandFailure?)null);
-            }
-            catch (CommandFailure failure)
-            {
-                return (endpoint, failure);
-            }
-        }));
-        var failures = checks.Where(check => check.failure is not null).Select(check => check.failure!).ToArray();
+        var endpoints = await context.FindEndpointsAsync(cancellationToken);
+        var checks = await Task.WhenAll(endpoints.Select(endpoint =>
+            context.TryCallAsync(endpoint, (channel, call) => channel.Store.RangeAsync(request, call), cancellationToken)));
+        var failures = checks.Select(check => check.Failure).OfType<CommandFailure>().ToArray();
         if (failures.Length == checks.Length)
         {
             throw new CommandFailure(
@@ -70,7 +58,7 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
             context.WriteWarning($"{failure.Message} Going on without it.");
         }
 
-        return [.. checks.Where(check => check.failure is null).Select(check => check.endpoint)];
+        return [.. endpoints.Where((_, index) => checks[index].Failure is null)];
     }
 
     private static async Task FillAsync(BenchWorker[] workers, CancellationToken cancellationToken)
@@ -116,9 +104,7 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
                 var elapsed = window.Elapsed.TotalSeconds;
                 var whole = options.Duration.TotalSeconds;
                 var rate = elapsed > 0 ? counters.Latencies.Count / elapsed : 0;
-                var line = string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"\r{elapsed:F0}s of {whole:F0}s  {rate:F0} operations/s  {counters.Failed} failed ");
+                var line = $"\r{elapsed:F0}s of {whole:F0}s  {rate:F0} operations/s  {counters.Failed} failed ";
                 await context.Environment.Error.WriteAsync(line);
             }
         }

@@ -79,18 +79,13 @@ internal sealed class BenchWindow
 internal sealed class BenchCounters
 {
     private readonly ConcurrentDictionary<StatusCode, long> failures = new();
-    private long failed;
 
     public LatencyHistogram Latencies { get; } = new();
 
-    public long Failed => Volatile.Read(ref failed);
+    public long Failed => failures.Values.Sum();
 
     /// <summary>Failures by their gRPC status.</summary>
     public IReadOnlyDictionary<StatusCode, long> Failures => failures;
 
-    public void RecordFailure(StatusCode status)
-    {
-        Interlocked.Increment(ref failed);
-        failures.AddOrUpdate(status, 1, (_, count) => count + 1);
-    }
+    public void RecordFailure(StatusCode status) => failures.AddOrUpdate(status, 1, (_, count) => count + 1);
 }

@@ -21,7 +21,7 @@ internal sealed class LatencyHistogram
     public long Count => buckets.Sum();
 
     /// <summary>The longest latency; zero where none was recorded.</summary>
-    public TimeSpan Longest => FromMicroseconds(longest);
+    public TimeSpan Longest => TimeSpan.FromMicroseconds(longest);
 
     /// <summary>Records a latency. Negative ones count as zero, and ones above three days as three days.</summary>
     public void Record(TimeSpan latency)
@@ -46,15 +46,12 @@ internal sealed class LatencyHistogram
             passed += buckets[index];
             if (passed >= rank)
             {
-                return FromMicroseconds(Math.Min(HighestIn(index), longest));
+                return TimeSpan.FromMicroseconds(Math.Min(HighestIn(index), longest));
             }
         }
 
         return TimeSpan.Zero;
     }
-
-    private static TimeSpan FromMicroseconds(long microseconds) =>
-        TimeSpan.FromTicks(microseconds * TimeSpan.TicksPerMicrosecond);
 
     private static int IndexOf(long microseconds)
     {

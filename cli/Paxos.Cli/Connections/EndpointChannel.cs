@@ -4,6 +4,7 @@ using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Cli.CommandLine;
 using Paxos.Node.Protos;
+using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Connections;
 
@@ -23,7 +24,9 @@ internal sealed class EndpointChannel : IDisposable
     private static readonly TimeSpan PingDelay = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(3);
 
-    private readonly SocketsHttpHandler handler;
+    // The status is read after a request has failed, so the user has already waited.
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(1);
+
     private readonly GrpcChannel channel;
     private readonly TimeSpan connectTimeout;
     private readonly TaskCompletionSource handshake = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -35,7 +38,7 @@ internal sealed class EndpointChannel : IDisposable
     {
         Endpoint = endpoint;
         this.connectTimeout = connectTimeout;
-        handler = new SocketsHttpHandler
+        var handler = new SocketsHttpHandler
         {
             ConnectCallback = (_, cancellationToken) => ConnectAsync(cancellationToken),
             EnableMultipleHttp2Connections = true,
@@ -47,6 +50,7 @@ internal sealed class EndpointChannel : IDisposable
         channel = GrpcChannel.ForAddress(endpoint.Uri, new GrpcChannelOptions
         {
             HttpHandler = handler,
+            DisposeHttpClient = true,
 
             // A range comes in one message, as in etcd's own client.
             MaxReceiveMessageSize = null,
@@ -79,11 +83,26 @@ internal sealed class EndpointChannel : IDisposable
             ? CallFailure.FromException(Endpoint, exception)
             : CallFailure.NotConnected(Endpoint, connectError);
 
-    public void Dispose()
+    /// <summary>
+    /// The end of a sentence, such as <c>does not serve: no majority, …</c>; null where the cluster serves or the node does not tell.
+    /// </summary>
+    public async Task<string?> ReadServiceProblemAsync()
     {
-        channel.Dispose();
-        handler.Dispose();
+        try
+        {
+            var status = await Node.StatusAsync(new(), deadline: DateTime.UtcNow + StatusTimeout);
+            return status.Service is { Sentence.Length: > 0 } service && service.State != "Serves"
+                ? service.Sentence.TrimEnd('.', ' ')
+                : null;
+        }
+        catch (RpcException)
+        {
+            // etcd and older nodes do not know this call, and a hanging node does not answer.
+            return null;
+        }
     }
+
+    public void Dispose() => channel.Dispose();
 
     private async ValueTask<Stream> ConnectAsync(CancellationToken cancellationToken)
     {
@@ -126,4 +145,20 @@ internal sealed class EndpointChannel : IDisposable
             throw;
         }
     }
+}
+
+/// <summary>The services of etcd's API at one endpoint.</summary>
+internal sealed class EtcdServices(GrpcChannel channel)
+{
+    public KV.KVClient Keys { get; } = new(channel);
+
+    public Watch.WatchClient Watches { get; } = new(channel);
+
+    public Lease.LeaseClient Leases { get; } = new(channel);
+
+    public Cluster.ClusterClient Members { get; } = new(channel);
+
+    public Maintenance.MaintenanceClient Maintenance { get; } = new(channel);
+
+    public Restoring.RestoringClient Restoring { get; } = new(channel);
 }

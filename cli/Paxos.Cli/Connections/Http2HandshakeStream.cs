@@ -8,7 +8,7 @@ namespace Paxos.Cli.Connections;
 /// connections even when nothing runs behind it. So a connection counts only after the server's preface, which follows the client's preface
 /// (RFC 9113, section 3.4) and comes before any request: if that fails, no request was sent.
 /// </summary>
-internal sealed class Http2HandshakeStream : UnseekableStream
+internal sealed class Http2HandshakeStream(NetworkStream connection, ReadOnlyMemory<byte> serverPreface) : UnseekableStream
 {
     // This is more than any server's settings. Whatever follows is read later.
     private const int ServerPrefaceBytesMax = 512;
@@ -18,40 +18,24 @@ internal sealed class Http2HandshakeStream : UnseekableStream
 
     private static readonly byte[] ClientPreface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8.ToArray();
 
-    private readonly NetworkStream connection;
-    private ReadOnlyMemory<byte> serverPreface;
     private int clientPrefaceBytesLeft = ClientPreface.Length;
-
-    private Http2HandshakeStream(NetworkStream connection, ReadOnlyMemory<byte> serverPreface)
-    {
-        this.connection = connection;
-        this.serverPreface = serverPreface;
-    }
 
     public override bool CanRead => true;
 
     public override bool CanWrite => true;
 
     /// <summary>Sends the client's preface and waits for the server's.</summary>
-    /// <param name="connection">A new connection; the result owns it, and it is closed after a failure.</param>
+    /// <param name="connection">A new connection; the result owns it. After a failure the caller closes its socket.</param>
     /// <exception cref="IOException">The server closed the connection, or does not speak HTTP/2.</exception>
     public static async Task<Http2HandshakeStream> OpenAsync(NetworkStream connection, CancellationToken cancellationToken)
     {
-        try
-        {
-            await connection.WriteAsync(ClientPreface, cancellationToken);
-            var serverPreface = new byte[ServerPrefaceBytesMax];
-            var length = await connection.ReadAtLeastAsync(serverPreface, FrameHeaderBytes, throwOnEndOfStream: false, cancellationToken);
-            return length == 0 ? throw new IOException("it closed the connection at once")
-                : length < FrameHeaderBytes || serverPreface[FrameTypeOffset] != SettingsFrame
-                    ? throw new IOException("it does not speak gRPC; is it a client port (6001, 6002)")
-                : new Http2HandshakeStream(connection, serverPreface.AsMemory(0, length));
-        }
-        catch
-        {
-            await connection.DisposeAsync();
-            throw;
-        }
+        await connection.WriteAsync(ClientPreface, cancellationToken);
+        var serverPreface = new byte[ServerPrefaceBytesMax];
+        var length = await connection.ReadAtLeastAsync(serverPreface, FrameHeaderBytes, throwOnEndOfStream: false, cancellationToken);
+        return length == 0 ? throw new IOException("it closed the connection at once")
+            : length < FrameHeaderBytes || serverPreface[FrameTypeOffset] != SettingsFrame
+                ? throw new IOException("it does not speak gRPC; is it a client port (6001, 6002)")
+            : new Http2HandshakeStream(connection, serverPreface.AsMemory(0, length));
     }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)

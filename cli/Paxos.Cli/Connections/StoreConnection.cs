@@ -75,13 +75,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
         }
     }
 
-    public void Dispose()
-    {
-        foreach (var channel in channels)
-        {
-            channel?.Dispose();
-        }
-    }
+    public void Dispose() => Array.ForEach(channels, channel => channel?.Dispose());
 
     // A write needs an endpoint that reaches a leader and a majority. Any other request needs one that responds.
     private async Task<int> ChooseEndpointAsync(
@@ -210,7 +204,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
         {
             if (failures[index] is { IsConnected: true, ExitCode: PaxosctlExitCode.Unreachable })
             {
-                service = await ServiceHealthQuery.SendAsync(GetChannel(index));
+                service = await GetChannel(index).ReadServiceProblemAsync();
             }
         }
 
@@ -234,4 +228,14 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
     private static string DescribeEffect(Effect effect, CallFailure[] failures) => effect == Effect.None ? ""
         : Array.Exists(failures, failure => failure.MayHaveHappened) ? " The write may or may not have happened."
         : " Nothing was written.";
+}
+
+/// <summary>Whether a request may be sent again when its response was lost.</summary>
+internal enum Effect
+{
+    /// <summary>The request changes nothing and may be repeated anywhere.</summary>
+    None,
+
+    /// <summary>The request changes the store. It is sent again only when it certainly was not executed.</summary>
+    Changes,
 }

@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 
@@ -28,18 +28,13 @@ internal sealed class DockerCli(string program)
         IReadOnlyList<string> arguments, CancellationToken cancellationToken, string? input = null, TimeSpan? timeout = null)
     {
         var allowed = timeout ?? CommandTimeout;
-        var start = new ProcessStartInfo(program)
+        var start = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             StandardInputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
         };
-        foreach (var argument in arguments)
-        {
-            start.ArgumentList.Add(argument);
-        }
-
         using var process = Start(start);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(allowed);
@@ -59,12 +54,9 @@ internal sealed class DockerCli(string program)
         }
     }
 
-    /// <summary>Runs a command that prints a JSON document.</summary>
-    public async Task<JsonElement> ReadJsonAsync(CancellationToken cancellationToken, params string[] arguments)
-    {
-        using var document = JsonDocument.Parse(await RunAsync(arguments, cancellationToken));
-        return document.RootElement.Clone();
-    }
+    /// <summary>Runs a command that prints a JSON document. Docker prints an empty map as null.</summary>
+    public async Task<JsonNode> ReadJsonAsync(CancellationToken cancellationToken, params string[] arguments) =>
+        JsonNode.Parse(await RunAsync(arguments, cancellationToken)) ?? new JsonObject();
 
     /// <summary>Runs a command that prints a list, one item a line.</summary>
     public async Task<IReadOnlyList<string>> ReadLinesAsync(CancellationToken cancellationToken, params string[] arguments) =>
@@ -74,18 +66,18 @@ internal sealed class DockerCli(string program)
     public async Task CheckManagerAsync(CancellationToken cancellationToken)
     {
         var swarm = await ReadJsonAsync(cancellationToken, "info", "--format", "{{json .Swarm}}");
-        var state = swarm.GetProperty("LocalNodeState").GetString();
+        var state = (string?)swarm["LocalNodeState"];
         if (state != "active")
         {
             throw CommandFailure.Rejected(
                 $"Swarm mode must be active on this host. It is '{state}'. Switch it on: docker swarm init (./run.sh swarm does it).");
         }
 
-        if (!swarm.GetProperty("ControlAvailable").GetBoolean())
+        if ((bool?)swarm["ControlAvailable"] != true)
         {
             throw CommandFailure.Rejected(
                 "This host must be a manager of its swarm. It is a worker. Call this on a manager, or there: docker node promote "
-                + swarm.GetProperty("NodeID").GetString());
+                + (string?)swarm["NodeID"]);
         }
     }
 

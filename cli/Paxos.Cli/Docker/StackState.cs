@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api;
@@ -90,24 +89,21 @@ internal static class StackState
         var tasks = await TasksAsync(docker, stack, cancellationToken);
         return
         [
-            .. services.EnumerateArray()
-                .Select(service => Read(stack, service, tasks))
-                .OrderBy(service => Order(service.Role))
+            .. services.AsArray()
+                .Select(service => Read(stack, service!, tasks))
+                .OrderBy(service => NodeNames.AllRoles.IndexOf(service.Role))
                 .ThenBy(service => service.Node.Length)
                 .ThenBy(service => service.Node, StringComparer.Ordinal),
         ];
     }
 
-    private static int Order(string role) =>
-        Array.IndexOf([NodeNames.Proposer, NodeNames.Acceptor, NodeNames.Learner, NodeNames.Client], role);
-
-    private static StackService Read(string stack, JsonElement service, IReadOnlyDictionary<string, TaskState> tasks)
+    private static StackService Read(string stack, JsonNode service, IReadOnlyDictionary<string, TaskState> tasks)
     {
-        var spec = service.GetProperty("Spec");
-        var name = spec.GetProperty("Name").GetString()!;
-        var labels = spec.GetProperty("Labels");
-        if (!labels.TryGetProperty(ClusterLabels.Cluster, out var cluster) || cluster.GetString() != stack
-            || !labels.TryGetProperty(ClusterLabels.Node, out var node) || !labels.TryGetProperty(ClusterLabels.Role, out var role))
+        var spec = service["Spec"]!.AsObject();
+        var name = (string)spec["Name"]!;
+        var labels = spec["Labels"]!;
+        if ((string?)labels[ClusterLabels.Cluster] != stack
+            || (string?)labels[ClusterLabels.Node] is not { } node || (string?)labels[ClusterLabels.Role] is not { } role)
         {
             throw CommandFailure.Rejected(
                 $"There is a stack '{stack}' that was not made from a PaxosCluster of that name: its service {name} has no label "
@@ -115,26 +111,15 @@ internal static class StackState
         }
 
         var ports = new Dictionary<int, int>();
-        if (spec.TryGetProperty("EndpointSpec", out var endpoint) && endpoint.TryGetProperty("Ports", out var published))
+        foreach (var port in spec["EndpointSpec"]?["Ports"]?.AsArray() ?? [])
         {
-            foreach (var port in published.EnumerateArray())
-            {
-                ports[port.GetProperty("TargetPort").GetInt32()] = port.GetProperty("PublishedPort").GetInt32();
-            }
+            ports[(int)port!["TargetPort"]!] = (int)port["PublishedPort"]!;
         }
 
-        var image = spec.GetProperty("TaskTemplate").GetProperty("ContainerSpec").GetProperty("Image").GetString()!;
-        var updatePaused = service.TryGetProperty("UpdateStatus", out var update) && update.ValueKind == JsonValueKind.Object
-            && update.TryGetProperty("State", out var state) && state.GetString() == "paused";
-        return new StackService(
-            name,
-            node.GetString()!,
-            role.GetString()!,
-            image,
-            JsonObject.Create(spec)!,
-            ports,
-            tasks.GetValueOrDefault(service.GetProperty("ID").GetString()!) ?? TaskState.None,
-            updatePaused);
+        var image = (string)spec["TaskTemplate"]!["ContainerSpec"]!["Image"]!;
+        var task = tasks.GetValueOrDefault((string)service["ID"]!) ?? TaskState.None;
+        var updatePaused = (string?)service["UpdateStatus"]?["State"] == "paused";
+        return new StackService(name, node, role, image, spec, ports, task, updatePaused);
     }
 
     private static async Task<IReadOnlyDictionary<string, TaskState>> TasksAsync(
@@ -146,7 +131,7 @@ internal static class StackState
         var tasks = new Dictionary<string, TaskState>(StringComparer.Ordinal);
         foreach (var line in lines)
         {
-            using var document = JsonDocument.Parse(line);
+            var task = JsonNode.Parse(line)!;
             var service = Text("Name").Split('.')[0];
 
             // The newest task comes first.
@@ -154,7 +139,7 @@ internal static class StackState
                 ? newest with { Restarts = newest.Restarts + 1, Error = newest.Error.Length > 0 ? newest.Error : Text("Error") }
                 : new TaskState(Text("ID"), Text("Node"), Text("Image"), Text("CurrentState"), Text("Error"), Restarts: 0);
 
-            string Text(string property) => document.RootElement.GetProperty(property).GetString() ?? "";
+            string Text(string property) => (string?)task[property] ?? "";
         }
 
         return tasks;

@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace Paxos.Cli.Docker;
 
@@ -35,7 +35,7 @@ internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
     {
         var ids = await docker.ReadLinesAsync(cancellationToken, "node", "ls", "--quiet");
         var nodes = await docker.ReadJsonAsync(cancellationToken, ["node", "inspect", .. ids]);
-        SwarmHost[] all = [.. nodes.EnumerateArray().Select(Read)];
+        SwarmHost[] all = [.. nodes.AsArray().Select(node => Read(node!))];
         return new SwarmHosts([.. all.Where(host => host.IsUp || !all.Any(other => other.IsUp && other.Name == host.Name))]);
     }
 
@@ -48,23 +48,16 @@ internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
     public IReadOnlyCollection<string> AvailableFor(StackService service) =>
         [.. All.Where(host => host is { IsUp: true, AcceptsTasks: true } && host.Satisfies(service.Constraints)).Select(host => host.Id)];
 
-    private static SwarmHost Read(JsonElement node)
-    {
-        var spec = node.GetProperty("Spec");
-        var labels = spec.TryGetProperty("Labels", out var given) && given.ValueKind == JsonValueKind.Object
-            ? given.EnumerateObject().ToDictionary(label => label.Name, label => label.Value.GetString()!, StringComparer.Ordinal)
-            : [];
-        return new SwarmHost(
-            node.GetProperty("ID").GetString()!,
-            Text(node, "Description", "Hostname"),
-            AddressOf(node),
-            Text(node, "Status", "State") == "ready",
-            Text(node, "Spec", "Availability") == "active",
-            labels);
-    }
+    private static SwarmHost Read(JsonNode node) => new(
+        (string)node["ID"]!,
+        Text(node, "Description", "Hostname"),
+        ReadAddress(node),
+        Text(node, "Status", "State") == "ready",
+        Text(node, "Spec", "Availability") == "active",
+        (node["Spec"]?["Labels"] as JsonObject ?? []).ToDictionary(label => label.Key, label => (string)label.Value!));
 
     // A manager may have no address, or only loopback, in its own status. Its address for the other managers can be reached by all hosts.
-    private static string AddressOf(JsonElement node)
+    private static string ReadAddress(JsonNode node)
     {
         var address = Text(node, "Status", "Addr");
         var manager = Text(node, "ManagerStatus", "Addr");
@@ -73,9 +66,5 @@ internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
             : Loopback;
     }
 
-    private static string Text(JsonElement node, string part, string name) =>
-        node.TryGetProperty(part, out var found) && found.ValueKind == JsonValueKind.Object
-            && found.TryGetProperty(name, out var text) && text.ValueKind == JsonValueKind.String
-                ? text.GetString()!
-                : "";
+    private static string Text(JsonNode node, string part, string name) => (string?)node[part]?[name] ?? "";
 }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
@@ -49,8 +48,7 @@ internal static class AlarmVerb
         {
             foreach (var alarm in response.Alarms)
             {
-                printer.Output.WriteLine(string.Create(
-                    CultureInfo.InvariantCulture, $"memberID:{alarm.MemberID} alarm:{NameOf(alarm)} "));
+                printer.Output.WriteLine($"memberID:{alarm.MemberID} alarm:{NameOf(alarm)} ");
             }
         },
         fields =>

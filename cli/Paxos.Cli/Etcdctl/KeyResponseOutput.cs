@@ -1,3 +1,4 @@
+using Google.Protobuf;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos.Etcd;
 
@@ -6,71 +7,77 @@ namespace Paxos.Cli.Etcdctl;
 /// <summary>Prints responses to reads, writes and deletions, also within a transaction.</summary>
 internal static class KeyResponseOutput
 {
-    public static void Write(EtcdctlPrinter printer, RangeResponse response, bool valueOnly = false)
+    public static void Print(EtcdctlPrinter printer, IMessage response, bool valueOnly = false) =>
+        printer.Print(response, () => Write(printer, response, valueOnly), fields => Add(fields, response));
+
+    /// <summary>Prints each key and its value on separate lines. Missing pairs are skipped.</summary>
+    public static void WritePairs(EtcdctlPrinter printer, IEnumerable<KeyValue?> pairs, bool valueOnly = false)
     {
-        foreach (var pair in response.Kvs)
+        foreach (var pair in pairs.OfType<KeyValue>())
         {
-            WritePair(printer, pair, valueOnly);
+            if (!valueOnly)
+            {
+                printer.WriteBytes(pair.Key);
+            }
+
+            printer.WriteBytes(pair.Value);
         }
     }
 
-    public static void Write(EtcdctlPrinter printer, PutResponse response)
+    private static void Write(EtcdctlPrinter printer, IMessage response, bool valueOnly)
     {
-        printer.Output.WriteLine("OK");
-        if (response.PrevKv is { } previous)
+        switch (response)
         {
-            WritePair(printer, previous);
+            case RangeResponse range:
+                WritePairs(printer, range.Kvs, valueOnly);
+                break;
+            case PutResponse put:
+                printer.Output.WriteLine("OK");
+                WritePairs(printer, [put.PrevKv]);
+                break;
+            case DeleteRangeResponse deletion:
+                printer.Output.WriteLine(deletion.Deleted);
+                WritePairs(printer, deletion.PrevKvs);
+                break;
+            case TxnResponse transaction:
+                printer.Output.WriteLine(transaction.Succeeded ? "SUCCESS" : "FAILURE");
+                foreach (var part in Parts(transaction))
+                {
+                    printer.Output.WriteLine();
+                    Write(printer, part, valueOnly);
+                }
+
+                break;
         }
     }
 
-    public static void Write(EtcdctlPrinter printer, DeleteRangeResponse response)
+    private static void Add(FieldsText fields, IMessage response)
     {
-        printer.Output.WriteLine(response.Deleted);
-        foreach (var previous in response.PrevKvs)
+        switch (response)
         {
-            WritePair(printer, previous);
+            case RangeResponse range:
+                fields.AddHeader(range.Header);
+                fields.AddPairs(range.Kvs);
+                fields.Add("More", range.More);
+                fields.Add("Count", range.Count);
+                break;
+            case PutResponse put:
+                fields.AddHeader(put.Header);
+                fields.AddPairs([put.PrevKv], "Prev");
+                break;
+            case DeleteRangeResponse deletion:
+                fields.AddHeader(deletion.Header);
+                fields.Add("Deleted", deletion.Deleted);
+                fields.AddPairs(deletion.PrevKvs, "Prev");
+                break;
+            case TxnResponse transaction:
+                fields.AddHeader(transaction.Header);
+                fields.Add("Succeeded", transaction.Succeeded);
+                Parts(transaction).ForEach(part => Add(fields, part));
+                break;
         }
     }
 
-    /// <summary>Prints a key and its value on separate lines.</summary>
-    public static void WritePair(EtcdctlPrinter printer, KeyValue pair, bool valueOnly = false)
-    {
-        if (!valueOnly)
-        {
-            printer.WriteBytes(pair.Key);
-        }
-
-        printer.WriteBytes(pair.Value);
-    }
-
-    public static void Add(FieldsText fields, RangeResponse response)
-    {
-        fields.AddHeader(response.Header);
-        foreach (var pair in response.Kvs)
-        {
-            fields.AddPair(pair);
-        }
-
-        fields.Add("More", response.More);
-        fields.Add("Count", response.Count);
-    }
-
-    public static void Add(FieldsText fields, PutResponse response)
-    {
-        fields.AddHeader(response.Header);
-        if (response.PrevKv is { } previous)
-        {
-            fields.AddPair(previous, "Prev");
-        }
-    }
-
-    public static void Add(FieldsText fields, DeleteRangeResponse response)
-    {
-        fields.AddHeader(response.Header);
-        fields.Add("Deleted", response.Deleted);
-        foreach (var previous in response.PrevKvs)
-        {
-            fields.AddPair(previous, "Prev");
-        }
-    }
+    private static List<IMessage> Parts(TxnResponse transaction) =>
+        [.. transaction.Responses.Select(part => part.ResponseRange ?? part.ResponsePut ?? (IMessage)part.ResponseDeleteRange)];
 }

@@ -21,8 +21,7 @@ internal static class KeyVerbs
             var request = grammar.ToRequest(parsed);
             var response = await context.CallAsync(
                 Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(request, options), cancellationToken);
-            printer.Print(
-                response, () => KeyResponseOutput.Write(printer, response, valueOnly), fields => KeyResponseOutput.Add(fields, response));
+            KeyResponseOutput.Print(printer, response, valueOnly);
         });
     }
 
@@ -34,7 +33,7 @@ internal static class KeyVerbs
             var request = await grammar.ToRequestAsync(parsed, context.Environment.Input, cancellationToken);
             var response = await context.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Keys.PutAsync(request, options), cancellationToken);
-            printer.Print(response, () => KeyResponseOutput.Write(printer, response), fields => KeyResponseOutput.Add(fields, response));
+            KeyResponseOutput.Print(printer, response);
         });
     }
 
@@ -46,17 +45,13 @@ internal static class KeyVerbs
             var request = grammar.ToRequest(parsed);
             var response = await context.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Keys.DeleteRangeAsync(request, options), cancellationToken);
-            printer.Print(response, () => KeyResponseOutput.Write(printer, response), fields => KeyResponseOutput.Add(fields, response));
+            KeyResponseOutput.Print(printer, response);
         });
     }
 
     private static Command Compaction(VerbBinder binder)
     {
-        var revision = new Argument<string?>("REVISION")
-        {
-            Description = "The oldest revision that can still be read.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var revision = Operand.Create("REVISION", "The oldest revision that can still be read.");
         var physical = new Option<bool>("--physical") { Description = "Waits until the memory is free, too." };
         var command = new EtcdctlCommand("compaction", "Forgets old revisions.") { revision, physical };
         command.Aliases.Add("compact");

@@ -93,12 +93,7 @@ internal static class LeaseKeepAlive
     }
 
     private static void Print(EtcdctlPrinter printer, LeaseKeepAliveResponse response) => printer.Print(
-        () => LeaseVerb.ToFlatJson(response.Header, new("ID", response.ID), new("TTL", response.TTL)),
+        () => LeaseVerb.ToFlatJson(response.Header, ("ID", response.ID), ("TTL", response.TTL)),
         () => printer.Output.WriteLine($"lease {LeaseId.Format(response.ID)} keepalived with TTL({response.TTL})"),
-        fields =>
-        {
-            fields.AddHeader(response.Header);
-            fields.Add("ID", response.ID);
-            fields.Add("TTL", response.TTL);
-        });
+        fields => fields.AddLease(response.Header, response.ID, response.TTL));
 }

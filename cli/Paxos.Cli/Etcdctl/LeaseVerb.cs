@@ -19,7 +19,7 @@ internal static class LeaseVerb
     };
 
     /// <summary>Converts a response to etcdctl's JSON, which has the header's fields beside the others.</summary>
-    public static JsonObject ToFlatJson(ResponseHeader header, params IEnumerable<KeyValuePair<string, JsonNode?>> fields)
+    public static JsonObject ToFlatJson(ResponseHeader header, params IEnumerable<(string Name, JsonNode? Value)> fields)
     {
         var document = GoJson.FromMessage(header);
         foreach (var (name, value) in fields)
@@ -32,11 +32,7 @@ internal static class LeaseVerb
 
     private static Command Grant(VerbBinder binder)
     {
-        var ttl = new Argument<string?>("TTL")
-        {
-            Description = "Seconds until it ends, unless it is renewed.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var ttl = Operand.Create("TTL", "Seconds until it ends, unless it is renewed.");
         return binder.Bind(new EtcdctlCommand("grant", "Grants a lease.") { ttl }, async (parsed, context, printer, cancellationToken) =>
         {
             var text = parsed.GetValue(ttl) ?? throw EtcdctlFailure.BadArguments("lease grant command needs TTL argument");
@@ -46,14 +42,9 @@ internal static class LeaseVerb
             var response = await context.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Leases.LeaseGrantAsync(request, options), cancellationToken);
             printer.Print(
-                () => ToFlatJson(response.Header, new("ID", response.ID), new("TTL", response.TTL), new("Error", response.Error)),
+                () => ToFlatJson(response.Header, ("ID", response.ID), ("TTL", response.TTL), ("Error", response.Error)),
                 () => printer.Output.WriteLine($"lease {LeaseId.Format(response.ID)} granted with TTL({response.TTL}s)"),
-                fields =>
-                {
-                    fields.AddHeader(response.Header);
-                    fields.Add("ID", response.ID);
-                    fields.Add("TTL", response.TTL);
-                });
+                fields => fields.AddLease(response.Header, response.ID, response.TTL));
         });
     }
 
@@ -100,8 +91,8 @@ internal static class LeaseVerb
     private static void Print(EtcdctlPrinter printer, LeaseTimeToLiveResponse response, bool withKeys) => printer.Print(
         () => ToFlatJson(
             response.Header,
-            new("id", response.ID), new("ttl", response.TTL), new("granted-ttl", response.GrantedTTL),
-            new("keys", response.Keys.Count == 0 ? null : new JsonArray([.. response.Keys.Select(key => (JsonNode)key.ToBase64())]))),
+            ("id", response.ID), ("ttl", response.TTL), ("granted-ttl", response.GrantedTTL),
+            ("keys", response.Keys.Count == 0 ? null : new JsonArray([.. response.Keys.Select(key => (JsonNode)key.ToBase64())]))),
         () =>
         {
             printer.Output.Write(response.GrantedTTL == 0
@@ -112,9 +103,7 @@ internal static class LeaseVerb
         },
         fields =>
         {
-            fields.AddHeader(response.Header);
-            fields.Add("ID", response.ID);
-            fields.Add("TTL", response.TTL);
+            fields.AddLease(response.Header, response.ID, response.TTL);
             fields.Add("GrantedTTL", response.GrantedTTL);
             foreach (var key in response.Keys)
             {
@@ -135,8 +124,7 @@ internal static class LeaseVerb
             printer.Print(
                 () => ToFlatJson(
                     response.Header,
-                    new KeyValuePair<string, JsonNode?>(
-                        "leases", new JsonArray([.. response.Leases.Select(lease => new JsonObject { ["id"] = lease.ID })]))),
+                    ("leases", new JsonArray([.. response.Leases.Select(lease => new JsonObject { ["id"] = lease.ID })]))),
                 () =>
                 {
                     printer.Output.WriteLine($"found {response.Leases.Count} leases");

@@ -12,6 +12,8 @@ internal static class QuotedText
     private const string EscapeLetters = "abfnrtv\\\"";
     private const string EscapedCharacters = "\a\b\f\n\r\t\v\\\"";
 
+    private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdefABCDEF");
+
     /// <param name="text">The text without its quotes.</param>
     /// <exception cref="CommandFailure">An escape is unknown.</exception>
     public static ByteString Parse(string text)
@@ -65,20 +67,10 @@ internal static class QuotedText
             + "A backslash is written \\\\, a byte \\xff or \\377, a character \\u00e9 or \\U0001f600.");
     }
 
-    private static uint? Number(ReadOnlySpan<char> digits, uint radix)
+    private static uint? Number(ReadOnlySpan<char> digits, uint radix) => radix switch
     {
-        var number = 0u;
-        foreach (var digit in digits)
-        {
-            var value = char.IsAsciiHexDigit(digit) ? Convert.ToUInt32(digit.ToString(), 16) : radix;
-            if (value >= radix)
-            {
-                return null;
-            }
-
-            number = (number * radix) + value;
-        }
-
-        return number;
-    }
+        16 when !digits.ContainsAnyExcept(HexDigits) => Convert.ToUInt32(digits.ToString(), 16),
+        8 when !digits.ContainsAnyExceptInRange('0', '7') => Convert.ToUInt32(digits.ToString(), 8),
+        _ => null,
+    };
 }

@@ -124,12 +124,7 @@ internal static class WatchVerb
         foreach (var change in response.Events)
         {
             printer.Output.WriteLine(NameOf(change));
-            if (change.PrevKv is { } previous)
-            {
-                KeyResponseOutput.WritePair(printer, previous);
-            }
-
-            KeyResponseOutput.WritePair(printer, change.Kv);
+            KeyResponseOutput.WritePairs(printer, [change.PrevKv, change.Kv]);
         }
     }
 
@@ -139,12 +134,8 @@ internal static class WatchVerb
         foreach (var change in response.Events)
         {
             fields.Add("Type", NameOf(change));
-            if (change.PrevKv is { } previous)
-            {
-                fields.AddPair(previous, "Prev");
-            }
-
-            fields.AddPair(change.Kv);
+            fields.AddPairs([change.PrevKv], "Prev");
+            fields.AddPairs([change.Kv]);
         }
     }
 

@@ -17,7 +17,6 @@ internal static class ClusterFinder
     /// <exception cref="CommandFailure">The cluster does not exist, may not be read, or the server does not respond.</exception>
     public static async Task<JsonObject> FindAsync(ClusterApi api, string name, CancellationToken cancellationToken)
     {
-        var what = $"to read the PaxosCluster '{name}' in namespace '{api.Target.Namespace}'";
         try
         {
             return await api.GetAsync(ClusterApi.Clusters, api.Target.Namespace, name, cancellationToken);
@@ -28,7 +27,7 @@ internal static class ClusterFinder
         }
         catch (ApiServerException failure)
         {
-            throw api.ToCommandFailure(failure, what);
+            throw api.ToCommandFailure(failure, $"to read the PaxosCluster '{name}' in namespace '{api.Target.Namespace}'");
         }
     }
 

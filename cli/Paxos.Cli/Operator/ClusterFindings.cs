@@ -10,25 +10,19 @@ using Paxos.Operator.Planning.Reporting;
 namespace Paxos.Cli.Operator;
 
 /// <summary>Everything that is known about a cluster at one moment.</summary>
-internal sealed record ClusterFindings
+/// <param name="Resource">The resource as the server returned it.</param>
+/// <param name="Cluster">The resource with its status, as far as this version of paxosctl knows the fields.</param>
+/// <param name="Events">The newest events in the order of time; null where they could not be read.</param>
+internal sealed record ClusterFindings(
+    JsonObject Resource,
+    PaxosCluster Cluster,
+    ApiTarget Target,
+    OperatorPresence Operator,
+    IReadOnlyList<RecentEvent>? Events,
+    DateTimeOffset Now)
 {
     /// <summary>The most events that are shown.</summary>
     private const int EventsMax = 10;
-
-    /// <summary>The resource as the server returned it.</summary>
-    public required JsonObject Resource { get; init; }
-
-    /// <summary>The resource with its status, as far as this version of paxosctl knows the fields.</summary>
-    public required PaxosCluster Cluster { get; init; }
-
-    public required ApiTarget Target { get; init; }
-
-    public required OperatorPresence Operator { get; init; }
-
-    /// <summary>The newest events in the order of time; null where they could not be read.</summary>
-    public required IReadOnlyList<RecentEvent>? Events { get; init; }
-
-    public required DateTimeOffset Now { get; init; }
 
     public ClusterStatus Status => Cluster.Status;
 
@@ -53,15 +47,10 @@ internal sealed record ClusterFindings
         ClusterApi api, string name, TimeProvider time, CancellationToken cancellationToken)
     {
         var resource = await ClusterFinder.FindAsync(api, name, cancellationToken);
-        return new ClusterFindings
-        {
-            Resource = resource,
-            Cluster = Read(resource, api.Target),
-            Target = api.Target,
-            Operator = await OperatorPresence.FindAsync(api, cancellationToken),
-            Events = await EventsAsync(api, (string?)resource["metadata"]?["uid"] ?? "", cancellationToken),
-            Now = time.GetUtcNow(),
-        };
+        var cluster = Read(resource, api.Target);
+        var presence = await OperatorPresence.FindAsync(api, cancellationToken);
+        var events = await EventsAsync(api, cluster.Metadata.Uid, cancellationToken);
+        return new ClusterFindings(resource, cluster, api.Target, presence, events, time.GetUtcNow());
     }
 
     private static PaxosCluster Read(JsonObject resource, ApiTarget target)

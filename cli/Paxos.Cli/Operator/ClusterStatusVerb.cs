@@ -18,10 +18,9 @@ internal static class ClusterStatusVerb
         {
             Description = "Goes on, and shows the cluster again whenever it has changed, until Ctrl-C.",
         };
-        var command = new Command(
-            "status", "Shows a PaxosCluster: its nodes, leader, quorum, roll-out, events, and what to do next where something is wrong.");
-        arguments.AddTo(command);
-        command.Add(watch);
+        var command = arguments.CreateCommand(
+            "status", "Shows a PaxosCluster: its nodes, leader, quorum, roll-out, events, and what to do next where something is wrong.",
+            watch);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
@@ -34,7 +33,7 @@ internal static class ClusterStatusVerb
             {
                 var findings = await ClusterFindings.ReadAsync(api, name, context.Environment.Time, cancellationToken);
                 context.Printer.Print(
-                    StatusDocument.FromFindings(findings), output => StatusText.Write(findings, context.Printer.Wide, output));
+                    StatusDocument.FromFindings(findings), output => output.Write(StatusText.Format(findings, context.Printer.Wide)));
             }
         });
     }
@@ -61,7 +60,7 @@ internal static class ClusterStatusVerb
             var text = document.ToJsonString();
             if (text != shown)
             {
-                context.Printer.PrintItem(document, Page(findings, context.Printer.Wide));
+                context.Printer.PrintItem(document, StatusText.Format(findings, context.Printer.Wide));
             }
 
             return text;
@@ -75,12 +74,5 @@ internal static class ClusterStatusVerb
 
             return failure.Message;
         }
-    }
-
-    private static string Page(ClusterFindings findings, bool wide)
-    {
-        var page = new StringWriter { NewLine = "\n" };
-        StatusText.Write(findings, wide, page);
-        return page.ToString();
     }
 }

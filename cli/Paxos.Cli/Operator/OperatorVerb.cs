@@ -18,12 +18,7 @@ internal static class OperatorVerb
 
     private static Command Render(VerbBinder binder)
     {
-        var file = new Option<string>("--file", "-f")
-        {
-            Description = "A PaxosCluster as YAML; - reads standard input.",
-            HelpName = "FILE",
-            Required = true,
-        };
+        var file = ResourceFile.Option();
         var command = new Command("render", "Prints every object that the operator would apply for a PaxosCluster.") { file };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {

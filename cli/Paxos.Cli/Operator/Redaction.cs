@@ -38,15 +38,15 @@ internal sealed partial class Redaction
     public string Clean(string text)
     {
         var clean = PrivateKey().Replace(text, _ => Redact("a private key"));
-        clean = UserInAddress().Replace(clean, findings => $"{findings.Groups["before"]}{Redact("a password in an address")}@");
-        clean = Bearer().Replace(clean, findings => $"{findings.Groups["before"]} {Redact("a bearer token")}");
+        clean = UserInAddress().Replace(clean, match => $"{match.Groups["before"]}{Redact("a password in an address")}@");
+        clean = Bearer().Replace(clean, match => $"{match.Groups["before"]} {Redact("a bearer token")}");
         clean = WebToken().Replace(clean, _ => Redact("a signed token"));
-        return Assignment().Replace(clean, findings => findings.Groups["value"].Value == Placeholder
-            ? findings.Value
-            : $"{findings.Groups["before"]}{Redact("a value after a word such as password or token")}");
+        return Assignment().Replace(clean, match => match.Groups["value"].Value == Placeholder
+            ? match.Value
+            : $"{match.Groups["before"]}{Redact("a value after a word such as password or token")}");
     }
 
-    private void Clean(JsonNode node, string path)
+    private void Clean(JsonNode? node, string path)
     {
         if (node is JsonArray items)
         {
@@ -74,10 +74,7 @@ internal sealed partial class Redaction
     {
         if (child is not JsonValue value)
         {
-            if (child is not null)
-            {
-                Clean(child, path);
-            }
+            Clean(child, path);
         }
         else if (value.TryGetValue<string>(out var text) && text.Length > 0)
         {

@@ -4,6 +4,7 @@ using System.Reflection;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Yaml;
 
 namespace Paxos.Cli.Operator;
@@ -99,18 +100,11 @@ internal sealed class ReportArchive : IAsyncDisposable
 
     private async Task AddAsync(string name, string text, Redaction redaction, bool isCut, CancellationToken cancellationToken)
     {
-        var file = new JsonObject { ["file"] = name, ["bytes"] = Encoding.UTF8.GetByteCount(text) };
-        if (isCut)
-        {
-            file["cut"] = true;
-        }
-
-        if (redaction.Places.Count > 0)
-        {
-            file["redacted"] = new JsonArray([.. redaction.Places.Select(place => JsonValue.Create(place))]);
-        }
-
-        files.Add((JsonNode)file);
+        files.Add((JsonNode)JsonNodes.Fields(
+            ("file", name),
+            ("bytes", Encoding.UTF8.GetByteCount(text)),
+            ("cut", isCut ? true : null),
+            ("redacted", redaction.Places.ToJsonArray().NullIfEmpty())));
         await WriteAsync(name, text, cancellationToken);
     }
 

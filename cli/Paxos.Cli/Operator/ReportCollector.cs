@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using Paxos.Cli.Kubernetes;
+using Paxos.Cli.Streams;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
@@ -11,7 +12,7 @@ namespace Paxos.Cli.Operator;
 /// <summary>
 /// Collects everything that is needed to examine a cluster from elsewhere: the resource, its objects, events and logs, and the operator's.
 /// </summary>
-internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, ReportReader reader, string name)
+internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, ProgressLine progress, string name)
 {
     /// <summary>The longest text that is kept of one log: its newest lines, some thousands.</summary>
     private const int LogLengthMax = 1 << 20;
@@ -25,6 +26,11 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
     /// <summary>The longest status of a node, a hundred times a usual one.</summary>
     private const int StatusBytesMax = 1 << 20;
     private const int EventsMax = 1_000;
+
+    /// <summary>
+    /// After so many requests without a response the server counts as unreachable: each further one would take its whole timeout.
+    /// </summary>
+    private const int UnansweredMax = 3;
 
     private static readonly EntityType[] Kinds =
     [
@@ -41,6 +47,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
     private readonly SortedSet<string> involved = new(StringComparer.Ordinal) { name };
     private readonly SortedSet<string> images = new(StringComparer.Ordinal);
     private readonly List<JsonObject> pods = [];
+    private int unanswered;
 
     private string Namespace => api.Target.Namespace;
 
@@ -49,13 +56,13 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
     public async Task<JsonObject> CollectAsync(ClusterFindings findings, CancellationToken cancellationToken)
     {
         await archive.AddAsync("cluster.yaml", findings.Resource, cancellationToken);
-        await archive.AddAsync("status.txt", TextOf(findings), isCut: false, cancellationToken);
+        await archive.AddAsync("status.txt", StatusText.Format(findings, wide: true), isCut: false, cancellationToken);
         foreach (var kind in Kinds)
         {
-            await reader.ReadAsync($"objects/{kind.Plural}", () => AddKindAsync(kind, cancellationToken));
+            await TryReadAsync($"objects/{kind.Plural}", () => AddKindAsync(kind, cancellationToken));
         }
 
-        await reader.ReadAsync("events.yaml", () => AddEventsAsync(cancellationToken));
+        await TryReadAsync("events.yaml", () => AddEventsAsync(cancellationToken));
         foreach (var pod in pods)
         {
             await AddPodAsync(pod, Namespace, "pods", cancellationToken);
@@ -76,11 +83,27 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
         return await AboutAsync(findings, cancellationToken);
     }
 
-    private static string TextOf(ClusterFindings findings)
+    /// <summary>Reads one part. If that fails, the manifest records it, and the report continues.</summary>
+    /// <param name="part">The file, or the folder of several files, that the part becomes.</param>
+    private async Task TryReadAsync(string part, Func<Task> read)
     {
-        var text = new StringWriter { NewLine = "\n" };
-        StatusText.Write(findings, wide: true, text);
-        return text.ToString();
+        if (unanswered >= UnansweredMax)
+        {
+            archive.AddMissing(part, "not asked for: the server had stopped answering");
+            return;
+        }
+
+        progress.Show($"{archive.Files} files; reading {part}");
+        try
+        {
+            await read();
+            unanswered = 0;
+        }
+        catch (ApiServerException failure)
+        {
+            unanswered = failure.Code is null ? unanswered + 1 : 0;
+            archive.AddMissing(part, failure.Message);
+        }
     }
 
     private async Task AddKindAsync(EntityType kind, CancellationToken cancellationToken)
@@ -127,10 +150,10 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
         foreach (var container in ContainersOf(pod["spec"]).Select(NameOfContainer))
         {
             var file = $"{folder}/{NameOf(pod)}/{container}";
-            await reader.ReadAsync($"{file}.log", () => AddLogAsync($"{file}.log", pod, @namespace, container, false, cancellationToken));
+            await TryReadAsync($"{file}.log", () => AddLogAsync($"{file}.log", pod, @namespace, container, false, cancellationToken));
             if (HasRestarted(pod, container))
             {
-                await reader.ReadAsync(
+                await TryReadAsync(
                     $"{file}.previous.log", () => AddLogAsync($"{file}.previous.log", pod, @namespace, container, true, cancellationToken));
             }
         }
@@ -156,7 +179,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
     private Task AddNodeStatusAsync(JsonObject pod, CancellationToken cancellationToken)
     {
         var file = $"pods/{NameOf(pod)}/status.json";
-        return reader.ReadAsync(file, async () =>
+        return TryReadAsync(file, async () =>
         {
             var (text, isCut) = await api.PodTextAsync(
                 Namespace, $"{NameOf(pod)}:{NodeImage.WebPort}", "proxy/status.json", [], StatusBytesMax, cancellationToken);
@@ -172,7 +195,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
         var selected = deployment["spec"]?["selector"]?["matchLabels"] as JsonObject ?? [];
         var selector = string.Join(',', selected.Select(label => $"{label.Key}={label.Value}"));
         var own = new List<JsonObject>();
-        await reader.ReadAsync($"{folder}/pods", async () =>
+        await TryReadAsync($"{folder}/pods", async () =>
             own.AddRange(await api.ListAsync(EntityType.Of<V1Pod>(), @namespace, selector, null, cancellationToken)));
         foreach (var pod in own)
         {
@@ -184,7 +207,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
     private async Task<JsonObject> AboutAsync(ClusterFindings findings, CancellationToken cancellationToken)
     {
         string? server = null;
-        await reader.ReadAsync("versions", async () => server = (string?)(await api.GetAsync("version", cancellationToken))["gitVersion"]);
+        await TryReadAsync("versions", async () => server = (string?)(await api.GetAsync("version", cancellationToken))["gitVersion"]);
         return new JsonObject
         {
             ["cluster"] = name,
@@ -193,7 +216,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Rep
             ["kubernetes"] = server,
             ["nodes"] = findings.Status.Version?.Current,
             ["nodesWanted"] = findings.Cluster.Spec.Version,
-            ["images"] = new JsonArray([.. images.Select(image => JsonValue.Create(image))]),
+            ["images"] = images.ToJsonArray(),
         };
     }
 

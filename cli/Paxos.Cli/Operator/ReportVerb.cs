@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using System.Text.Json.Nodes;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Kubernetes;
@@ -24,12 +23,11 @@ internal static class ReportVerb
             Description = $"The archive, whose name ends in {Extension}. [default: paxos-report-NAMESPACE-NAME-TIME{Extension}]",
             HelpName = $"FILE{Extension}",
         };
-        var command = new Command(
+        var command = arguments.CreateCommand(
             "report",
             "Collects everything that is needed to help from elsewhere: the resource, its objects, events, logs, the nodes' own status and "
-                + "the operator's log, without Secrets and what looks like a credential.");
-        arguments.AddTo(command);
-        command.Add(file);
+                + "the operator's log, without Secrets and what looks like a credential.",
+            file);
         return binder.Bind(command, (parsed, context, cancellationToken) => RunAsync(
             context,
             arguments.Target(parsed, context.Environment),
@@ -42,8 +40,7 @@ internal static class ReportVerb
         CommandContext context, ApiTarget target, string name, string? file, CancellationToken cancellationToken)
     {
         var now = context.Environment.Time.GetUtcNow();
-        var path = file ?? string.Create(
-            CultureInfo.InvariantCulture, $"paxos-report-{target.Namespace}-{name}-{now:yyyyMMdd'T'HHmmss'Z'}{Extension}");
+        var path = file ?? $"paxos-report-{target.Namespace}-{name}-{now:yyyyMMdd'T'HHmmss'Z'}{Extension}";
         if (!path.EndsWith(Extension, StringComparison.Ordinal) || Path.GetFileName(path) == Extension)
         {
             throw CommandFailure.Usage($"--output-file must be a name that ends in {Extension}. It is '{path}'.");
@@ -53,8 +50,7 @@ internal static class ReportVerb
         var findings = await ClusterFindings.ReadAsync(api, name, context.Environment.Time, cancellationToken);
         var progress = new ProgressLine(context.Environment);
         await using var archive = new ReportArchive(path, now);
-        var about = await new ReportCollector(api, archive, new ReportReader(archive, progress), name)
-            .CollectAsync(findings, cancellationToken);
+        var about = await new ReportCollector(api, archive, progress, name).CollectAsync(findings, cancellationToken);
         await archive.FinishAsync(about, cancellationToken);
         progress.End();
         PrintSummary(context, path, archive);

@@ -18,8 +18,6 @@ internal static class RestartVerb
     /// <summary>Pods carry the server's time, so a larger difference between the clocks would leave some of them out.</summary>
     private static readonly TimeSpan ClockDifferenceMax = TimeSpan.FromSeconds(30);
 
-    private static readonly string[] Roles = [NodeNames.Acceptor, NodeNames.Proposer, NodeNames.Learner, NodeNames.Client];
-
     public static Command Create(VerbBinder binder)
     {
         var arguments = new ClusterArguments();
@@ -28,10 +26,9 @@ internal static class RestartVerb
             Description = "Only the nodes of one role: acceptors, proposers, learners or clients. [default: all nodes]",
             HelpName = "ROLE",
         };
-        var command = new Command(
-            "restart", "Asks the operator to replace the pods of a PaxosCluster one by one. The cluster goes on meanwhile.");
-        arguments.AddTo(command);
-        command.Add(role);
+        var command = arguments.CreateCommand(
+            "restart", "Asks the operator to replace the pods of a PaxosCluster one by one. The cluster goes on meanwhile.",
+            role);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             var chosen = ParseRole(parsed.GetValue(role));
@@ -45,7 +42,7 @@ internal static class RestartVerb
 
     private static string? ParseRole(string? given) => given is null
         ? null
-        : Roles.FirstOrDefault(role => given == role || given == $"{role}s") ?? throw CommandFailure.Usage(
+        : NodeNames.AllRoles.FirstOrDefault(role => given == role || given == $"{role}s") ?? throw CommandFailure.Usage(
             $"--role must be acceptors, proposers, learners or clients. It is '{given}'.");
 
     private static async Task<DateTimeOffset> RequestRestartAsync(
@@ -72,14 +69,8 @@ internal static class RestartVerb
         ClusterApi api, string name, string? role, DateTimeOffset time, CancellationToken cancellationToken)
     {
         var annotation = role is null ? RestartRequests.Annotation : RestartRequests.AnnotationOf(role);
-        return api.MergeAsync(
-            ClusterApi.Clusters,
-            name,
-            new JsonObject
-            {
-                ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { [annotation] = RestartRequests.Format(time) } },
-            },
-            cancellationToken);
+        var metadata = new JsonObject { ["annotations"] = new JsonObject { [annotation] = RestartRequests.Format(time) } };
+        return api.MergeAsync(ClusterApi.Clusters, name, new JsonObject { ["metadata"] = metadata }, cancellationToken);
     }
 
     // The server records the time of the change by its own clock.
@@ -103,10 +94,9 @@ internal static class RestartVerb
             },
             output =>
             {
-                output.WriteLine(string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"The operator was asked to restart the {nodes} {(role is null ? "nodes" : $"{role}s")} of '{name}' in namespace "
-                        + $"'{@namespace}', one by one. 'status {name} --watch' shows how far it is."));
+                output.WriteLine(
+                    $"The operator was asked to restart the {nodes} {role ?? "node"}s of '{name}' in namespace "
+                        + $"'{@namespace}', one by one. 'status {name} --watch' shows how far it is.");
                 if (cluster.Spec.Paused)
                 {
                     output.WriteLine("spec.paused is true: nothing restarts until it is false.");

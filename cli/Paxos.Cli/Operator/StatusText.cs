@@ -4,6 +4,7 @@ using Paxos.Cli.Kubernetes;
 using Paxos.Cli.Output;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Reporting;
 
 namespace Paxos.Cli.Operator;
@@ -17,9 +18,10 @@ internal static class StatusText
     private static readonly string[] ConditionTitles = ["TYPE", "STATUS", "REASON", "FOR", "MESSAGE"];
     private static readonly string[] EventTitles = ["LAST SEEN", "TYPE", "REASON", "COUNT", "MESSAGE"];
 
-    public static void Write(ClusterFindings findings, bool wide, TextWriter output)
+    public static string Format(ClusterFindings findings, bool wide)
     {
-        output.WriteLine(ToPrintable(ServiceText.FromFindings(findings)));
+        using var output = new StringWriter { NewLine = "\n" };
+        output.WriteLine(ToPrintable(Headline(findings)));
         output.WriteLine();
         Table.WriteFacts(output, [.. Facts(findings).Select(fact => (fact.Name, ToPrintable(fact.Value)))]);
         if (findings.HasStatus)
@@ -41,22 +43,40 @@ internal static class StatusText
         WriteTable(output, "NOT AS IT SHOULD BE", ConditionTitles, Conditions(findings));
         if (findings.Find(ConditionReport.Advice) is { Status: "True" } advice)
         {
-            output.WriteLine();
-            output.WriteLine("GOOD TO KNOW");
-            output.WriteLine(ToPrintable(advice.Message));
+            WriteSection(output, "GOOD TO KNOW", [advice.Message]);
         }
 
         WriteEvents(output, findings);
-        WriteSteps(output, ClusterAdvice.FromFindings(findings));
+        WriteSection(output, "WHAT TO DO NEXT", [.. ClusterAdvice.FromFindings(findings).Select(step => $"{step.Reason}: {step.Text}")]);
+        return output.ToString();
     }
+
+    private static string Headline(ClusterFindings findings) => findings switch
+    {
+        { HasStatus: false } => "Whether the cluster serves is not known: no operator has looked at it yet.",
+        _ when findings.Find(ConditionReport.Ready)?.Reason == Reasons.SpecRefused =>
+            "Whether the cluster serves is not known: the operator looks at no node until the spec is put right.",
+        { Operator.Runs: false } => $"No operator runs. When one looked last: {DescribeService(findings)}",
+        _ => DescribeService(findings),
+    };
+
+    // Older nodes do not report the state of the whole cluster.
+    private static string DescribeService(ClusterFindings findings) =>
+        findings.Status.Service is { } sentence ? $"The cluster {sentence.TrimEnd('.')}."
+        : findings.Status.Members.All(member => member.Version is null)
+            ? "No node answers the operator, so whether the cluster serves is not known."
+        : findings.Find(ConditionReport.QuorumAvailable) switch
+        {
+            { Status: "True" } => "The cluster takes writes.",
+            { Status: "False" } => "The cluster takes no writes.",
+            _ => "Whether the cluster serves is not known: too few nodes answer the operator.",
+        };
 
     private static string Progress(RolloutStatus rollout)
     {
         var waits = rollout.Waiting is { } waiting ? $" It waits: {waiting}" : "";
         var reasons = string.Join(", ", rollout.Reasons);
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"ROLL-OUT   {rollout.Updated} of {rollout.Total} nodes have the wanted template ({reasons}).{waits}");
+        return $"ROLL-OUT   {rollout.Updated} of {rollout.Total} nodes have the wanted template ({reasons}).{waits}";
     }
 
     private static (string Name, string Value)[] Facts(ClusterFindings findings)
@@ -81,9 +101,8 @@ internal static class StatusText
     private static string Ready(ClusterFindings findings) => findings.Find(ConditionReport.Ready) switch
     {
         null => "",
-        _ when findings.IsOutdated => string.Create(
-            CultureInfo.InvariantCulture,
-            $"unknown: the operator has seen generation {findings.Status.ObservedGeneration} of {findings.Cluster.Metadata.Generation}"),
+        _ when findings.IsOutdated =>
+            $"unknown: the operator has seen generation {findings.Status.ObservedGeneration} of {findings.Cluster.Metadata.Generation}",
         var condition => ToYesOrNo(condition),
     };
 
@@ -106,7 +125,7 @@ internal static class StatusText
         }
 
         var tolerated = condition.Status == "True" && findings.Status.Acceptors is { } acceptors
-            ? string.Create(CultureInfo.InvariantCulture, $" {acceptors.FaultTolerance} more may fail.")
+            ? $" {acceptors.FaultTolerance} more may fail."
             : "";
         return $"{ToYesOrNo(condition)}: {condition.Message}{tolerated}";
     }
@@ -115,9 +134,8 @@ internal static class StatusText
     {
         null => $"unknown: {presence.Obstacle}",
         [] => "none is installed",
-        var deployments => string.Join(", ", deployments.Select(one => string.Create(
-            CultureInfo.InvariantCulture,
-            $"{OperatorPresence.NameOf(one)}, {OperatorPresence.ReadyOf(one)} of {OperatorPresence.WantedOf(one)} ready"))),
+        var deployments => string.Join(", ", deployments.Select(one =>
+            $"{OperatorPresence.NameOf(one)}, {OperatorPresence.ReadyOf(one)} of {OperatorPresence.WantedOf(one)} ready")),
     };
 
     private static IEnumerable<string[]> Roles(ClusterStatus status) =>
@@ -178,16 +196,11 @@ internal static class StatusText
         }
     }
 
-    private static void WriteSteps(TextWriter output, IReadOnlyList<NextStep> steps)
+    private static void WriteSection(TextWriter output, string title, string[] lines)
     {
-        if (steps.Count > 0)
+        if (lines.Length > 0)
         {
-            output.WriteLine();
-            output.WriteLine("WHAT TO DO NEXT");
-            foreach (var step in steps)
-            {
-                output.WriteLine(ToPrintable($"{step.Reason}: {step.Text}"));
-            }
+            output.WriteLine($"\n{title}\n{string.Join('\n', lines.Select(ToPrintable))}");
         }
     }
 
@@ -199,12 +212,7 @@ internal static class StatusText
             return;
         }
 
-        output.WriteLine();
-        if (title.Length > 0)
-        {
-            output.WriteLine(title);
-        }
-
+        output.WriteLine(title.Length > 0 ? $"\n{title}" : "");
         Table.Write(output, titles, lines);
     }
 

@@ -1,9 +1,8 @@
 using System.Text;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Paxos.Cli.Failures;
+using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Output;
 
@@ -11,8 +10,6 @@ namespace Paxos.Cli.Output;
 /// <param name="format">Simple, table, json or fields.</param>
 internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
 {
-    private static readonly JsonSerializerOptions OneLine = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-
     public OutputFormat Format => format;
 
     public TextWriter Output => output;
@@ -35,7 +32,7 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
         switch (format)
         {
             case OutputFormat.Json:
-                output.WriteLine(json().ToJsonString(OneLine));
+                output.WriteLine(json().ToJsonString(Printer.OneLine));
                 break;
             case OutputFormat.Fields:
                 fields(new FieldsText(output));
@@ -79,4 +76,51 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
 
         output.WriteLine();
     }
+}
+
+/// <summary>The format <c>fields</c>: lines with a quoted name and a value.</summary>
+internal sealed class FieldsText(TextWriter output)
+{
+    /// <summary>Adds a value without quotes.</summary>
+    public void Add(string name, object value) => output.WriteLine($"\"{name}\" : {(value is bool truth ? GoText.Boolean(truth) : value)}");
+
+    /// <summary>Adds a quoted text.</summary>
+    public void AddText(string name, string value) => Add(name, GoText.Quote(System.Text.Encoding.UTF8.GetBytes(value)));
+
+    /// <summary>Adds quoted bytes.</summary>
+    public void AddText(string name, ByteString value) => Add(name, GoText.Quote(value.Span));
+
+    /// <summary>Adds the header's fields; a response within a transaction only has a revision.</summary>
+    public void AddHeader(ResponseHeader? header)
+    {
+        Add("ClusterID", header?.ClusterId ?? 0);
+        Add("MemberID", header?.MemberId ?? 0);
+        Add("Revision", header?.Revision ?? 0);
+        Add("RaftTerm", header?.RaftTerm ?? 0);
+    }
+
+    /// <summary>Adds keys with their values and revisions. Missing pairs are skipped.</summary>
+    /// <param name="prefix">A prefix for each name.</param>
+    public void AddPairs(IEnumerable<KeyValue?> pairs, string prefix = "")
+    {
+        foreach (var pair in pairs.OfType<KeyValue>())
+        {
+            AddText($"{prefix}Key", pair.Key);
+            Add($"{prefix}CreateRevision", pair.CreateRevision);
+            Add($"{prefix}ModRevision", pair.ModRevision);
+            Add($"{prefix}Version", pair.Version);
+            AddText($"{prefix}Value", pair.Value);
+            Add($"{prefix}Lease", pair.Lease);
+        }
+    }
+
+    public void AddLease(ResponseHeader header, long id, long timeToLive)
+    {
+        AddHeader(header);
+        Add("ID", id);
+        Add("TTL", timeToLive);
+    }
+
+    /// <summary>Ends one of several items with an empty line.</summary>
+    public void EndItem() => output.WriteLine();
 }

@@ -32,9 +32,9 @@ internal static class GoText
     /// <summary>A duration in its largest unit: <c>1.357156ms</c>.</summary>
     public static string Duration(TimeSpan time) => time switch
     {
-        { TotalMilliseconds: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.TotalMicroseconds:0.###}µs"),
-        { TotalSeconds: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.TotalMilliseconds:0.######}ms"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.#########}s"),
+        { TotalMilliseconds: < 1 } => $"{time.TotalMicroseconds:0.###}µs",
+        { TotalSeconds: < 1 } => $"{time.TotalMilliseconds:0.######}ms",
+        _ => $"{time.TotalSeconds:0.#########}s",
     };
 
     private static string Escape(Rune rune) => rune.Value switch

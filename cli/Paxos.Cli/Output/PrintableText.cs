@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text;
+using System.Text.Unicode;
 
 namespace Paxos.Cli.Output;
 
@@ -10,21 +11,8 @@ namespace Paxos.Cli.Output;
 /// </summary>
 internal static class PrintableText
 {
-    private static readonly UTF8Encoding StrictUtf8 = new(
-        encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
-
     /// <summary>The bytes as text; null where they are not UTF-8.</summary>
-    public static string? DecodeUtf8(ReadOnlySpan<byte> bytes)
-    {
-        try
-        {
-            return StrictUtf8.GetString(bytes);
-        }
-        catch (DecoderFallbackException)
-        {
-            return null;
-        }
-    }
+    public static string? DecodeUtf8(ReadOnlySpan<byte> bytes) => Utf8.IsValid(bytes) ? Encoding.UTF8.GetString(bytes) : null;
 
     public static string FromText(string text) => FromBytes(Encoding.UTF8.GetBytes(text));
 
@@ -66,9 +54,9 @@ internal static class PrintableText
     /// <summary>A character as a number, such as <c>\x1b</c> or <c>\u202e</c>.</summary>
     public static string EscapeCharacter(Rune rune) => rune.Value switch
     {
-        < 0x80 => string.Create(CultureInfo.InvariantCulture, $"\\x{rune.Value:x2}"),
-        < 0x10000 => string.Create(CultureInfo.InvariantCulture, $"\\u{rune.Value:x4}"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"\\U{rune.Value:x8}"),
+        < 0x80 => $"\\x{rune.Value:x2}",
+        < 0x10000 => $"\\u{rune.Value:x4}",
+        _ => $"\\U{rune.Value:x8}",
     };
 
     /// <summary>Whether a terminal only shows the character.</summary>

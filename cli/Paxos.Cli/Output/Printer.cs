@@ -15,7 +15,7 @@ internal sealed class Printer(OutputFormat format, TextWriter output)
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    private static readonly JsonSerializerOptions OneLine = new() { Encoder = Indented.Encoder };
+    public static readonly JsonSerializerOptions OneLine = new() { Encoder = Indented.Encoder };
 
     public bool Wide => format == OutputFormat.Wide;
 

@@ -24,7 +24,8 @@ internal interface IRollingUpdateTarget
 }
 
 /// <summary>Changes a stack node by node, in the order of <see cref="RollingUpdatePlan"/>.</summary>
-internal sealed class RollingUpdate(CommandContext context, DockerCli docker, string stack, IRollingUpdateTarget target)
+/// <param name="allowDowntime">Whether an acceptor may be replaced although writes stop until it is back.</param>
+internal sealed class RollingUpdate(CommandContext context, DockerCli docker, string stack, IRollingUpdateTarget target, bool allowDowntime)
 {
     /// <summary>A node is changed again only when another node has moved to its host meanwhile.</summary>
     private const int ChangesMax = 3;
@@ -38,9 +39,6 @@ internal sealed class RollingUpdate(CommandContext context, DockerCli docker, st
     private static readonly TimeSpan HostTimeout = TimeSpan.FromSeconds(30);
 
     private readonly ProgressLine progress = new(context.Environment);
-
-    /// <summary>Whether an acceptor may be replaced although writes stop until it is back.</summary>
-    public bool AllowDowntime { get; init; }
 
     /// <summary>Updates all nodes that need it, and returns their number.</summary>
     /// <param name="timeout">The longest time for each node, and for the other nodes to become ready before it.</param>
@@ -92,7 +90,7 @@ internal sealed class RollingUpdate(CommandContext context, DockerCli docker, st
                 nodes.Add(new RunningNode(service.Node, service.Role, isCurrent, service.Task.Runs, isReady, isLeader));
             }
 
-            switch (RollingUpdatePlan.Next(nodes, AllowDowntime))
+            switch (RollingUpdatePlan.Next(nodes, allowDowntime))
             {
                 case RollingUpdateStep.Finish:
                     return null;

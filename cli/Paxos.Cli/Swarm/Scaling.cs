@@ -39,7 +39,7 @@ internal static partial class Scaling
         }
 
         ResourceFile.GenerateStack(context, file, scaled);
-        await new StackDeployment(context, docker, scaled) { AllowDowntime = allowDowntime }.RunAsync(timeout, cancellationToken);
+        await new StackDeployment(context, docker, scaled, allowDowntime).RunAsync(timeout, cancellationToken);
         context.Printer.PrintMessage($"Set spec.{role}.replicas to {number} in {file}, or its next deployment takes this back.");
     }
 

@@ -8,12 +8,10 @@ using Paxos.Swarm;
 namespace Paxos.Cli.Swarm;
 
 /// <summary>Deploys a resource as a stack, or changes the running stack to it, and waits until all nodes are ready.</summary>
-internal sealed class StackDeployment(CommandContext context, DockerCli docker, PaxosCluster cluster)
+/// <param name="allowDowntime">Whether all changed nodes may restart at once, although nothing can be written until most are back.</param>
+internal sealed class StackDeployment(CommandContext context, DockerCli docker, PaxosCluster cluster, bool allowDowntime)
 {
     private string Name => cluster.Metadata.Name;
-
-    /// <summary>Whether all changed nodes may restart at once, although nothing can be written until most are back.</summary>
-    public bool AllowDowntime { get; init; }
 
     /// <summary>Deploys the stack and prints its nodes.</summary>
     /// <param name="timeout">The longest time to wait for each node.</param>
@@ -30,7 +28,7 @@ internal sealed class StackDeployment(CommandContext context, DockerCli docker, 
         CheckImage(services, image);
         if (services.Count > 0)
         {
-            await StackNetwork.CheckAsync(docker, stack, cancellationToken);
+            await CheckNetworkAsync(stack, cancellationToken);
         }
 
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
@@ -73,6 +71,24 @@ internal sealed class StackDeployment(CommandContext context, DockerCli docker, 
         }
     }
 
+    // Swarm creates the network once and never changes it, so other options would silently have no effect.
+    private async Task CheckNetworkAsync(StackPlan stack, CancellationToken cancellationToken)
+    {
+        var name = $"{stack.Cluster}_{ComposeFile.Network}";
+        var options = await docker.ReadJsonAsync(cancellationToken, "network", "inspect", name, "--format", "{{json .Options}}");
+        foreach (var (option, wanted) in stack.NetworkOptions)
+        {
+            var found = (string?)options[option];
+            if (wanted != found)
+            {
+                throw CommandFailure.Rejected(
+                    $"The network {name} has the option {option}={found ?? "(none)"}, and the resource wants {wanted ?? "none"}. Swarm "
+                    + "cannot change a network. Remove the stack and deploy it again; the data stays in volumes, and the cluster does not "
+                    + $"serve meanwhile: docker stack rm {stack.Cluster}");
+            }
+        }
+    }
+
     private void WarnOfOtherBuild(IReadOnlyList<StackService> services, string image, string pinned)
     {
         if (ImageName.IsPinned(pinned)
@@ -95,7 +111,7 @@ internal sealed class StackDeployment(CommandContext context, DockerCli docker, 
         string[] added = [.. stack.Services.Select(service => service.Name).Except(services.Select(service => service.Node))];
         StackService[] restarted = [.. services.Where(service => !change.IsCurrent(service, services, hosts))];
         StackService[] relabelled = [.. services.Except(restarted).Where(service => change.Differences(service).Count > 0)];
-        if (!AllowDowntime)
+        if (!allowDowntime)
         {
             CheckQuorum(restarted, services, stack);
         }
@@ -124,15 +140,15 @@ internal sealed class StackDeployment(CommandContext context, DockerCli docker, 
         StackChange change, IReadOnlyList<StackService> services, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var reasons = services.GroupBy(change.Describe, service => service.Node);
-        context.WriteWarning($"Changes {(AllowDowntime ? "at once" : "one after another")}:"
+        context.WriteWarning($"Changes {(allowDowntime ? "at once" : "one after another")}:"
             + string.Concat(reasons.Select(reason => $"\n  {string.Join(", ", reason)}: {reason.Key}")));
-        if (AllowDowntime)
+        if (allowDowntime)
         {
             await change.ChangeAllAsync(services, cancellationToken);
         }
         else
         {
-            await new RollingUpdate(context, docker, Name, change).RunAsync(timeout, cancellationToken);
+            await new RollingUpdate(context, docker, Name, change, allowDowntime: false).RunAsync(timeout, cancellationToken);
         }
     }
 

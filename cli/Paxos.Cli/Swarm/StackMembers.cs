@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Docker;
@@ -34,7 +34,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     {
         if (await ReadStatusAsync(service.Node, cancellationToken) is { } status)
         {
-            return (status.GetProperty("ready").GetBoolean(), IsLeading(status));
+            return ((bool)status["ready"]!, IsLeading(status));
         }
 
         var isPublished = services.Any(other => other.Ports.ContainsKey(NodeImage.ClientPort));
@@ -92,11 +92,9 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         return published.Length > 0 ? published : context.Endpoints;
     }
 
-    private static bool IsLeading(JsonElement status) =>
-        status.GetProperty("proposer") is { ValueKind: JsonValueKind.Object } proposer
-        && proposer.GetProperty("state").GetString() == "Leading";
+    private static bool IsLeading(JsonNode status) => (string?)status["proposer"]?["state"] == "Leading";
 
-    private async Task<JsonElement?> ReadStatusAsync(string node, CancellationToken cancellationToken)
+    private async Task<JsonNode?> ReadStatusAsync(string node, CancellationToken cancellationToken)
     {
         try
         {
@@ -104,8 +102,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
                 Effect.None,
                 (channel, options) => channel.Node.MemberStatusAsync(new MemberStatusRequest { Name = node }, options),
                 cancellationToken);
-            using var document = JsonDocument.Parse(response.Json);
-            return document.RootElement.Clone();
+            return JsonNode.Parse(response.Json);
         }
         catch (CommandFailure)
         {

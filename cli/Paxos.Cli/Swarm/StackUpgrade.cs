@@ -11,22 +11,18 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
 {
     private string pinned = "";
 
-    /// <summary>Whether an acceptor may be replaced although writes stop until it is back.</summary>
-    public bool AllowDowntime { get; init; }
-
     public string Goal => image;
 
     /// <param name="timeout">The longest time for each node, and for the other nodes to become ready before it.</param>
     /// <exception cref="CommandFailure">There is no such image, a node may not be replaced, or one does not come back.</exception>
-    public async Task RunAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    public async Task RunAsync(bool allowDowntime, TimeSpan timeout, CancellationToken cancellationToken)
     {
         await docker.CheckManagerAsync(cancellationToken);
         var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
         new PlacementLabels(context, docker, hosts, stack).Check(services.SelectMany(service => service.Constraints));
         pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
-        var changed = await new RollingUpdate(context, docker, stack, this) { AllowDowntime = AllowDowntime }.RunAsync(
-            timeout, cancellationToken);
+        var changed = await new RollingUpdate(context, docker, stack, this, allowDowntime).RunAsync(timeout, cancellationToken);
         context.Printer.PrintMessage(changed == 0 ? $"Every node already runs {image}." : $"Upgraded {changed} nodes to {image}.");
     }
 

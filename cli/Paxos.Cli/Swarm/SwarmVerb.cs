@@ -16,13 +16,6 @@ internal static class SwarmVerb
         Generate(binder), Deploy(binder), Status(binder), Upgrade(binder), Scale(binder),
     };
 
-    private static Option<string> File() => new("--file", "-f")
-    {
-        Description = "A PaxosCluster as YAML; - reads standard input.",
-        HelpName = "FILE",
-        Required = true,
-    };
-
     private static Option<string> Stack() => new("--stack")
     {
         Description = "The stack's name, which is the cluster's.",
@@ -37,7 +30,7 @@ internal static class SwarmVerb
 
     private static Command Generate(VerbBinder binder)
     {
-        var file = File();
+        var file = ResourceFile.Option();
         var outputFile = new Option<string?>("--output-file")
         {
             Description = "Where to write the stack. [default: standard output]",
@@ -50,7 +43,7 @@ internal static class SwarmVerb
 
     private static Command Deploy(VerbBinder binder)
     {
-        var file = File();
+        var file = ResourceFile.Option();
         var allowDowntime = AllowDowntime();
         var command = new Command("deploy", "Deploys a PaxosCluster as a stack, and waits until every node is ready.")
         {
@@ -61,10 +54,8 @@ internal static class SwarmVerb
             var path = parsed.GetRequiredValue(file);
             var cluster = await ResourceFile.ReadAsync(context, path, cancellationToken);
             ResourceFile.GenerateStack(context, path, cluster);
-            var deployment = new StackDeployment(context, DockerCli.FromEnvironment(context.Environment), cluster)
-            {
-                AllowDowntime = parsed.GetValue(allowDowntime),
-            };
+            var docker = DockerCli.FromEnvironment(context.Environment);
+            var deployment = new StackDeployment(context, docker, cluster, parsed.GetValue(allowDowntime));
             await deployment.RunAsync(context.TimeoutOr(DeployTimeout), cancellationToken);
         });
     }
@@ -97,17 +88,14 @@ internal static class SwarmVerb
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             var docker = DockerCli.FromEnvironment(context.Environment);
-            var upgrade = new StackUpgrade(context, docker, parsed.GetRequiredValue(name), parsed.GetRequiredValue(image))
-            {
-                AllowDowntime = parsed.GetValue(allowDowntime),
-            };
-            await upgrade.RunAsync(context.TimeoutOr(UpgradeTimeout), cancellationToken);
+            var upgrade = new StackUpgrade(context, docker, parsed.GetRequiredValue(name), parsed.GetRequiredValue(image));
+            await upgrade.RunAsync(parsed.GetValue(allowDowntime), context.TimeoutOr(UpgradeTimeout), cancellationToken);
         });
     }
 
     private static Command Scale(VerbBinder binder)
     {
-        var file = File();
+        var file = ResourceFile.Option();
         var allowDowntime = AllowDowntime();
         var change = new Argument<string>("ROLE=NUMBER") { Description = "Such as learners=3: proposers, learners or clients." };
         var command = new Command("scale", "Changes how many nodes of a role there are.") { change, file, allowDowntime };

@@ -47,6 +47,21 @@ internal sealed class CommandContext(
         Effect effect, Func<EndpointChannel, CallOptions, Task<TResult>> run, CancellationToken cancellationToken) =>
         connection.RunAsync(effect, run, cancellationToken);
 
+    /// <summary>Makes a call that changes nothing at one endpoint only. It returns a failure instead of throwing it.</summary>
+    public async Task<(TResponse? Response, CommandFailure? Failure)> TryCallAsync<TResponse>(
+        Endpoint endpoint, Func<EndpointChannel, CallOptions, AsyncUnaryCall<TResponse>> call, CancellationToken cancellationToken)
+    {
+        using var single = new StoreConnection([endpoint], Timeout);
+        try
+        {
+            return (await single.CallAsync(Effect.None, call, cancellationToken), null);
+        }
+        catch (CommandFailure failure)
+        {
+            return (default, failure);
+        }
+    }
+
     public void WriteWarning(string text) => environment.Error.WriteLine($"paxosctl: {text}");
 
     /// <summary>Runs a verb that ends only by Ctrl-C, or when the reader of standard output has closed it. Neither is a failure.</summary>

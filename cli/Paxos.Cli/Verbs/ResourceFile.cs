@@ -1,3 +1,4 @@
+using System.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
@@ -10,6 +11,13 @@ namespace Paxos.Cli.Verbs;
 internal static class ResourceFile
 {
     private const string StandardInput = "-";
+
+    public static Option<string> Option() => new("--file", "-f")
+    {
+        Description = "A PaxosCluster as YAML; - reads standard input.",
+        HelpName = "FILE",
+        Required = true,
+    };
 
     /// <summary>Reads and checks a file; <c>-</c> is standard input.</summary>
     public static async Task<PaxosCluster> ReadAsync(CommandContext context, string file, CancellationToken cancellationToken)

@@ -43,6 +43,6 @@ internal static class ResponsesVerb
         PrintableText.FromText(record.Request),
         PrintableText.FromText(record.Outcome),
         record.Revision.ToString(CultureInfo.InvariantCulture),
-        string.Create(CultureInfo.InvariantCulture, $"{record.LatencyMilliseconds:F1}ms"),
+        $"{record.LatencyMilliseconds:F1}ms",
     ];
 }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Google.Protobuf;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
@@ -22,23 +21,14 @@ internal static class WriteVerb
                 var encodedKey = parsed.GetValue(key) is { } given ? StoreKey.Encode(given) : null;
                 var bytes = await StoreValue.LoadAsync(
                     parsed.GetRequiredValue(value), context.Environment.Input, cancellationToken);
-                Print(context.Printer, await WriteAsync(context, encodedKey, bytes, cancellationToken));
+                var response = await context.CallAsync(
+                    Effect.Changes,
+                    (channel, options) => encodedKey is null
+                        ? channel.Store.AppendAsync(new AppendRequest { Value = bytes }, options)
+                        : channel.Store.PutAsync(new PutRequest { Key = encodedKey, Value = bytes }, options),
+                    cancellationToken);
+                Print(context.Printer, response);
             });
-    }
-
-    private static Task<WriteResponse> WriteAsync(
-        CommandContext context, ByteString? key, ByteString value, CancellationToken cancellationToken)
-    {
-        if (key is null)
-        {
-            var append = new AppendRequest { Value = value };
-            return context.CallAsync(
-                Effect.Changes, (channel, options) => channel.Store.AppendAsync(append, options), cancellationToken);
-        }
-
-        var put = new PutRequest { Key = key, Value = value };
-        return context.CallAsync(
-            Effect.Changes, (channel, options) => channel.Store.PutAsync(put, options), cancellationToken);
     }
 
     private static void Print(Printer printer, WriteResponse response)

@@ -6,6 +6,7 @@ using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Etcdctl.Endpoints;
 
@@ -54,21 +55,11 @@ internal static class EndpointHealth
         }
     }
 
-    private static JsonObject ToJson(Check check)
-    {
-        var document = new JsonObject
-        {
-            ["endpoint"] = check.Endpoint,
-            ["health"] = check.Error.Length == 0,
-            ["took"] = check.Took,
-        };
-        if (check.Error.Length > 0)
-        {
-            document["error"] = check.Error;
-        }
-
-        return document;
-    }
+    private static JsonObject ToJson(Check check) => JsonNodes.Fields(
+        ("endpoint", check.Endpoint),
+        ("health", check.Error.Length == 0),
+        ("took", check.Took),
+        ("error", check.Error.Length > 0 ? check.Error : null));
 
     private static void Add(FieldsText fields, Check check)
     {

@@ -18,8 +18,6 @@ internal sealed class RestoredKeys(CommandContext context)
     private const int KeysPerRequest = 100;
     private const int BytesPerRequest = 1 << 20;
 
-    private static readonly ByteString Zero = ByteString.CopyFrom(0);
-
     private readonly HashSet<ByteString> found = [];
     private int written;
 
@@ -37,10 +35,10 @@ internal sealed class RestoredKeys(CommandContext context)
         // Both sequences are ordered by the bytes of the keys.
         using var saved = entries.Select(entry => entry.KeyValue).OfType<KeyValue>().GetEnumerator();
         var page = new RangeResponse { More = true };
-        var from = Zero;
+        var from = StoreKey.Smallest;
         while (page.More)
         {
-            var range = new RangeRequest { Key = from, RangeEnd = Zero, Limit = KeysPerRequest };
+            var range = new RangeRequest { Key = from, RangeEnd = StoreKey.NoEnd, Limit = KeysPerRequest };
             page = await context.CallAsync(
                 Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(range, options), cancellationToken);
             ClusterId = page.Header.ClusterId;
@@ -52,7 +50,7 @@ internal sealed class RestoredKeys(CommandContext context)
                 }
 
                 found.Add(pair.Key);
-                from = ByteString.CopyFrom([.. pair.Key.Span, 0]);
+                from = StoreKey.After(pair.Key);
             }
         }
     }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using Google.Protobuf;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Failures;
@@ -6,20 +7,36 @@ using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Etcdctl;
 
+/// <summary>A positional argument. The parser treats it as optional, because etcdctl has its own message for each missing one.</summary>
+internal static class Operand
+{
+    public static Argument<string?> Create(string name, string description) =>
+        new(name) { Description = description, Arity = ArgumentArity.ZeroOrOne };
+}
+
+/// <summary>The id of a lease, which users see and type in hexadecimal.</summary>
+internal static class LeaseId
+{
+    public static Argument<string?> Argument() => Operand.Create("ID", "The lease, in hexadecimal.");
+
+    /// <exception cref="CommandFailure">The text is not hexadecimal.</exception>
+    public static long Parse(string text) =>
+        long.TryParse(text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id)
+            ? id
+            : throw EtcdctlFailure.BadArguments($"bad lease ID arg \"{text}\", expecting ID in Hex");
+
+    public static string Format(long id) => id.ToString("x16", CultureInfo.InvariantCulture);
+}
+
 /// <summary>The arguments that select keys: KEY, KEY to RANGE_END, a prefix, or all keys from KEY on.</summary>
 /// <param name="verb">The command's name, for error messages.</param>
 /// <param name="what">What the command does to the keys, for the help.</param>
 internal sealed class KeyRangeArguments(string verb, string what)
 {
-    private static readonly ByteString Zero = ByteString.CopyFrom(0);
+    private readonly Argument<string?> key = Operand.Create("KEY", "The key.");
 
-    private readonly Argument<string?> key = new("KEY") { Description = "The key.", Arity = ArgumentArity.ZeroOrOne };
-
-    private readonly Argument<string?> end = new("RANGE_END")
-    {
-        Description = "The first key behind the range; without it KEY is the only one.",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
+    private readonly Argument<string?> end = Operand.Create(
+        "RANGE_END", "The first key behind the range; without it KEY is the only one.");
 
     private readonly Option<bool> prefix = new("--prefix")
     {
@@ -56,7 +73,7 @@ internal sealed class KeyRangeArguments(string verb, string what)
         }
 
         return !isOpen ? (first, ByteString.Empty)
-            : first.IsEmpty ? (Zero, Zero)
-            : (first, parsed.GetValue(prefix) ? StoreKey.EndOfPrefix(first) : Zero);
+            : first.IsEmpty ? (StoreKey.Smallest, StoreKey.NoEnd)
+            : (first, parsed.GetValue(prefix) ? StoreKey.EndOfPrefix(first) : StoreKey.NoEnd);
     }
 }
