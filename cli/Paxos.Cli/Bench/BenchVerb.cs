@@ -15,7 +15,7 @@ internal static class BenchVerb
     {
         var operation = TypedOptions.Choice<BenchOperation>("--op", [], "What the workers do.");
         var workers = TypedOptions.Number(
-            "--workers", "How many requests are under way at once.", 1, WorkersMax, fallback: 64);
+            "--workers", "The number of concurrent requests.", 1, WorkersMax, fallback: 64);
         var size = TypedOptions.Number("--size", "Bytes in each value.", 0, StoreValue.BytesMax, fallback: 256);
         var keys = TypedOptions.Number("--keys", "How many keys the requests are spread over.", 1, KeysMax, fallback: 10_000);
         var duration = TypedOptions.Duration("--duration", "How long to measure. [default: 10s]");
@@ -23,7 +23,7 @@ internal static class BenchVerb
         var etcd = new Option<string?>("--etcd")
         {
             HelpName = "HOST:PORT,…",
-            Description = "Measures these instead, by etcd's API: put, get, txn and watch, each with 1, 64 and 256 workers.",
+            Description = "Measures these endpoints instead, by etcd's API: put, get, txn and watch, each with 1, 64 and 256 workers.",
         };
         var command = new Command(
             "bench", "Measures throughput and latency with closed loops. Its keys bench/… are deleted when it ends.")

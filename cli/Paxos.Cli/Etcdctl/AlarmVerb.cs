@@ -10,12 +10,12 @@ namespace Paxos.Cli.Etcdctl;
 internal static class AlarmVerb
 {
     public static Command Create(VerbBinder binder) => new(
-        "alarm", "Shows and ends alarms. A store beyond its quota raises NOSPACE and takes no writes.")
+        "alarm", "Lists and disarms alarms. A store over its quota raises NOSPACE and rejects writes.")
     {
         binder.Bind(new EtcdctlCommand("list", "Lists the alarms."), async (_, context, printer, cancellationToken) =>
             Print(printer, await CallAsync(context, Effect.None, new AlarmRequest(), cancellationToken))),
         binder.Bind(
-            new EtcdctlCommand("disarm", "Ends all alarms; one whose cause is still there comes back."),
+            new EtcdctlCommand("disarm", "Disarms all alarms. An alarm is raised again if its cause remains."),
             async (_, context, printer, cancellationToken) => Print(printer, await DisarmAsync(context, cancellationToken))),
     };
 

@@ -24,14 +24,14 @@ internal sealed class GetGrammar
 
     private readonly Option<string?> order = ChoiceOption("--order", "ASCEND|DESCEND", "The order of the results.");
     private readonly Option<string?> sortBy = ChoiceOption(
-        "--sort-by", "CREATE|KEY|MODIFY|VALUE|VERSION", "What they are sorted by. [default: KEY]");
+        "--sort-by", "CREATE|KEY|MODIFY|VALUE|VERSION", "The field to sort by. [default: KEY]");
 
-    private readonly Option<long> limit = TypedOptions.Number("--limit", "At most so many results; 0: all.", 0, long.MaxValue, fallback: 0);
+    private readonly Option<long> limit = TypedOptions.Number("--limit", "The most results; 0: no limit.", 0, long.MaxValue, fallback: 0);
     private readonly Option<long> revision = TypedOptions.Number(
-        "--rev", "As it was at this revision; 0: as it is.", 0, long.MaxValue, fallback: 0);
+        "--rev", "The revision to read at; 0: the latest.", 0, long.MaxValue, fallback: 0);
 
     private readonly Option<bool> keysOnly = new("--keys-only") { Description = "Gets the keys without their values." };
-    private readonly Option<bool> countOnly = new("--count-only") { Description = "Gets only how many there are; with -w fields or json." };
+    private readonly Option<bool> countOnly = new("--count-only") { Description = "Gets only the number of keys; with -w fields or json." };
     private readonly Option<bool> valueOnly = new("--print-value-only") { Description = "Prints the values without their keys." };
 
     public GetGrammar()
@@ -92,12 +92,12 @@ internal sealed class PutGrammar
     private readonly Argument<string?> key = Operand.Create("KEY", "The key.");
 
     private readonly Argument<string?> value = Operand.Create(
-        "VALUE", "The value; without one it is read from standard input. One that starts with '-' goes behind '--'.");
+        "VALUE", "The value; without one it is read from standard input. One that starts with '-' goes after '--'.");
 
     private readonly Option<string?> lease = new("--lease")
     {
         HelpName = "ID",
-        Description = "The lease that the key lives with, in hexadecimal.",
+        Description = "The lease to attach the key to, in hexadecimal.",
     };
 
     private readonly Option<bool> previous = new("--prev-kv") { Description = "Prints the key as it was before." };

@@ -53,7 +53,7 @@ internal static class KeyVerbs
     {
         var revision = Operand.Create("REVISION", "The oldest revision that can still be read.");
         var physical = new Option<bool>("--physical") { Description = "Waits until the memory is free, too." };
-        var command = new EtcdctlCommand("compaction", "Forgets old revisions.") { revision, physical };
+        var command = new EtcdctlCommand("compaction", "Compacts the history before a revision.") { revision, physical };
         command.Aliases.Add("compact");
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {

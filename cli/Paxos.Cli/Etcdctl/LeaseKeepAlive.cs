@@ -18,7 +18,7 @@ internal static class LeaseKeepAlive
     public static Command Create(VerbBinder binder)
     {
         var id = LeaseId.Argument();
-        var once = new Option<bool>("--once") { Description = "Renews it once and ends." };
+        var once = new Option<bool>("--once") { Description = "Renews the lease once and exits." };
         return binder.Bind(
             new EtcdctlCommand("keep-alive", "Renews a lease until Ctrl-C.") { id, once },
             async (parsed, context, printer, cancellationToken) =>

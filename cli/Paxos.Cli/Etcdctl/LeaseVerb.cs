@@ -13,7 +13,7 @@ namespace Paxos.Cli.Etcdctl;
 
 internal static class LeaseVerb
 {
-    public static Command Create(VerbBinder binder) => new("lease", "Grants, renews and ends leases, with which keys live.")
+    public static Command Create(VerbBinder binder) => new("lease", "Grants, renews and revokes leases.")
     {
         Grant(binder), Revoke(binder), TimeToLive(binder), LeaseKeepAlive.Create(binder), List(binder),
     };
@@ -32,7 +32,7 @@ internal static class LeaseVerb
 
     private static Command Grant(VerbBinder binder)
     {
-        var ttl = Operand.Create("TTL", "Seconds until it ends, unless it is renewed.");
+        var ttl = Operand.Create("TTL", "The time to live, in seconds.");
         return binder.Bind(new EtcdctlCommand("grant", "Grants a lease.") { ttl }, async (parsed, context, printer, cancellationToken) =>
         {
             var text = parsed.GetValue(ttl) ?? throw EtcdctlFailure.BadArguments("lease grant command needs TTL argument");
@@ -52,7 +52,7 @@ internal static class LeaseVerb
     {
         var id = LeaseId.Argument();
         return binder.Bind(
-            new EtcdctlCommand("revoke", "Ends a lease; its keys are deleted.") { id },
+            new EtcdctlCommand("revoke", "Revokes a lease; its keys are deleted.") { id },
             async (parsed, context, printer, cancellationToken) =>
             {
                 var request = new LeaseRevokeRequest
@@ -71,9 +71,9 @@ internal static class LeaseVerb
     private static Command TimeToLive(VerbBinder binder)
     {
         var id = LeaseId.Argument();
-        var keys = new Option<bool>("--keys") { Description = "Lists the keys that live with it." };
+        var keys = new Option<bool>("--keys") { Description = "Lists the keys attached to the lease." };
         return binder.Bind(
-            new EtcdctlCommand("timetolive", "Shows how long a lease has still to live.") { id, keys },
+            new EtcdctlCommand("timetolive", "Shows the remaining time to live of a lease.") { id, keys },
             async (parsed, context, printer, cancellationToken) =>
             {
                 var request = new LeaseTimeToLiveRequest

@@ -12,7 +12,7 @@ internal static class MemberVerb
 {
     private static readonly string[] Titles = ["ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER"];
 
-    public static Command Create(VerbBinder binder) => new("member", "Shows who belongs to the cluster.")
+    public static Command Create(VerbBinder binder) => new("member", "Shows the members of the cluster.")
     {
         binder.Bind(new EtcdctlCommand("list", "Lists the members."), async (_, context, printer, cancellationToken) =>
         {

@@ -36,14 +36,14 @@ internal sealed class KeyRangeArguments(string verb, string what)
     private readonly Argument<string?> key = Operand.Create("KEY", "The key.");
 
     private readonly Argument<string?> end = Operand.Create(
-        "RANGE_END", "The first key behind the range; without it KEY is the only one.");
+        "RANGE_END", "The end of the range, exclusive; without it only KEY is used.");
 
     private readonly Option<bool> prefix = new("--prefix")
     {
         Description = $"{what} all keys that start with KEY; with an empty one: all.",
     };
 
-    private readonly Option<bool> fromKey = new("--from-key") { Description = $"{what} KEY and all keys behind it." };
+    private readonly Option<bool> fromKey = new("--from-key") { Description = $"{what} KEY and all keys after it." };
 
     public void AddTo(Command command)
     {

@@ -18,11 +18,11 @@ namespace Paxos.Cli.Etcdctl;
 internal static class TxnVerb
 {
     private const string Description =
-        "Does several things at once. Input: comparisons, what to do when all hold, what to do when not; an empty line after each.";
+        "Runs a transaction. Input: comparisons, requests on success, requests on failure; an empty line after each.";
 
     public static Command Create(VerbBinder binder)
     {
-        var interactive = new Option<bool>("--interactive", "-i") { Description = "Asks for each of the three." };
+        var interactive = new Option<bool>("--interactive", "-i") { Description = "Prompts for each of the three parts." };
         var command = new EtcdctlCommand("txn", Description, showsKeys: true) { interactive };
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {

@@ -23,9 +23,9 @@ internal static class WatchVerb
     {
         var span = new KeyRangeArguments("watch", "Watches");
         var revision = TypedOptions.Number(
-            "--rev", "Begins with the changes of this revision; 0: with those to come.", 0, long.MaxValue, fallback: 0);
+            "--rev", "The revision to start at; 0: only future changes.", 0, long.MaxValue, fallback: 0);
         var previous = new Option<bool>("--prev-kv") { Description = "Prints each key as it was before, too." };
-        var progress = new Option<bool>("--progress-notify") { Description = "Has the server say now and then how far it is." };
+        var progress = new Option<bool>("--progress-notify") { Description = "Requests periodic progress notifications." };
         var command = new EtcdctlCommand("watch", "Follows the changes of a key or a range of keys until Ctrl-C.", showsKeys: true)
         {
             revision, previous, progress,

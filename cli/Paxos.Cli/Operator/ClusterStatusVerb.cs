@@ -16,7 +16,7 @@ internal static class ClusterStatusVerb
         var arguments = new ClusterArguments();
         var watch = new Option<bool>("--watch", "-w")
         {
-            Description = "Goes on, and shows the cluster again whenever it has changed, until Ctrl-C.",
+            Description = "Shows the cluster again whenever it changes, until Ctrl-C.",
         };
         var command = arguments.CreateCommand(
             "status", "Shows a PaxosCluster: its nodes, leader, quorum, roll-out, events, and what to do next where something is wrong.",

@@ -25,7 +25,7 @@ internal static class ReportVerb
         };
         var command = arguments.CreateCommand(
             "report",
-            "Collects everything that is needed to help from elsewhere: the resource, its objects, events, logs, the nodes' own status and "
+            "Collects a support archive: the resource, its objects, events, logs, the nodes' own status and "
                 + "the operator's log, without Secrets and what looks like a credential.",
             file);
         return binder.Bind(command, (parsed, context, cancellationToken) => RunAsync(

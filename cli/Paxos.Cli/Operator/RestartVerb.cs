@@ -27,7 +27,7 @@ internal static class RestartVerb
             HelpName = "ROLE",
         };
         var command = arguments.CreateCommand(
-            "restart", "Asks the operator to replace the pods of a PaxosCluster one by one. The cluster goes on meanwhile.",
+            "restart", "Asks the operator to replace the pods of a PaxosCluster one by one. The cluster keeps serving.",
             role);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {

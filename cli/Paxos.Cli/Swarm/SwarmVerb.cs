@@ -79,7 +79,7 @@ internal static class SwarmVerb
         };
         var allowDowntime = new Option<bool>("--allow-downtime")
         {
-            Description = "Go on although writes stop while an acceptor is replaced, as with one or two acceptors they must.",
+            Description = "Continue although writes stop while an acceptor is replaced, as they do with one or two acceptors.",
         };
         var command = new Command("upgrade", "Rolls the nodes to another image, one by one, the leader last among the proposers.")
         {

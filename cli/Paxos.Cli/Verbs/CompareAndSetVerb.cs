@@ -20,7 +20,7 @@ internal static class CompareAndSetVerb
             0, long.MaxValue, fallback: 0);
         expected.Required = true;
         expected.DefaultValueFactory = null;
-        var command = new Command("cas", "Writes a value if the key is still as it was: compare and set.")
+        var command = new Command("cas", "Writes a value if the key has the expected revision: compare and set.")
         {
             value, key, expected,
         };

@@ -10,7 +10,7 @@ namespace Paxos.Cli.Verbs;
 internal static class ResponsesVerb
 {
     public static Command Create(VerbBinder binder) => binder.Bind(
-        new Command("responses", "Lists what this client node has been answered, newest last; the last 1,000."),
+        new Command("responses", "Lists the last 1,000 responses of this client node, newest last."),
         async (_, context, cancellationToken) =>
         {
             var response = await context.CallAsync(

@@ -18,10 +18,10 @@ internal static class WatchValuesVerb
         var from = TypedOptions.Number(
             "--from", "Starts with values written at this revision; 0: with those written from now on.",
             0, long.MaxValue, fallback: 0);
-        var interval = TypedOptions.Duration("--interval", "How often to look, at least 20ms. [default: 250ms]");
+        var interval = TypedOptions.Duration("--interval", "The polling interval, at least 20ms. [default: 250ms]");
         var command = new Command(
             "watch-values",
-            "Follows new values until Ctrl-C. Of a key written twice between two looks only the newer value shows.")
+            "Follows new values until Ctrl-C. Of a key written twice between two polls only the newer value shows.")
         {
             from, interval,
         };

@@ -11,13 +11,13 @@ internal static class EndpointVerb
     {
         var cluster = new Option<bool>("--cluster") { Description = "Asks all members of the cluster.", Recursive = true };
         var revision = TypedOptions.Number(
-            "--rev", "Hashes what there was up to this revision; 0: everything.", 0, long.MaxValue, fallback: 0);
+            "--rev", "Hashes the history up to this revision; 0: all of it.", 0, long.MaxValue, fallback: 0);
         var status = new EtcdctlCommand(
             "status",
             "Shows version, size and progress of each endpoint. IS LEADER is for etcd's clients; 'paxosctl status' names who leads.");
-        var health = new EtcdctlCommand("health", "Has each endpoint do a linearizable read.");
+        var health = new EtcdctlCommand("health", "Checks each endpoint with a linearizable read.");
         var hash = new EtcdctlCommand("hashkv", "Shows the hash of what each endpoint has stored.") { revision };
-        return new Command("endpoint", "Shows each endpoint by itself.")
+        return new Command("endpoint", "Shows the status, health or hash of each endpoint.")
         {
             cluster,
             binder.Bind(status, async (parsed, context, printer, cancellationToken) => await EndpointStatus.StatusQuery.PrintAsync(

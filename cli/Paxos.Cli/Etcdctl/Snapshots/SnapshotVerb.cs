@@ -13,7 +13,7 @@ namespace Paxos.Cli.Etcdctl.Snapshots;
 
 internal static class SnapshotVerb
 {
-    public static Command Create(VerbBinder binder) => new("snapshot", "Saves what is stored to a file, and brings it back.")
+    public static Command Create(VerbBinder binder) => new("snapshot", "Saves the store to a file, or restores it from one.")
     {
         SnapshotSave.Create(binder), SnapshotRestore.Create(binder),
     };
@@ -24,7 +24,7 @@ internal static class SnapshotSave
 {
     public static Command Create(VerbBinder binder)
     {
-        var file = Operand.Create("FILE", "Where to.");
+        var file = Operand.Create("FILE", "The file to write.");
         return binder.Bind(new EtcdctlCommand("save", "Saves a snapshot.") { file }, async (parsed, context, printer, cancellationToken) =>
         {
             var path = parsed.GetValue(file) ?? throw EtcdctlFailure.BadArguments("snapshot save expects one argument");
@@ -104,14 +104,14 @@ internal static class SnapshotRestore
 
     public static Command Create(VerbBinder binder)
     {
-        var file = Operand.Create("FILE", "What 'snapshot save' has written.");
+        var file = Operand.Create("FILE", "A file from 'snapshot save'.");
         var bump = new Option<long>("--bump-revision")
         {
-            Description = "How far revisions go on behind the snapshot's: more than were made after it. 0: they begin anew.",
+            Description = "Added to the snapshot's revision; choose more than were written after it. 0: revisions start over.",
             HelpName = "NUMBER",
             DefaultValueFactory = _ => BumpDefault,
         };
-        var continues = new Option<bool>("--continue") { Description = "Goes on with a restore of this file that was interrupted." };
+        var continues = new Option<bool>("--continue") { Description = "Resumes an interrupted restore of this file." };
         var command = new EtcdctlCommand(
             "restore", "Writes a snapshot into a running, empty cluster; watches from before end as compacted.")
         {
