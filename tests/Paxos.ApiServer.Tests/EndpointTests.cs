@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Paxos.ApiServer.Tests;
 
-/// <summary>What callers of a service are told of its pods.</summary>
+/// <summary>The endpoints that a service publishes for its pods.</summary>
 public sealed class EndpointTests
 {
     private const string Pods = "api/v1/namespaces/default/pods";

@@ -10,7 +10,7 @@ namespace Paxos.ApiServer.Tests;
 /// <summary>Reads, writes, lists and watches, as the client package of the operator makes them.</summary>
 public sealed class ObjectTests : IAsyncLifetime, IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
 
     private LoopbackApiServer _server = null!;
     private Kubernetes _client = null!;
@@ -86,7 +86,7 @@ public sealed class ObjectTests : IAsyncLifetime, IDisposable
     public async Task A_watch_tells_each_change_once_and_sees_selections_come_and_go()
     {
         var version = (await _client.CoreV1.ListNamespacedConfigMapAsync("default")).Metadata.ResourceVersion;
-        using var end = new CancellationTokenSource(Patience);
+        using var end = new CancellationTokenSource(WaitMax);
         await using var watch = _client.CoreV1
             .WatchListNamespacedConfigMapAsync("default", labelSelector: "kind=odd", resourceVersion: version, cancellationToken: end.Token)
             .GetAsyncEnumerator(end.Token);
@@ -101,16 +101,17 @@ public sealed class ObjectTests : IAsyncLifetime, IDisposable
         await _client.CoreV1.ReplaceNamespacedConfigMapAsync(one, "one", "default", cancellationToken: end.Token);
         await _client.CoreV1.DeleteNamespacedConfigMapAsync("one", "default", cancellationToken: end.Token);
 
-        var told = new List<WatchEventType>();
+        var reported = new List<WatchEventType>();
         for (var i = 0; i < 5; i++)
         {
             Assert.True(await watch.MoveNextAsync());
             Assert.Equal("one", watch.Current.Item2.Metadata.Name);
-            told.Add(watch.Current.Item1);
+            reported.Add(watch.Current.Item1);
         }
 
         Assert.Equal(
-            [WatchEventType.Added, WatchEventType.Modified, WatchEventType.Deleted, WatchEventType.Added, WatchEventType.Deleted], told);
+            [WatchEventType.Added, WatchEventType.Modified, WatchEventType.Deleted, WatchEventType.Added, WatchEventType.Deleted],
+            reported);
     }
 
     [Fact]
@@ -126,7 +127,7 @@ public sealed class ObjectTests : IAsyncLifetime, IDisposable
         using var http = new HttpClient();
         using var stream = await http.GetStreamAsync(new Uri(_server.Address, "api/v1/configmaps?watch=true"));
         _server.Faults.CloseWatches();
-        await Assert.ThrowsAnyAsync<IOException>(() => stream.CopyToAsync(Stream.Null).WaitAsync(Patience));
+        await Assert.ThrowsAnyAsync<IOException>(() => stream.CopyToAsync(Stream.Null).WaitAsync(WaitMax));
     }
 
     [Fact]
@@ -137,7 +138,7 @@ public sealed class ObjectTests : IAsyncLifetime, IDisposable
         using var reader = new StreamReader(await http.GetStreamAsync(
             new Uri("api/v1/secrets?watch=true&allowWatchBookmarks=true", UriKind.Relative)));
 
-        var line = JsonNode.Parse((await reader.ReadLineAsync().WaitAsync(Patience))!)!;
+        var line = JsonNode.Parse((await reader.ReadLineAsync().WaitAsync(WaitMax))!)!;
 
         Assert.Equal("BOOKMARK", (string?)line["type"]);
         var newest = quick.Store.Version.ToString(CultureInfo.InvariantCulture);

@@ -16,7 +16,7 @@ public sealed class OperatorPodTests : IAsyncLifetime
     private const int PodsMax = 5;
     private const string Client = "db-client";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(90);
 
     private readonly string _folder = Directory.CreateTempSubdirectory("paxos-pods-").FullName;
     private LoopbackApiServer? _server;
@@ -142,7 +142,7 @@ public sealed class OperatorPodTests : IAsyncLifetime
         }
     }
 
-    // Dials every endpoint in turn, as long as it is told of it, and returns those that refused.
+    // Dials every endpoint in turn, as long as it is published, and returns those that refused.
     private async Task<List<string>> CallAsync(CancellationToken end)
     {
         var refused = new List<string>();
@@ -190,7 +190,7 @@ public sealed class OperatorPodTests : IAsyncLifetime
 
     private async Task EventuallyAsync(Func<bool> holds)
     {
-        using var end = new CancellationTokenSource(Patience);
+        using var end = new CancellationTokenSource(WaitMax);
         while (true)
         {
             var changed = _server!.Store.NextChange;

@@ -14,7 +14,7 @@ public sealed class ProcessPodTests : IAsyncLifetime
 {
     private const string Pods = "api/v1/namespaces/default/pods";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
     private static readonly string[] Roles = ["acceptor", "proposer", "learner", "client"];
 
     private readonly string _folder = Directory.CreateTempSubdirectory("paxos-pods-").FullName;
@@ -107,7 +107,7 @@ public sealed class ProcessPodTests : IAsyncLifetime
         var ended = new TaskCompletionSource();
         _pods.Changed += () => runs.TrySetResult();
         _pods.Run(pod);
-        await runs.Task.WaitAsync(Patience);
+        await runs.Task.WaitAsync(WaitMax);
         _pods.Changed += () =>
         {
             if (_pods.Stop(pod))
@@ -117,7 +117,7 @@ public sealed class ProcessPodTests : IAsyncLifetime
         };
 
         Assert.False(_pods.Stop(pod));
-        await ended.Task.WaitAsync(Patience);
+        await ended.Task.WaitAsync(WaitMax);
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public sealed class ProcessPodTests : IAsyncLifetime
         var ended = new TaskCompletionSource();
         _pods.Changed += () => runs.TrySetResult();
         _pods.Run(pod);
-        await runs.Task.WaitAsync(Patience);
+        await runs.Task.WaitAsync(WaitMax);
         var asked = Stopwatch.StartNew();
         _pods.Changed += () =>
         {
@@ -147,7 +147,7 @@ public sealed class ProcessPodTests : IAsyncLifetime
         };
         Assert.False(_pods.Stop(pod));
 
-        await ended.Task.WaitAsync(Patience);
+        await ended.Task.WaitAsync(WaitMax);
 
         Assert.InRange(asked.Elapsed, TimeSpan.FromSeconds(1.9), TimeSpan.FromSeconds(29));
     }
@@ -207,7 +207,7 @@ public sealed class ProcessPodTests : IAsyncLifetime
     private async Task EventuallyAsync(Predicate<List<JsonObject>> holds)
     {
         var pods = _server!.Writer.Catalog.Find("", "v1", "pods")!;
-        using var end = new CancellationTokenSource(Patience);
+        using var end = new CancellationTokenSource(WaitMax);
         while (true)
         {
             var changed = _server.Store.NextChange;

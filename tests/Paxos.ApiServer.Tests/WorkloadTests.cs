@@ -3,7 +3,7 @@ using Paxos.ApiServer.Controllers;
 
 namespace Paxos.ApiServer.Tests;
 
-/// <summary>What stands for a cluster's controllers and its node.</summary>
+/// <summary>The simulated controllers and kubelet.</summary>
 public sealed class WorkloadTests : IAsyncLifetime
 {
     private const string Sets = "apis/apps/v1/namespaces/default/statefulsets";

@@ -45,7 +45,7 @@ internal sealed class ApiException(int code, string reason, string message) : Ex
     /// <summary>The request itself makes no sense.</summary>
     public static ApiException BadRequest(string message) => new(400, "BadRequest", message);
 
-    /// <summary>What is asked for is no longer kept.</summary>
+    /// <summary>The requested resource version was compacted.</summary>
     public static ApiException Expired() => new(410, "Expired", "The resourceVersion for the provided watch is too old.");
 
     /// <summary>The object breaks rules; each cause is a field and its message.</summary>

@@ -4,7 +4,7 @@ using Paxos.ApiServer.Writing;
 
 namespace Paxos.ApiServer;
 
-/// <summary>What a fresh cluster has: namespaces, a node, a default class of storage that can grow.</summary>
+/// <summary>The objects of a new cluster: namespaces, a node, a default class of storage that can grow.</summary>
 internal static class FirstObjects
 {
     /// <summary>The node that pods run on.</summary>

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace Paxos.ApiServer;
 
-/// <summary>Numbers of JSON, whether they were read or set by code: a <see cref="JsonValue"/> tells one type only.</summary>
+/// <summary>Numbers of JSON, whether they were read or set by code: a <see cref="JsonValue"/> converts to one type only.</summary>
 internal static class JsonNumbers
 {
     /// <summary>The value as a whole number; null for null.</summary>

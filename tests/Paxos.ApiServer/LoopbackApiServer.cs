@@ -39,10 +39,10 @@ internal sealed class LoopbackApiServer : IAsyncDisposable
     /// <summary>Writes by the test itself, past HTTP.</summary>
     public ObjectWriter Writer { get; }
 
-    /// <summary>What is to go wrong, and what was asked.</summary>
+    /// <summary>The injected faults and the recorded requests.</summary>
     public FaultSwitch Faults { get; }
 
-    /// <summary>What pods say in plain text.</summary>
+    /// <summary>The logs and proxied pages of pods.</summary>
     public PodTexts Texts => _handler.Texts;
 
     /// <summary>The controllers and the node.</summary>

@@ -17,6 +17,6 @@ internal sealed record ServerSettings
     /// <summary>How long a pod that is being deleted stays among the endpoints of its services.</summary>
     public TimeSpan EndpointsDelay { get; init; }
 
-    /// <summary>What runs the pods; null for pods that only say that they run.</summary>
+    /// <summary>The pod runner; null for pods that only say that they run.</summary>
     public IPodRunner? Pods { get; init; }
 }

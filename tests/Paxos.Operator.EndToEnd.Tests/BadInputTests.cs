@@ -1,26 +1,26 @@
 using Paxos.Operator.EndToEnd.Tests.Clusters;
-using Paxos.Operator.EndToEnd.Tests.Sites;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>Users' mistakes and failures below a cluster. A condition and an event report each of them with the next step.</summary>
-public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixture>
+public sealed class BadInputTests(TestbedFixture fixture) : IClassFixture<TestbedFixture>
 {
     private const string Name = "orders";
 
-    private readonly Site? site = fixture.Site;
+    private readonly Testbed? testbed = fixture.Testbed;
 
-    private NodeVersions Versions => site!.Versions;
+    private NodeVersions Versions => testbed!.Versions;
 
     [Fact]
     public async Task An_image_that_cannot_be_pulled_is_reported_and_repaired_by_the_field()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
 
-        await using var cluster = await TestCluster.InNewNamespaceAsync(site, Name);
+        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions, NodeVersions.Missing));
 
         const string Next = "Correct spec.image or spec.version; the pod is then replaced first.";
@@ -34,7 +34,7 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
     [Fact]
     public async Task A_lost_claim_of_an_acceptor_degrades_the_cluster_which_goes_on_without_an_empty_disk()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
@@ -48,7 +48,7 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
             await cluster.UntilConditionAsync("Degraded", "True", "VolumeLost"), StringComparison.Ordinal);
 
         await cluster.DeletePodAsync($"{Name}-acceptor3-0");
-        await cluster.UntilAsync("the claim is told to be gone", resource =>
+        await cluster.UntilAsync("the lost claim is reported", resource =>
             ((string)TestCluster.Condition(resource, "Degraded")!["message"]!).Contains(
                 $"The claim {Claim} of acceptor3 does not exist. Its votes are lost with it, and the cluster continues",
                 StringComparison.Ordinal));
@@ -63,14 +63,14 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
     }
 
     [Fact]
-    public async Task A_quota_of_nothing_is_told_whether_it_refuses_the_operator_or_the_pods()
+    public async Task A_quota_of_nothing_is_reported_whether_it_refuses_the_operator_or_the_pods()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
 
-        await using var cluster = await TestCluster.InNewNamespaceAsync(site, Name);
+        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
         await cluster.ApplyAsync(Manifests.Quota(pods: 0, claims: 0));
         await cluster.ApplyAsync(Manifests.Small(Name, Versions));
 
@@ -81,7 +81,7 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
             && ((string)ready["message"]!).Contains("exceeded quota: none", StringComparison.Ordinal));
 
         await cluster.ApplyAsync(Manifests.Quota(pods: 0, claims: 9));
-        await cluster.UntilAsync("the missing pods are told", resource => TestCluster.Condition(resource, "Ready") is { } ready
+        await cluster.UntilAsync("the missing pods are reported", resource => TestCluster.Condition(resource, "Ready") is { } ready
             && ((string)ready["message"]!).Contains(
                 $"has no pod. kubectl describe statefulset {Name}-", StringComparison.Ordinal));
         await cluster.UntilEventAsync("Normal", "PodMissing", "shows why, such as a quota.");
@@ -91,19 +91,19 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
     }
 
     [Fact]
-    public async Task A_missing_storage_class_is_told_with_the_claim_that_waits_for_it()
+    public async Task A_missing_storage_class_is_reported_with_the_claim_that_waits_for_it()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
 
         var storage = $"missing-{Guid.NewGuid():N}";
-        await using var cluster = await TestCluster.InNewNamespaceAsync(site, Name);
+        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions, storageClass: storage));
 
         const string Next = $"kubectl describe pvc {Name}-acceptor1-g1 shows why, such as a storage class that does not exist.";
-        await cluster.UntilAsync("the claim is told", resource => TestCluster.Condition(resource, "Ready") is { } ready
+        await cluster.UntilAsync("the claim is reported", resource => TestCluster.Condition(resource, "Ready") is { } ready
             && ((string)ready["message"]!).Contains(Next, StringComparison.Ordinal));
         await cluster.UntilEventAsync("Normal", "ClaimNotBound", Next);
     }
@@ -111,12 +111,12 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
     [Fact]
     public async Task A_resource_that_is_deleted_while_it_forms_leaves_only_claims_and_forms_when_it_is_made_again()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
 
-        await using var cluster = await TestCluster.InNewNamespaceAsync(site, Name);
+        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions));
         await cluster.EventuallyAsync("pods are made", async () => (await cluster.PodsAsync()).Count > 0);
 
@@ -131,13 +131,13 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
     [Fact]
     public async Task A_name_of_forty_characters_works_and_a_longer_one_is_refused_with_the_rule()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
 
         var longest = new string('a', 40);
-        await using var cluster = await TestCluster.InNewNamespaceAsync(site, longest);
+        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, longest);
         await cluster.ApplyAsync(Manifests.Small(longest, Versions));
         await cluster.UntilReadyAsync();
 
@@ -161,7 +161,7 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
     [Fact]
     public async Task A_paused_cluster_is_left_as_it_is_and_its_changes_are_made_afterwards()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
@@ -185,7 +185,7 @@ public sealed class BadInputTests(SiteFixture fixture) : IClassFixture<SiteFixtu
 
     private async Task<TestCluster> ReadyAsync(int acceptors = 1)
     {
-        var cluster = await TestCluster.InNewNamespaceAsync(site!, Name);
+        var cluster = await TestCluster.InNewNamespaceAsync(testbed!, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: acceptors));
         await cluster.UntilReadyAsync();
         return cluster;

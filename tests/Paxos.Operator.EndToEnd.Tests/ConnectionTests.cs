@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Logging;
 using Paxos.Chaos.Machine;
-using Paxos.Operator.EndToEnd.Tests.Sites;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 

@@ -1,25 +1,25 @@
 using Paxos.Operator.EndToEnd.Tests.Clusters;
-using Paxos.Operator.EndToEnd.Tests.Sites;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
 // Apart from the other bad input: the operator waits before it gives a version up, and classes run side by side.
-public sealed class CrashingVersionTests(SiteFixture fixture) : IClassFixture<SiteFixture>
+public sealed class CrashingVersionTests(TestbedFixture fixture) : IClassFixture<TestbedFixture>
 {
     private const string Name = "orders";
 
-    private readonly Site? site = fixture.Site;
+    private readonly Testbed? testbed = fixture.Testbed;
 
     [Fact]
-    public async Task A_version_that_crashes_stops_its_roll_and_another_edit_meanwhile_mends_it()
+    public async Task A_version_that_crashes_stops_its_roll_and_another_edit_meanwhile_repairs_it()
     {
-        if (site?.Versions.Crashing is not { } crashing)
+        if (testbed?.Versions.Crashing is not { } crashing)
         {
             return;
         }
 
-        await using var cluster = await TestCluster.InNewNamespaceAsync(site, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, site.Versions));
+        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions));
         await cluster.UntilReadyAsync();
         var before = await cluster.PodsAsync();
 
@@ -33,8 +33,8 @@ public sealed class CrashingVersionTests(SiteFixture fixture) : IClassFixture<Si
             meanwhile.Where(pod => pod.Role != "learner").Select(pod => pod.Uid).Order());
 
         // Neither the old version nor the one that is being rolled to.
-        await cluster.PatchAsync($$"""{"version": "{{site.Versions.Second}}"}""");
+        await cluster.PatchAsync($$"""{"version": "{{testbed.Versions.Second}}"}""");
         await cluster.UntilReadyAsync();
-        Assert.All(await cluster.PodsAsync(), pod => Assert.EndsWith($":{site.Versions.Second}", pod.Image, StringComparison.Ordinal));
+        Assert.All(await cluster.PodsAsync(), pod => Assert.EndsWith($":{testbed.Versions.Second}", pod.Image, StringComparison.Ordinal));
     }
 }

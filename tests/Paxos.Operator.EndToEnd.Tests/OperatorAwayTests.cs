@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
-using Paxos.Operator.EndToEnd.Tests.Sites;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>
-/// Operators that come and go, and an API server that does. These tests end processes, so they make their own site and have nothing to say
+/// Restarts of operators and of the API server. These tests end processes, so they make their own testbed and have nothing to say
 /// of a Kubernetes that is given.
 /// </summary>
 public sealed class OperatorAwayTests : IAsyncLifetime
@@ -19,59 +19,59 @@ public sealed class OperatorAwayTests : IAsyncLifetime
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>What a busy machine may add.</summary>
+    /// <summary>Extra time for a busy machine.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(30);
 
-    private LocalSite? site;
+    private LocalTestbed? testbed;
 
-    public async Task InitializeAsync() => site = Site.IsGiven ? null : await LocalSite.StartAsync(PodsMax);
+    public async Task InitializeAsync() => testbed = Testbed.IsGiven ? null : await LocalTestbed.StartAsync(PodsMax);
 
     public async Task DisposeAsync()
     {
-        if (site is not null)
+        if (testbed is not null)
         {
-            await site.DisposeAsync();
+            await testbed.DisposeAsync();
         }
     }
 
     [Fact]
     public async Task A_second_operator_takes_over_at_once_after_SIGTERM_and_within_the_lease_after_SIGKILL()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
 
         await UntilHolderAsync("first");
-        var second = site.StartOperator("second");
+        var second = testbed.StartOperator("second");
         await using var cluster = await ReadyAsync();
         Assert.Equal("first", await HolderAsync());
 
         var clock = Stopwatch.StartNew();
-        Assert.True(await site.Operator.TerminateAsync() == 0, await site.LogAsync("default"));
+        Assert.True(await testbed.Operator.TerminateAsync() == 0, await testbed.LogAsync("default"));
         await UntilHolderAsync("second");
         Assert.InRange(clock.Elapsed, TimeSpan.Zero, Retry + Slack);
-        await MendsAsync(cluster);
+        await RepairsAsync(cluster);
 
-        site.StartOperator("third");
+        testbed.StartOperator("third");
         clock.Restart();
         await second.KillAsync();
         await UntilHolderAsync("third");
         Assert.InRange(clock.Elapsed, Lease - Retry - Retry, Lease + Retry + Slack);
-        await MendsAsync(cluster);
+        await RepairsAsync(cluster);
     }
 
     [Fact]
     public async Task Nodes_serve_and_pods_restart_without_operator_and_API_server_and_what_broke_is_repaired_afterwards()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
 
         await using var cluster = await ReadyAsync();
         await using var writer = await Writer.StartAsync(cluster, "away");
-        await site.Operator.KillAsync();
+        await testbed.Operator.KillAsync();
 
         // A lost pod is Kubernetes' own concern.
         var before = (await cluster.PodsAsync()).First(pod => pod.Role == "acceptor");
@@ -81,14 +81,14 @@ public sealed class OperatorAwayTests : IAsyncLifetime
 
         // An operator without a server cannot keep its lease: it ends, and the next one waits for the server.
         await cluster.KubectlAsync("delete", "svc", $"{Name}-client");
-        var next = site.StartOperator("next");
+        var next = testbed.StartOperator("next");
         await UntilHolderAsync("next");
-        await site.Server.StopListeningAsync();
+        await testbed.Server.StopListeningAsync();
         Assert.Equal(OperatorProcess.LostExitCode, await next.Ended.WaitAsync(Lease + Slack));
-        site.StartOperator("last");
+        testbed.StartOperator("last");
         var written = writer.Acknowledged.Count;
         await cluster.EventuallyAsync("writes go on", () => Task.FromResult(writer.Acknowledged.Count > written + 10));
-        await site.Server.ListenAsync();
+        await testbed.Server.ListenAsync();
 
         await UntilHolderAsync("last");
         await cluster.EventuallyAsync("the service is back", async () =>
@@ -101,21 +101,21 @@ public sealed class OperatorAwayTests : IAsyncLifetime
 
     private async Task<TestCluster> ReadyAsync()
     {
-        var cluster = await TestCluster.InNewNamespaceAsync(site!, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, site!.Versions, acceptors: 3));
+        var cluster = await TestCluster.InNewNamespaceAsync(testbed!, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, testbed!.Versions, acceptors: 3));
         await cluster.UntilReadyAsync();
         return cluster;
     }
 
     // The one that leads works.
-    private static async Task MendsAsync(TestCluster cluster)
+    private static async Task RepairsAsync(TestCluster cluster)
     {
         await cluster.KubectlAsync("delete", "svc", $"{Name}-client");
         await cluster.EventuallyAsync("the service is back", async () =>
             (await cluster.TryKubectlAsync(null, "get", "svc", $"{Name}-client")).Code == 0);
     }
 
-    private async Task<string> HolderAsync() => (await site!.Kubectl.TryAsync(
+    private async Task<string> HolderAsync() => (await testbed!.Kubectl.TryAsync(
         null, "get", "lease", "paxos-operator", "-n", "default", "-o", "jsonpath={.spec.holderIdentity}")).Text;
 
     private async Task UntilHolderAsync(string identity)
@@ -124,7 +124,7 @@ public sealed class OperatorAwayTests : IAsyncLifetime
         for (var holder = await HolderAsync(); holder != identity; holder = await HolderAsync())
         {
             var isInTime = clock.Elapsed < Lease + Retry + Slack;
-            Assert.True(isInTime, $"{holder} holds the lease, and not {identity}.\n{await site!.LogAsync("default")}");
+            Assert.True(isInTime, $"{holder} holds the lease, and not {identity}.\n{await testbed!.LogAsync("default")}");
             await Task.Delay(LookInterval);
         }
     }

@@ -2,13 +2,13 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Paxos.Chaos.Machine;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
-using Paxos.Operator.EndToEnd.Tests.Sites;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
 using Xunit.Abstractions;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>What a newcomer does, from the first <c>kubectl apply</c> to a second one that finds the data of the first.</summary>
-public sealed class WholeClusterTests(SiteFixture fixture, ITestOutputHelper output) : IClassFixture<SiteFixture>
+public sealed class WholeClusterTests(TestbedFixture fixture, ITestOutputHelper output) : IClassFixture<TestbedFixture>
 {
     private const string ClientPort = "6001";
 
@@ -21,19 +21,19 @@ public sealed class WholeClusterTests(SiteFixture fixture, ITestOutputHelper out
     /// <summary>In which order roles are rolled.</summary>
     private static readonly string[] Rolled = IsWhole ? ["learner", "acceptor", "proposer", "client"] : ["acceptor", "proposer"];
 
-    private readonly Site? site = fixture.Site;
+    private readonly Testbed? testbed = fixture.Testbed;
 
     [Fact]
     public async Task A_sample_serves_rolls_without_a_failed_write_and_finds_its_data_after_it_was_deleted()
     {
-        if (site is null)
+        if (testbed is null)
         {
             return;
         }
 
         var (file, name) = IsWhole ? ("documented.yaml", "paxos") : ("minimal.yaml", "minimal");
-        var manifest = Manifests.Sample(file, site.Versions);
-        await using var cluster = await TestCluster.InNewNamespaceAsync(site, name);
+        var manifest = Manifests.Sample(file, testbed.Versions);
+        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, name);
 
         await cluster.ApplyAsync(manifest);
         await cluster.KubectlAsync("wait", "--for=condition=Ready", $"pxc/{name}", "--timeout=170s");
@@ -64,7 +64,7 @@ public sealed class WholeClusterTests(SiteFixture fixture, ITestOutputHelper out
         Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
         Assert.Contains("novo valor", await PaxosctlAsync(cluster, "read", "--prefix", "--key", "values/"), StringComparison.Ordinal);
 
-        await Rights.CheckAsync(site);
+        await Rights.CheckAsync(testbed);
     }
 
     // What 'kubectl get pxc' shows, and what the status says of each node.
@@ -125,7 +125,7 @@ public sealed class WholeClusterTests(SiteFixture fixture, ITestOutputHelper out
         Assert.All(replaced, pod => Assert.EndsWith($":{Wanted}", pod.Image, StringComparison.Ordinal));
     }
 
-    private string Wanted => IsWhole ? site!.Versions.Second : site!.Versions.First;
+    private string Wanted => IsWhole ? testbed!.Versions.Second : testbed!.Versions.First;
 
     private string Change => IsWhole
         ? $$"""{"version": "{{Wanted}}"}"""

@@ -93,7 +93,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         await entered.Task.WaitAsync(TestOperator.WaitMax);
 
         Widget.Put(_server, "one", 2);
-        await SeenAsync(widget => (int?)widget.Spec?["size"] == 2);
+        await UntilCachedAsync(widget => (int?)widget.Spec?["size"] == 2);
         released.SetResult();
 
         Assert.Equal(1, (await _script.NextAsync()).Size);
@@ -134,7 +134,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         };
         Widget.Put(_server, "one", 1);
         await _script.NextAsync();
-        await SeenAsync(widget => (int?)widget.Status?["seen"] == 1);
+        await UntilCachedAsync(widget => (int?)widget.Status?["seen"] == 1);
 
         // The next call is the full pass, not the status; it finds nothing to write.
         Assert.False(_script.Calls.Reader.TryPeek(out _));
@@ -226,10 +226,10 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
 
         Widget.Delete(_server, "one");
 
-        Assert.True((await _script.NextAsync()).IsGone);
+        Assert.True((await _script.NextAsync()).IsDeleted);
         var again = _script.NextAsync();
         await _time.RunUntilAsync(again, TimeSpan.FromSeconds(1));
-        Assert.True((await again).IsGone);
+        Assert.True((await again).IsDeleted);
     }
 
     [Fact]
@@ -246,7 +246,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             await _script.NextAsync();
         }
 
-        await SeenAsync(widget => (int?)widget.Status?["seen"] == 1, 100);
+        await UntilCachedAsync(widget => (int?)widget.Status?["seen"] == 1, 100);
         for (var pass = 0; pass < 5; pass++)
         {
             await _time.ToNextTimerAsync(FullPass);
@@ -289,7 +289,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
     };
 
     // Ends when the operator's cache has so many resources that fit.
-    private async Task SeenAsync(Func<Widget, bool> fits, int number = 1)
+    private async Task UntilCachedAsync(Func<Widget, bool> fits, int number = 1)
     {
         var store = _operator.Services.GetRequiredService<Reflector<Widget>>().Store;
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -133,17 +133,17 @@ public sealed class KubeconfigConnectionTests : IDisposable
         var lines = string.Concat(server.AuthorityData.Chunk(64).Select(line => $"\n      {new string(line)}"));
         var authority = $"certificate-authority-data: |{lines}";
 
-        await AskAsync(Connect($"{authority}\n    tls-server-name: {TlsServer.Name}", "tokenFile: token", new Uri(server.Address)));
-        var asked = server.Asked;
+        await SendAsync(Connect($"{authority}\n    tls-server-name: {TlsServer.Name}", "tokenFile: token", new Uri(server.Address)));
+        var asked = server.LastRequest;
         var failure = await Assert.ThrowsAsync<ApiServerException>(
-            () => AskAsync(Connect(authority, "tokenFile: token", new Uri(server.Address))));
+            () => SendAsync(Connect(authority, "tokenFile: token", new Uri(server.Address))));
 
         Assert.Equal(TlsServer.Name, asked.ServerName);
         Assert.Contains("Authorization: Bearer secret\n", asked.Head, StringComparison.Ordinal);
         Assert.Contains("RemoteCertificateNameMismatch", failure.Message, StringComparison.Ordinal);
     }
 
-    private static async Task AskAsync(KubernetesClientConfiguration connection)
+    private static async Task SendAsync(KubernetesClientConfiguration connection)
     {
         using var client = new k8s.Kubernetes(connection);
         var api = new KubernetesApi(client, TimeProvider.System)

@@ -30,7 +30,7 @@ public sealed class LeaseElectionTests : IAsyncLifetime
         await first.Script.NextAsync();
 
         // The second one retries rarely: the test's clock must not advance by its timers while the first one renews the lease.
-        await using var second = await StartAsync("second", TimeSpan.FromSeconds(8), isPatient: true);
+        await using var second = await StartAsync("second", TimeSpan.FromSeconds(8), hasNoDeadline: true);
         for (var i = 0; i < 10; i++)
         {
             await _time.ToNextTimerAsync(TimeSpan.FromSeconds(2));
@@ -77,7 +77,7 @@ public sealed class LeaseElectionTests : IAsyncLifetime
         Assert.Equal("dead", Holder());
         var died = _time.GetUtcNow();
 
-        await using var heir = await StartAsync("heir", isPatient: true);
+        await using var heir = await StartAsync("heir", hasNoDeadline: true);
         await _time.RunUntilAsync(heir.Script.NextAsync(), Retry);
 
         Assert.InRange(Acquired() - died, TimeSpan.FromSeconds(15), TimeSpan.FromSeconds(20));
@@ -116,16 +116,17 @@ public sealed class LeaseElectionTests : IAsyncLifetime
         leadership.ThrowIfNotLeading();
     }
 
-    // One that is patient waits for the server's response however far the test's clock moves meanwhile: time flies there and the network
-    // does not. An attempt that is given up would otherwise put the next one off.
-    private Task<TestOperator> StartAsync(string identity, TimeSpan? retryPeriod = null, bool isPatient = false) => TestOperator.StartAsync(
+    // An instance without a deadline waits for the server's response however far the test's clock moves, which outruns the real
+    // network. An attempt that timed out would otherwise delay the next one.
+    private Task<TestOperator> StartAsync(
+        string identity, TimeSpan? retryPeriod = null, bool hasNoDeadline = false) => TestOperator.StartAsync(
         _server,
         TestOperator.Settings with
         {
             LeaderElection = true,
             Identity = identity,
             RetryPeriod = retryPeriod ?? TimeSpan.FromSeconds(2),
-            RenewDeadline = isPatient ? TimeSpan.FromDays(1) : TestOperator.Settings.RenewDeadline,
+            RenewDeadline = hasNoDeadline ? TimeSpan.FromDays(1) : TestOperator.Settings.RenewDeadline,
             ResyncInterval = TimeSpan.FromDays(1),
             RequestTimeout = TimeSpan.FromDays(1),
         },

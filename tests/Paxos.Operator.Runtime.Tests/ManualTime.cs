@@ -52,7 +52,7 @@ internal sealed class ManualTime : TimeProvider
     /// <summary>Waits until some timer is due within a time, and moves the clock to the earliest.</summary>
     public Task ToNextTimerAsync(TimeSpan within) => StepAsync(within, new TaskCompletionSource().Task);
 
-    /// <summary>Moves the clock from timer to timer until a task has ended, for as long as a test has patience.</summary>
+    /// <summary>Moves the clock from timer to timer until a task has ended, or until the test's timeout.</summary>
     public async Task RunUntilAsync(Task task, TimeSpan within)
     {
         using var limit = new CancellationTokenSource(TestOperator.WaitMax);

@@ -7,14 +7,14 @@ namespace Paxos.Operator.Runtime.Tests;
 internal sealed class ProbeController(ProbeScript script) : IEntityController<Widget>
 {
     public Task<ReconciliationResult> ReconcileAsync(Widget entity, CancellationToken cancellationToken) =>
-        CallAsync(entity, isGone: false, cancellationToken);
+        CallAsync(entity, isDeleted: false, cancellationToken);
 
     public Task<ReconciliationResult> DeletedAsync(Widget entity, CancellationToken cancellationToken) =>
-        CallAsync(entity, isGone: true, cancellationToken);
+        CallAsync(entity, isDeleted: true, cancellationToken);
 
-    private async Task<ReconciliationResult> CallAsync(Widget entity, bool isGone, CancellationToken cancellationToken)
+    private async Task<ReconciliationResult> CallAsync(Widget entity, bool isDeleted, CancellationToken cancellationToken)
     {
-        var call = new ProbeCall(entity.Metadata.Name, (int?)entity.Spec?["size"] ?? 0, isGone, entity);
+        var call = new ProbeCall(entity.Metadata.Name, (int?)entity.Spec?["size"] ?? 0, isDeleted, entity);
         script.Enter(call);
         try
         {
@@ -29,7 +29,7 @@ internal sealed class ProbeController(ProbeScript script) : IEntityController<Wi
 }
 
 /// <summary>One call of the controller.</summary>
-internal sealed record ProbeCall(string Name, int Size, bool IsGone, Widget Entity);
+internal sealed record ProbeCall(string Name, int Size, bool IsDeleted, Widget Entity);
 
 /// <summary>What the controller does, and its calls.</summary>
 internal sealed class ProbeScript

@@ -33,7 +33,7 @@ public sealed class ReflectorTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_change_is_told_by_the_watch()
+    public async Task A_change_is_reported_by_the_watch()
     {
         Widget.Put(_server, "first", 2);
 
@@ -47,16 +47,16 @@ public sealed class ReflectorTests : IAsyncLifetime
         _server.Faults.CloseWatches();
         Widget.Put(_server, "second", 1);
 
-        await _time.RunUntilAsync(Calls("second", isGone: false), Soon);
+        await _time.RunUntilAsync(Calls("second", isDeleted: false), Soon);
     }
 
     [Fact]
-    public async Task A_deletion_that_no_watch_told_is_told_with_the_last_state()
+    public async Task A_deletion_that_no_watch_reported_is_reported_with_the_last_state()
     {
         _server.Faults.CloseWatches();
         Widget.Delete(_server, "first");
 
-        var call = _operator.Script.NextAsync(call => call.IsGone);
+        var call = _operator.Script.NextAsync(call => call.IsDeleted);
         await _time.RunUntilAsync(call, Soon);
 
         Assert.Equal(("first", 1), ((await call).Name, (await call).Size));
@@ -68,11 +68,11 @@ public sealed class ReflectorTests : IAsyncLifetime
         _server.Faults.Answer(request => request is { Verb: "watch", Resource: "widgets.test.dev" }, code: 410);
         _server.Faults.CloseWatches();
         Widget.Put(_server, "second", 1);
-        await _time.RunUntilAsync(Calls("second", isGone: false), Soon);
+        await _time.RunUntilAsync(Calls("second", isDeleted: false), Soon);
 
-        // By the list before the watch that was refused. The watch after it has to tell the next one.
+        // By the list before the watch that was refused. The watch after it has to report the next one.
         Widget.Put(_server, "third", 1);
-        await _time.RunUntilAsync(Calls("third", isGone: false), Soon);
+        await _time.RunUntilAsync(Calls("third", isDeleted: false), Soon);
 
         var metrics = _operator.Services.GetRequiredService<OperatorMetrics>();
         Assert.Equal(1, CountRestarts(metrics, "expired"));
@@ -84,7 +84,7 @@ public sealed class ReflectorTests : IAsyncLifetime
         _server.Faults.CutNextLine();
         Widget.Put(_server, "second", 1);
 
-        await _time.RunUntilAsync(Calls("second", isGone: false), Soon);
+        await _time.RunUntilAsync(Calls("second", isDeleted: false), Soon);
     }
 
     [Fact]
@@ -92,17 +92,17 @@ public sealed class ReflectorTests : IAsyncLifetime
     {
         _server.Faults.AreWatchesSilent = true;
         Widget.Put(_server, "second", 1);
-        var told = Calls("second", isGone: false);
+        var reported = Calls("second", isDeleted: false);
 
         _time.Advance(TimeSpan.FromSeconds(329));
-        Assert.False(told.IsCompleted);
+        Assert.False(reported.IsCompleted);
         _time.Advance(TimeSpan.FromSeconds(1));
 
-        await _time.RunUntilAsync(told, Soon);
+        await _time.RunUntilAsync(reported, Soon);
     }
 
     [Fact]
-    public async Task A_server_that_is_away_for_a_minute_is_asked_ever_more_rarely_and_everything_is_told_afterwards()
+    public async Task A_server_that_is_away_for_a_minute_is_asked_ever_more_rarely_and_everything_is_reported_afterwards()
     {
         var metrics = _operator.Services.GetRequiredService<OperatorMetrics>();
         await _server.StopListeningAsync();
@@ -118,9 +118,9 @@ public sealed class ReflectorTests : IAsyncLifetime
         await _server.ListenAsync();
 
         Assert.InRange(tries, 4, 10);
-        var told = new[] { await Next(), await Next() };
-        Assert.Contains(told, call => call is { Name: "second", IsGone: false });
-        Assert.Contains(told, call => call is { Name: "first", IsGone: true });
+        var reported = new[] { await Next(), await Next() };
+        Assert.Contains(reported, call => call is { Name: "second", IsDeleted: false });
+        Assert.Contains(reported, call => call is { Name: "first", IsDeleted: true });
     }
 
     [Fact]
@@ -131,7 +131,7 @@ public sealed class ReflectorTests : IAsyncLifetime
         _server.Faults.CloseWatches();
         Widget.Put(_server, "second", 1);
 
-        await _time.RunUntilAsync(Calls("second", isGone: false), Soon);
+        await _time.RunUntilAsync(Calls("second", isDeleted: false), Soon);
 
         Assert.Equal(6, _server.Faults.Requests.Count(request => request is { Verb: "list", Code: >= 400 }));
     }
@@ -152,8 +152,8 @@ public sealed class ReflectorTests : IAsyncLifetime
         return await call;
     }
 
-    private Task<ProbeCall> Calls(string name, bool isGone) =>
-        _operator.Script.NextAsync(call => call.Name == name && call.IsGone == isGone);
+    private Task<ProbeCall> Calls(string name, bool isDeleted) =>
+        _operator.Script.NextAsync(call => call.Name == name && call.IsDeleted == isDeleted);
 
     private static double CountRestarts(OperatorMetrics metrics, string reason) => metrics.Render().Split('\n')
         .Select(line => line.Split(' '))

@@ -43,7 +43,7 @@ internal sealed class TlsServer : IAsyncDisposable
     public string AuthorityData => Convert.ToBase64String(Encoding.ASCII.GetBytes(authority.ExportCertificatePem()));
 
     /// <summary>The last client's request, and the server name that it used.</summary>
-    public (string? ServerName, string Head) Asked { get; private set; }
+    public (string? ServerName, string Head) LastRequest { get; private set; }
 
     public async ValueTask DisposeAsync()
     {
@@ -84,7 +84,7 @@ internal sealed class TlsServer : IAsyncDisposable
             head.Append(line).Append('\n');
         }
 
-        Asked = (secure.TargetHostName, head.ToString());
+        LastRequest = (secure.TargetHostName, head.ToString());
         await secure.WriteAsync("HTTP/1.1 200 OK\r\nContent-Length: 2\r\nConnection: close\r\n\r\n{}"u8.ToArray());
     }
 }

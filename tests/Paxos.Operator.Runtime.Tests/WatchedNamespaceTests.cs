@@ -37,16 +37,16 @@ public sealed class WatchedNamespaceTests : IAsyncLifetime
     public void The_list_of_one_namespace_says_nothing_of_another()
     {
         var store = new EntityStore<Widget>();
-        store.Replace([Of("a", "one"), Of("a", "two")], "a");
-        store.Replace([Of("b", "three")], "b");
+        store.Replace([CreateWidget("a", "one"), CreateWidget("a", "two")], "a");
+        store.Replace([CreateWidget("b", "three")], "b");
 
-        store.Replace([Of("a", "two")], "a");
+        store.Replace([CreateWidget("a", "two")], "a");
 
         Assert.Equal(["three", "two"], store.All.Select(widget => widget.Metadata.Name).Order());
     }
 
-    private static Widget Of(string space, string name) => new()
+    private static Widget CreateWidget(string @namespace, string name) => new()
     {
-        Metadata = new() { Name = name, NamespaceProperty = space, Uid = name, ResourceVersion = "1" },
+        Metadata = new() { Name = name, NamespaceProperty = @namespace, Uid = name, ResourceVersion = "1" },
     };
 }

@@ -49,7 +49,7 @@ internal sealed class Widget : IKubernetesObject<V1ObjectMeta>
     public static void Delete(LoopbackApiServer server, string name) =>
         server.Writer.Delete(TypeIn(server), new("default", name), new DeleteOptions());
 
-    /// <summary>One as the server has it.</summary>
+    /// <summary>Reads a widget from the server.</summary>
     public static JsonObject? Find(LoopbackApiServer server, string name) =>
         server.Store.Find(TypeIn(server), new ApiServer.Storage.ObjectKey("default", name));
 

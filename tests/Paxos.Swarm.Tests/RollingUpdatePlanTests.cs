@@ -137,11 +137,11 @@ public sealed class RollingUpdatePlanTests
 
     private static IReadOnlyList<RunningNode> Nodes(int proposers, int acceptors, int learners, int clients) =>
     [
-        .. Of(NodeNames.Proposer, proposers), .. Of(NodeNames.Acceptor, acceptors),
-        .. Of(NodeNames.Learner, learners), .. Of(NodeNames.Client, clients),
+        .. CreateNodes(NodeNames.Proposer, proposers), .. CreateNodes(NodeNames.Acceptor, acceptors),
+        .. CreateNodes(NodeNames.Learner, learners), .. CreateNodes(NodeNames.Client, clients),
     ];
 
-    private static IEnumerable<RunningNode> Of(string role, int count) => Enumerable.Range(1, count)
+    private static IEnumerable<RunningNode> CreateNodes(string role, int count) => Enumerable.Range(1, count)
         .Select(number => NodeNames.NameOf(role, number))
         .Select(name => new RunningNode(name, role, IsCurrent: false, Runs: true, IsReady: true, IsLeader: name == "proposer1"));
 }

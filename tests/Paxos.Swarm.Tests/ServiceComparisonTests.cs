@@ -6,7 +6,7 @@ namespace Paxos.Swarm.Tests;
 /// <summary>Compares with services that an engine 20.10 showed for the documented stack of version 0.1.0.</summary>
 public sealed class ServiceComparisonTests
 {
-    /// <summary>What version 0.1.0 had otherwise.</summary>
+    /// <summary>The fields that differ in version 0.1.0.</summary>
     private static readonly string[] Since =
         ["Healthcheck.Interval", "LogDriver.Name", "LogDriver.Options.max-file", "LogDriver.Options.max-size"];
 

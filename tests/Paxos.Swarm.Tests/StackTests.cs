@@ -9,7 +9,7 @@ using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Swarm.Tests;
 
-/// <summary>What holds of every stack, whatever its resource.</summary>
+/// <summary>Invariants of every stack, whatever its resource.</summary>
 public sealed class StackTests
 {
     public static TheoryData<string> Names => StackCase.Names;

@@ -53,7 +53,7 @@ internal static class KubeconfigConnection
             Contexts = [new Context { Name = name, ContextDetails = new ContextDetails { Cluster = name, Namespace = details.Namespace } }],
             Clusters = [new Cluster { Name = name, ClusterEndpoint = cluster }],
         });
-        var proxy = (cluster as KubeconfigCluster)?.ProxyUrl is { } address ? ProxyOf(address) : null;
+        var proxy = (cluster as KubeconfigCluster)?.ProxyUrl is { } address ? CreateProxy(address) : null;
         var authorities = connection.SkipTlsVerify ? null : connection.SslCaCerts;
         if (authorities is { Count: 0 })
         {
@@ -81,7 +81,7 @@ internal static class KubeconfigConnection
         return policy;
     }
 
-    private static WebProxy ProxyOf(string address) =>
+    private static WebProxy CreateProxy(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var proxy) && proxy.Scheme is "http" or "https" or "socks5"
             ? new WebProxy(proxy)
             : throw new KubeConfigException($"proxy-url must be an address with http, https or socks5. It is '{address}'.");

@@ -41,9 +41,9 @@ internal static class DefinitionSchema
 
                 return section;
             case FieldType.SectionList:
-                return ListOf(field, Build(field.Fields!, "One of them.", $"{path}[]"));
+                return BuildList(field, Build(field.Fields!, "One of them.", $"{path}[]"));
             case FieldType.TextList:
-                return ListOf(field, Fields(TextKeywords(field)));
+                return BuildList(field, Fields(TextKeywords(field)));
             case FieldType.TextMap:
                 return Fields(
                     ("description", Description(field)),
@@ -59,7 +59,7 @@ internal static class DefinitionSchema
         }
     }
 
-    private static JsonObject ListOf(FieldSchema field, JsonObject item) => Fields(
+    private static JsonObject BuildList(FieldSchema field, JsonObject item) => Fields(
         ("description", Description(field)),
         ("type", "array"),
         ("maxItems", field.ItemsMax),

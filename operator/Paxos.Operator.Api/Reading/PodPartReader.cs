@@ -22,11 +22,11 @@ internal sealed class PodPartReader(FindingCollector findings)
             [.. list.Items.Select((item, index) => Read(item, shape.Item!, $"{path}[{index}]"))]),
         (DocumentMapping map, PodPartKind.Map) => ReadNames(map, path, (_, _) => PodPartShape.Text),
         (DocumentMapping members, PodPartKind.Members) => ReadMembers(members, shape, path),
-        (DocumentScalar scalar, _) when ScalarOf(scalar, shape) is { } node => node,
+        (DocumentScalar scalar, _) when ReadScalar(scalar, shape) is { } node => node,
         _ => Reject(value, shape, path),
     };
 
-    private static JsonValue? ScalarOf(DocumentScalar scalar, PodPartShape shape) => shape.Kind switch
+    private static JsonValue? ReadScalar(DocumentScalar scalar, PodPartShape shape) => shape.Kind switch
     {
         PodPartKind.Text when scalar.IsText && (shape.Values.Count == 0 || shape.Values.Contains(scalar.Text)) =>
             JsonValue.Create(scalar.Text),

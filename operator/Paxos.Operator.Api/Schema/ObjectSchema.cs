@@ -22,7 +22,7 @@ public sealed class ObjectSchema
     {
         Type = type;
         var defaults = CreateDefault();
-        Fields = [.. Properties(type).Select(property => FieldOf(property, property.GetValue(defaults)))];
+        Fields = [.. Properties(type).Select(property => CreateField(property, property.GetValue(defaults)))];
     }
 
     public IReadOnlyList<FieldSchema> Fields { get; }
@@ -51,7 +51,7 @@ public sealed class ObjectSchema
         .OrderBy(property => property.GetCustomAttribute<FieldAttribute>()!.Line)
         .Concat(Properties(type.BaseType));
 
-    private static FieldSchema FieldOf(PropertyInfo property, object? fallback)
+    private static FieldSchema CreateField(PropertyInfo property, object? fallback)
     {
         var type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
         var field = property.GetCustomAttribute<FieldAttribute>()!;

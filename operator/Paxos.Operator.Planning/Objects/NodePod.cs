@@ -63,19 +63,19 @@ internal static class NodePod
         EnableServiceLinks = false,
         PriorityClassName = extras.PriorityClassName,
         TerminationGracePeriodSeconds = StopSeconds + StopDelayOf(cluster, identity),
-        SecurityContext = SecurityOf(cluster, extras.SecurityContext ?? new V1PodSecurityContext()),
+        SecurityContext = BuildSecurityContext(cluster, extras.SecurityContext ?? new V1PodSecurityContext()),
         ImagePullSecrets = cluster.Spec.Image.PullSecrets.Count == 0
             ? null
             : [.. cluster.Spec.Image.PullSecrets.Select(name => new V1LocalObjectReference { Name = name })],
-        NodeSelector = PodPlacement.SelectorOf(cluster, extras),
-        Affinity = PodPlacement.AffinityOf(cluster, identity, extras),
+        NodeSelector = PodPlacement.BuildSelector(cluster, extras),
+        Affinity = PodPlacement.BuildAffinity(cluster, identity, extras),
         Tolerations = extras.Tolerations,
-        TopologySpreadConstraints = PodPlacement.SpreadOf(cluster, identity),
-        Containers = [ContainerOf(cluster, identity, extras)],
+        TopologySpreadConstraints = PodPlacement.BuildSpread(cluster, identity),
+        Containers = [BuildContainer(cluster, identity, extras)],
         Volumes = [.. Volumes(identity), .. extras.Volumes],
     };
 
-    private static V1PodSecurityContext SecurityOf(PaxosCluster cluster, V1PodSecurityContext given)
+    private static V1PodSecurityContext BuildSecurityContext(PaxosCluster cluster, V1PodSecurityContext given)
     {
         // The platform rejects pods that name a user of their own.
         long? user = cluster.Spec.PodUser == PodUser.Platform ? null : User;
@@ -91,7 +91,7 @@ internal static class NodePod
     private static int StopDelayOf(PaxosCluster cluster, PodIdentity identity) =>
         identity.Role == NodeNames.Client ? cluster.Spec.Clients.StopDelaySeconds : 0;
 
-    private static V1Container ContainerOf(PaxosCluster cluster, PodIdentity identity, PodExtras extras) => new()
+    private static V1Container BuildContainer(PaxosCluster cluster, PodIdentity identity, PodExtras extras) => new()
     {
         Name = Container,
         Image = NodeImage.Reference(cluster.Spec),
@@ -99,7 +99,7 @@ internal static class NodePod
         Args = ["--name", NodeEnvironment.NameOf(identity)],
         Env = [.. NodeEnvironment.Build(cluster, identity), .. extras.Env],
         Ports = Ports(identity),
-        Resources = ResourcesOf(NodeNames.SpecOf(cluster.Spec, identity.Role).Resources),
+        Resources = BuildResources(NodeNames.SpecOf(cluster.Spec, identity.Role).Resources),
         SecurityContext = new V1SecurityContext
         {
             AllowPrivilegeEscalation = false,
@@ -113,12 +113,12 @@ internal static class NodePod
         // Only whether the process works. A node that is not ready, because it waits for a quorum, must not be killed.
         LivenessProbe = Probe("/healthz", periodSeconds: 10, failures: 3),
         ReadinessProbe = Probe("/readyz", periodSeconds: 2, failures: 1),
-        Lifecycle = LifecycleOf(StopDelayOf(cluster, identity)),
+        Lifecycle = BuildLifecycle(StopDelayOf(cluster, identity)),
         VolumeMounts = [.. Mounts(identity), .. extras.Mounts],
     };
 
     // Load balancers learn of a pod's end at the same time as the pod, but react later. So the node continues until they do.
-    private static V1Lifecycle? LifecycleOf(int stopDelay) => stopDelay == 0
+    private static V1Lifecycle? BuildLifecycle(int stopDelay) => stopDelay == 0
         ? null
         : new V1Lifecycle { PreStop = new V1LifecycleHandler { Sleep = new V1SleepAction { Seconds = stopDelay } } };
 
@@ -138,7 +138,7 @@ internal static class NodePod
         FailureThreshold = failures,
     };
 
-    private static V1ResourceRequirements ResourcesOf(ResourcesSpec resources) => new()
+    private static V1ResourceRequirements BuildResources(ResourcesSpec resources) => new()
     {
         Limits = Amounts(("cpu", resources.Limits.Cpu), ("memory", resources.Limits.Memory)) is { Count: > 0 } limits ? limits : null,
         Requests = Amounts(("cpu", resources.Requests.Cpu), ("memory", resources.Requests.Memory)),

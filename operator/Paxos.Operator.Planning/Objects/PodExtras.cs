@@ -13,7 +13,7 @@ namespace Paxos.Operator.Planning.Objects;
 /// </summary>
 internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
 {
-    private readonly V1PodSpec pod = PodOf(all, own);
+    private readonly V1PodSpec pod = MergePod(all, own);
 
     public IReadOnlyDictionary<string, string> Labels { get; } = ClusterLabels.MergeSorted(all.Labels, own.Labels);
 
@@ -36,18 +36,18 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
     public IList<V1VolumeMount> Mounts => pod.Containers[0].VolumeMounts ?? [];
 
     // The parts have Kubernetes' own form, so its JSON reader converts them.
-    private static V1PodSpec PodOf(PodTemplateSpec all, PodTemplateSpec own)
+    private static V1PodSpec MergePod(PodTemplateSpec all, PodTemplateSpec own)
     {
         var container = JsonNodes.Fields(
             ("name", NodePod.Container),
-            ("env", ListOf(all.Env, own.Env, "name")),
-            ("volumeMounts", ListOf(all.VolumeMounts, own.VolumeMounts, "mountPath")));
+            ("env", MergeLists(all.Env, own.Env, "name")),
+            ("volumeMounts", MergeLists(all.VolumeMounts, own.VolumeMounts, "mountPath")));
         var spec = JsonNodes.Fields(
             ("containers", new JsonArray(container)),
-            ("tolerations", ListOf(all.Tolerations, own.Tolerations, nameOfItem: null)),
-            ("affinity", MembersOf(all.Affinity, own.Affinity)),
-            ("securityContext", MembersOf(all.SecurityContext, own.SecurityContext)),
-            ("volumes", ListOf(all.Volumes, own.Volumes, "name")));
+            ("tolerations", MergeLists(all.Tolerations, own.Tolerations, nameOfItem: null)),
+            ("affinity", MergeMembers(all.Affinity, own.Affinity)),
+            ("securityContext", MergeMembers(all.SecurityContext, own.SecurityContext)),
+            ("volumes", MergeLists(all.Volumes, own.Volumes, "name")));
         if (spec.Count == 1 && container.Count == 1)
         {
             // A shortcut for most clusters, because templates are built in every reconciliation.
@@ -57,7 +57,7 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
         return KubernetesJson.Deserialize<V1PodSpec>(spec.ToJsonString());
     }
 
-    private static JsonNode? MembersOf(PodPart? all, PodPart? own)
+    private static JsonNode? MergeMembers(PodPart? all, PodPart? own)
     {
         if (all is null || own is null)
         {
@@ -73,7 +73,7 @@ internal sealed class PodExtras(PodTemplateSpec all, RolePodTemplateSpec own)
         return merged;
     }
 
-    private static JsonArray? ListOf(PodPart? all, PodPart? own, string? nameOfItem)
+    private static JsonArray? MergeLists(PodPart? all, PodPart? own, string? nameOfItem)
     {
         var ownItems = ItemsOf(own);
         var names = ownItems.Select(item => (string?)item[nameOfItem ?? ""]).ToHashSet();

@@ -11,11 +11,11 @@ internal static class PodPlacement
     private const string HostLabel = "kubernetes.io/hostname";
     private const string ZoneLabel = "topology.kubernetes.io/zone";
 
-    public static OrderedDictionary<string, string>? SelectorOf(PaxosCluster cluster, PodExtras extras) =>
+    public static OrderedDictionary<string, string>? BuildSelector(PaxosCluster cluster, PodExtras extras) =>
         ClusterLabels.Merge(cluster.Spec.Placement.NodeSelector, extras.NodeSelector) is { Count: > 0 } selector ? selector : null;
 
     /// <summary>Returns the affinity of the resource, with the node's hosts and, for acceptors, the distance from each other.</summary>
-    public static V1Affinity? AffinityOf(PaxosCluster cluster, PodIdentity identity, PodExtras extras)
+    public static V1Affinity? BuildAffinity(PaxosCluster cluster, PodIdentity identity, PodExtras extras)
     {
         var placement = cluster.Spec.Placement;
         IReadOnlyList<string> hosts = identity.Role switch
@@ -41,7 +41,7 @@ internal static class PodPlacement
     /// <summary>
     /// Returns the constraints that spread the nodes of a role over hosts and zones. Acceptors have an anti-affinity for hosts instead.
     /// </summary>
-    public static List<V1TopologySpreadConstraint>? SpreadOf(PaxosCluster cluster, PodIdentity identity)
+    public static List<V1TopologySpreadConstraint>? BuildSpread(PaxosCluster cluster, PodIdentity identity)
     {
         var constraints = new List<V1TopologySpreadConstraint>();
         if (!identity.IsAcceptor)

@@ -29,13 +29,13 @@ public static class StatusReport
             Leader = view.Leader is { } leader
                 ? new LeaderStatus { Name = leader.Identity.Name, Ballot = leader.Report!.Proposer!.Ballot }
                 : null,
-            Version = VersionOf(view, reports),
-            Acceptors = AcceptorsOf(view),
+            Version = BuildVersion(view, reports),
+            Acceptors = BuildAcceptors(view),
             Proposers = Fill(new RoleStatus(), view, NodeNames.Proposer),
-            Learners = LearnersOf(view),
+            Learners = BuildLearners(view),
             Clients = Fill(new RoleStatus(), view, NodeNames.Client),
             Members = [.. view.Nodes.Select(node => MemberReport.Build(view, node))],
-            Rollout = RolloutOf(view, plan),
+            Rollout = BuildRollout(view, plan),
             Service = ServiceSummary.Find(view),
             Endpoints = new EndpointsStatus { Client = ObjectNames.ClientEndpoint(cluster) },
             Conditions = conditions,
@@ -52,7 +52,7 @@ public static class StatusReport
             Conditions = ConditionReport.BuildRejected(cluster, errors, now),
         };
 
-    private static VersionStatus VersionOf(ClusterView view, List<NodeReport> reports)
+    private static VersionStatus BuildVersion(ClusterView view, List<NodeReport> reports)
     {
         var versions = reports.Select(report => report.Version).Distinct(StringComparer.Ordinal).ToList();
         return new VersionStatus
@@ -62,7 +62,7 @@ public static class StatusReport
         };
     }
 
-    private static AcceptorsStatus AcceptorsOf(ClusterView view)
+    private static AcceptorsStatus BuildAcceptors(ClusterView view)
     {
         var voting = view.Acceptors.Count(node => node.IsVoting);
         return Fill(new AcceptorsStatus(), view, NodeNames.Acceptor) with
@@ -73,7 +73,7 @@ public static class StatusReport
         };
     }
 
-    private static LearnersStatus LearnersOf(ClusterView view)
+    private static LearnersStatus BuildLearners(ClusterView view)
     {
         var lags = view.OfRole(NodeNames.Learner).Where(node => node.IsReady).Select(node => MemberReport.LagOf(view, node)).ToList();
         return Fill(new LearnersStatus(), view, NodeNames.Learner) with
@@ -106,7 +106,7 @@ public static class StatusReport
         };
     }
 
-    private static RolloutStatus? RolloutOf(ClusterView view, Plan plan)
+    private static RolloutStatus? BuildRollout(ClusterView view, Plan plan)
     {
         var outdated = view.Nodes.Where(node => node.IsOutdated).ToList();
         return outdated.Count == 0 ? null : new RolloutStatus

@@ -1,6 +1,6 @@
 namespace Paxos.ApiServer.Tests.Tools;
 
-/// <summary>What helm itself makes of the server.</summary>
+/// <summary>Runs the real helm against the server.</summary>
 public sealed class HelmTests : IAsyncLifetime
 {
     private readonly string _home = Directory.CreateTempSubdirectory("paxos-helm-").FullName;

@@ -1,6 +1,6 @@
 namespace Paxos.ApiServer.Tests.Tools;
 
-/// <summary>What kubectl itself makes of the server.</summary>
+/// <summary>Runs the real kubectl against the server.</summary>
 public sealed class KubectlTests : IAsyncLifetime
 {
     private readonly string _home = Directory.CreateTempSubdirectory("paxos-kubectl-").FullName;

@@ -14,7 +14,7 @@ internal sealed class Claims(World world)
     {
         foreach (var claim in world.List(BuiltIns.PersistentVolumeClaim))
         {
-            if (World.IsEnding(claim))
+            if (World.IsTerminating(claim))
             {
                 Release(claim);
             }
@@ -34,7 +34,7 @@ internal sealed class Claims(World world)
     }
 
     /// <summary>The names of the claims that a pod uses.</summary>
-    public static IEnumerable<string> Of(JsonObject pod) => (pod["spec"]!["volumes"] as JsonArray ?? [])
+    public static IEnumerable<string> UsedBy(JsonObject pod) => (pod["spec"]!["volumes"] as JsonArray ?? [])
         .Select(volume => (string?)volume!["persistentVolumeClaim"]?["claimName"])
         .OfType<string>();
 
@@ -46,7 +46,7 @@ internal sealed class Claims(World world)
         {
             var why = name is null ? "no persistent volumes available for this claim and no storage class is set"
                 : $"storageclass.storage.k8s.io \"{name}\" not found";
-            world.Tell(claim, "Warning", "ProvisioningFailed", why);
+            world.RecordEvent(claim, "Warning", "ProvisioningFailed", why);
             return;
         }
 
@@ -74,7 +74,7 @@ internal sealed class Claims(World world)
 
     private void Release(JsonObject claim)
     {
-        var isUsed = world.List(BuiltIns.Pod, World.NamespaceOf(claim)).Any(pod => Of(pod).Contains(World.NameOf(claim)));
+        var isUsed = world.List(BuiltIns.Pod, World.NamespaceOf(claim)).Any(pod => UsedBy(pod).Contains(World.NameOf(claim)));
         if (!isUsed)
         {
             world.Change(BuiltIns.PersistentVolumeClaim, claim, changed =>

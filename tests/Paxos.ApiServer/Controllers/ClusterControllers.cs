@@ -38,7 +38,7 @@ internal sealed class ClusterControllers : IAsyncDisposable
         _pods.Changed += Wake;
     }
 
-    /// <summary>What runs the pods.</summary>
+    /// <summary>The pod runner.</summary>
     public IPodRunner Pods => _pods;
 
     /// <summary>The pods, where they only say how they are.</summary>
@@ -125,12 +125,12 @@ internal sealed class ClusterControllers : IAsyncDisposable
             }
 
             var changed = _store.NextChange;
-            PassUntilRest();
+            PassUntilIdle();
             await Task.WhenAny(changed, woken, stopped);
         }
     }
 
-    private void PassUntilRest()
+    private void PassUntilIdle()
     {
         for (var pass = 0; pass < PassesMax; pass++)
         {

@@ -11,7 +11,7 @@ internal sealed class Deployments(World world)
     /// <summary>Looks at every deployment once.</summary>
     public void Pass()
     {
-        foreach (var deployment in world.List(BuiltIns.Deployment).Where(one => !World.IsEnding(one)))
+        foreach (var deployment in world.List(BuiltIns.Deployment).Where(one => !World.IsTerminating(one)))
         {
             var hash = World.Hash(deployment["spec"]!["template"]!.ToJsonString());
             var sets = world.OwnedBy(deployment, BuiltIns.ReplicaSet);

@@ -5,7 +5,7 @@ namespace Paxos.ApiServer.Controllers;
 
 /// <summary>
 /// One slice for each service that chooses pods, with the service's name. It stands for what load balancers and kube-proxies know, and they
-/// hear late that a pod is being deleted: for so long its address stays, even when the pod has ended.
+/// learn late that a pod is being deleted: for so long its address stays, even when the pod has ended.
 /// </summary>
 /// <param name="world">The objects.</param>
 /// <param name="time">The clock.</param>
@@ -18,7 +18,7 @@ internal sealed class EndpointSlices(World world, TimeProvider time, TimeSpan de
     /// <summary>Looks at every service once.</summary>
     public void Pass()
     {
-        foreach (var service in world.List(BuiltIns.Service).Where(service => !World.IsEnding(service)))
+        foreach (var service in world.List(BuiltIns.Service).Where(service => !World.IsTerminating(service)))
         {
             if (service["spec"]!["selector"] is JsonObject selector)
             {
@@ -29,9 +29,9 @@ internal sealed class EndpointSlices(World world, TimeProvider time, TimeSpan de
 
     private void Write(JsonObject service, JsonObject selector)
     {
-        var space = World.NamespaceOf(service);
-        var slice = world.Find(BuiltIns.EndpointSlice, space, World.NameOf(service));
-        var staying = world.List(BuiltIns.Pod, space).Where(pod => !World.IsEnding(pod)).ToList();
+        var @namespace = World.NamespaceOf(service);
+        var slice = world.Find(BuiltIns.EndpointSlice, @namespace, World.NameOf(service));
+        var staying = world.List(BuiltIns.Pod, @namespace).Where(pod => !World.IsTerminating(pod)).ToList();
         var isAnyTaken = (bool?)service["spec"]!["publishNotReadyAddresses"] == true;
         var reached = staying
             .Where(pod => IsChosen(pod, selector) && AddressOf(pod) is not null && (isAnyTaken || World.IsReady(pod)))

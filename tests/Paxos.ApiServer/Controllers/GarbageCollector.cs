@@ -12,7 +12,7 @@ internal sealed class GarbageCollector(World world)
     {
         var all = world.Catalog.All.SelectMany(type => world.List(type).Select(value => (Type: type, Value: value))).ToList();
         var alive = all.ToDictionary(one => (string)one.Value["metadata"]!["uid"]!, one => one.Value);
-        foreach (var (type, value) in all.Where(one => ObjectWriter.Owners(one.Value).Count > 0 && !World.IsEnding(one.Value)))
+        foreach (var (type, value) in all.Where(one => ObjectWriter.Owners(one.Value).Count > 0 && !World.IsTerminating(one.Value)))
         {
             var owners = ObjectWriter.Owners(value).Select(reference => alive.GetValueOrDefault((string)reference!["uid"]!)).ToList();
             if (owners.TrueForAll(owner => owner is null || WaitsForOwned(owner)))
@@ -27,7 +27,8 @@ internal sealed class GarbageCollector(World world)
         }
     }
 
-    private static bool WaitsForOwned(JsonObject owner) => World.IsEnding(owner) && Finalizers(owner).Contains(ObjectWriter.Foreground);
+    private static bool WaitsForOwned(JsonObject owner) =>
+        World.IsTerminating(owner) && Finalizers(owner).Contains(ObjectWriter.Foreground);
 
     private static IEnumerable<string> Finalizers(JsonObject value) =>
         (value["metadata"]!["finalizers"] as JsonArray ?? []).Select(name => (string)name!);

@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Paxos.ApiServer.Controllers;
 
-/// <summary>What makes pods run, as a node's kubelet does. Called by one thread at a time; it must not wait.</summary>
+/// <summary>Runs pods, as a node's kubelet does. Called by one thread at a time; it must not wait.</summary>
 internal interface IPodRunner
 {
-    /// <summary>Raised, from any thread, when some pod is no longer as it was last told.</summary>
+    /// <summary>Raised, from any thread, when the state of a pod has changed.</summary>
     public event Action? Changed;
 
     /// <summary>How a pod is now; one that is not yet running is started.</summary>

@@ -9,20 +9,20 @@ internal sealed class Namespaces(World world)
     /// <summary>Looks at every namespace once.</summary>
     public void Pass()
     {
-        foreach (var space in world.List(BuiltIns.Namespace).Where(World.IsEnding))
+        foreach (var @namespace in world.List(BuiltIns.Namespace).Where(World.IsTerminating))
         {
-            var name = World.NameOf(space);
+            var name = World.NameOf(@namespace);
             var content = world.Catalog.All.Where(type => type.IsNamespaced)
                 .SelectMany(type => world.List(type, name).Select(value => (Type: type, Value: value)))
                 .ToList();
-            foreach (var (type, value) in content.Where(one => !World.IsEnding(one.Value)))
+            foreach (var (type, value) in content.Where(one => !World.IsTerminating(one.Value)))
             {
                 world.Delete(type, value);
             }
 
             if (content.Count == 0)
             {
-                world.Change(BuiltIns.Namespace, space, changed => ((JsonObject)changed["metadata"]!).Remove("finalizers"));
+                world.Change(BuiltIns.Namespace, @namespace, changed => ((JsonObject)changed["metadata"]!).Remove("finalizers"));
             }
         }
     }

@@ -11,7 +11,7 @@ internal sealed class Node(World world, IPodRunner pods)
     {
         foreach (var pod in world.List(BuiltIns.Pod))
         {
-            if (World.IsEnding(pod))
+            if (World.IsTerminating(pod))
             {
                 if (pods.Stop(pod))
                 {
@@ -31,7 +31,7 @@ internal sealed class Node(World world, IPodRunner pods)
 
     private void Schedule(JsonObject pod)
     {
-        var unbound = Claims.Of(pod).Where(name => !IsBound(World.NamespaceOf(pod), name)).ToList();
+        var unbound = Claims.UsedBy(pod).Where(name => !IsBound(World.NamespaceOf(pod), name)).ToList();
         if (unbound.Count == 0)
         {
             world.Change(BuiltIns.Pod, pod, changed => changed["spec"]!["nodeName"] = FirstObjects.NodeName);
@@ -46,8 +46,8 @@ internal sealed class Node(World world, IPodRunner pods)
         });
     }
 
-    private bool IsBound(string space, string claim) =>
-        (string?)world.Find(BuiltIns.PersistentVolumeClaim, space, claim)?["status"]?["phase"] == "Bound";
+    private bool IsBound(string @namespace, string claim) =>
+        (string?)world.Find(BuiltIns.PersistentVolumeClaim, @namespace, claim)?["status"]?["phase"] == "Bound";
 
     private void SetStatus(JsonObject pod, PodState state)
     {

@@ -21,7 +21,7 @@ internal sealed record PodState
     /// <summary>Why a container waits, such as <c>ImagePullBackOff</c> or <c>CrashLoopBackOff</c>; null when it runs.</summary>
     public string? WaitingReason { get; init; }
 
-    /// <summary>What is said about it.</summary>
+    /// <summary>The message in the pod's status.</summary>
     public string Message { get; init; } = "";
 
     /// <summary>How often its containers were started again.</summary>

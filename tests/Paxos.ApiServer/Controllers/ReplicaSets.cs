@@ -9,10 +9,10 @@ internal sealed class ReplicaSets(World world)
     /// <summary>Looks at every set once.</summary>
     public void Pass()
     {
-        foreach (var set in world.List(BuiltIns.ReplicaSet).Where(set => !World.IsEnding(set)))
+        foreach (var set in world.List(BuiltIns.ReplicaSet).Where(set => !World.IsTerminating(set)))
         {
             var replicas = set["spec"]!["replicas"].AsInt()!.Value;
-            var pods = world.OwnedBy(set, BuiltIns.Pod).Where(pod => !World.IsEnding(pod)).ToList();
+            var pods = world.OwnedBy(set, BuiltIns.Pod).Where(pod => !World.IsTerminating(pod)).ToList();
             for (var i = pods.Count; i < replicas; i++)
             {
                 Make(set);

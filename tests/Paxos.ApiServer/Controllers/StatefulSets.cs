@@ -12,7 +12,7 @@ internal sealed class StatefulSets(World world)
     /// <summary>Looks at every set once.</summary>
     public void Pass()
     {
-        foreach (var set in world.List(BuiltIns.StatefulSet).Where(set => !World.IsEnding(set)))
+        foreach (var set in world.List(BuiltIns.StatefulSet).Where(set => !World.IsTerminating(set)))
         {
             var revision = $"{World.NameOf(set)}-{World.Hash(set["spec"]!["template"]!.ToJsonString())}";
             var pods = world.OwnedBy(set, BuiltIns.Pod).ToDictionary(OrdinalOf);
@@ -35,7 +35,7 @@ internal sealed class StatefulSets(World world)
             {
                 Make(set, ordinal, revision);
             }
-            else if ((string?)pod["status"]?["phase"] is "Failed" or "Succeeded" && !World.IsEnding(pod))
+            else if ((string?)pod["status"]?["phase"] is "Failed" or "Succeeded" && !World.IsTerminating(pod))
             {
                 world.Delete(BuiltIns.Pod, pod);
             }
@@ -50,7 +50,7 @@ internal sealed class StatefulSets(World world)
             .OrderByDescending(pair => pair.Key)
             .Select(pair => pair.Value)
             .ToList();
-        foreach (var pod in surplus.Take(isOrdered ? 1 : surplus.Count).Where(pod => !World.IsEnding(pod)))
+        foreach (var pod in surplus.Take(isOrdered ? 1 : surplus.Count).Where(pod => !World.IsTerminating(pod)))
         {
             world.Delete(BuiltIns.Pod, pod);
         }
@@ -68,7 +68,7 @@ internal sealed class StatefulSets(World world)
             var old = pods.OrderByDescending(pair => pair.Key)
                 .Select(pair => pair.Value)
                 .FirstOrDefault(pod => RevisionOf(pod) != revision);
-            if (old is not null && !World.IsEnding(old))
+            if (old is not null && !World.IsTerminating(old))
             {
                 world.Delete(BuiltIns.Pod, old);
             }

@@ -20,10 +20,10 @@ internal sealed class World(ObjectStore store, ObjectWriter writer)
     public string Now => writer.Now;
 
     /// <summary>The objects of a kind.</summary>
-    public IReadOnlyList<JsonObject> List(ResourceType type, string? space = null) => store.List(type, space).Objects;
+    public IReadOnlyList<JsonObject> List(ResourceType type, string? @namespace = null) => store.List(type, @namespace).Objects;
 
     /// <summary>An object, or null.</summary>
-    public JsonObject? Find(ResourceType type, string space, string name) => store.Find(type, new ObjectKey(space, name));
+    public JsonObject? Find(ResourceType type, string @namespace, string name) => store.Find(type, new ObjectKey(@namespace, name));
 
     /// <summary>The pods, or sets of pods, that belong to an object.</summary>
     public IReadOnlyList<JsonObject> OwnedBy(JsonObject owner, ResourceType type) =>
@@ -41,7 +41,7 @@ internal sealed class World(ObjectStore store, ObjectWriter writer)
         }
         catch (ApiException e)
         {
-            Tell(owner, "Warning", "FailedCreate", $"create {type.Kind} {value["metadata"]!["name"]} failed: {e.Message}");
+            RecordEvent(owner, "Warning", "FailedCreate", $"create {type.Kind} {value["metadata"]!["name"]} failed: {e.Message}");
         }
     }
 
@@ -62,14 +62,14 @@ internal sealed class World(ObjectStore store, ObjectWriter writer)
         writer.Delete(type, KeyOf(value), new DeleteOptions { GraceSeconds = grace, Uid = (string?)value["metadata"]!["uid"] });
 
     /// <summary>Tells an event about an object, once for each text.</summary>
-    public void Tell(JsonObject about, string type, string reason, string message)
+    public void RecordEvent(JsonObject about, string type, string reason, string message)
     {
         var name = $"{NameOf(about)}.{Hash($"{about["metadata"]!["uid"]} {reason} {message}")}";
-        var space = NamespaceOf(about);
+        var @namespace = NamespaceOf(about);
         var events = Catalog.Find("", "v1", "events")!;
-        if (Find(events, space, name) is null)
+        if (Find(events, @namespace, name) is null)
         {
-            writer.Create(events, space, Event(name, about, type, reason, message), Own);
+            writer.Create(events, @namespace, Event(name, about, type, reason, message), Own);
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed class World(ObjectStore store, ObjectWriter writer)
         (string?)condition!["type"] == "Ready" && (string?)condition["status"] == "True");
 
     /// <summary>Whether somebody has asked to delete an object.</summary>
-    public static bool IsEnding(JsonObject value) => value["metadata"]!["deletionTimestamp"] is not null;
+    public static bool IsTerminating(JsonObject value) => value["metadata"]!["deletionTimestamp"] is not null;
 
     /// <summary>An object's name.</summary>
     public static string NameOf(JsonObject value) => (string)value["metadata"]!["name"]!;

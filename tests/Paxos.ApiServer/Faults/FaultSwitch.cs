@@ -1,6 +1,6 @@
 namespace Paxos.ApiServer.Faults;
 
-/// <summary>What tests make go wrong, and the record of what was asked. Safe to use from any thread.</summary>
+/// <summary>Injects faults and records requests. Safe to use from any thread.</summary>
 internal sealed class FaultSwitch : IDisposable
 {
     private readonly Lock _gate = new();
@@ -25,7 +25,7 @@ internal sealed class FaultSwitch : IDisposable
     /// <summary>While set, watches stay open and say nothing: a dead connection as it looks from the client.</summary>
     public bool AreWatchesSilent { get; set; }
 
-    /// <summary>Ends the watch that is told something next in the middle of a line.</summary>
+    /// <summary>Breaks the next watch event off in the middle of its line.</summary>
     public void CutNextLine()
     {
         lock (_gate)

@@ -8,7 +8,7 @@ namespace Paxos.ApiServer.Fields;
 /// </summary>
 internal sealed class FieldSet
 {
-    /// <summary>What hangs below.</summary>
+    /// <summary>The nested fields.</summary>
     public SortedDictionary<string, FieldSet> Children { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Whether this place itself is in the set.</summary>
@@ -18,7 +18,7 @@ internal sealed class FieldSet
     public bool IsEmpty => !IsMember && Children.Values.All(child => child.IsEmpty);
 
     /// <summary>The fields that an object sets, without those that only the server writes.</summary>
-    public static FieldSet Of(JsonObject value, Shape shape)
+    public static FieldSet FromValue(JsonObject value, Shape shape)
     {
         var all = OfNode(value, shape);
         all.Children.Remove("f:apiVersion");
@@ -66,13 +66,13 @@ internal sealed class FieldSet
         return fields;
     }
 
-    /// <summary>What is in this set and not in the other.</summary>
+    /// <summary>The difference of the two sets.</summary>
     public FieldSet Without(FieldSet other) => Combine(other, (here, there) => here && !there);
 
-    /// <summary>What is in both.</summary>
+    /// <summary>The intersection.</summary>
     public FieldSet And(FieldSet other) => Combine(other, (here, there) => here && there);
 
-    /// <summary>What is in either.</summary>
+    /// <summary>The union.</summary>
     public FieldSet Or(FieldSet other) => Combine(other, (here, there) => here || there);
 
     /// <summary>The members as texts such as <c>.spec.replicas</c>, for messages.</summary>

@@ -8,7 +8,7 @@ internal sealed class ManagedFields
     private readonly List<(Manager Manager, FieldSet Fields, JsonObject Entry)> _entries = [];
 
     /// <summary>Reads those of an object.</summary>
-    public static ManagedFields Of(JsonObject? value)
+    public static ManagedFields FromObject(JsonObject? value)
     {
         var result = new ManagedFields();
         foreach (var entry in (value?["metadata"]?["managedFields"] as JsonArray ?? []).OfType<JsonObject>())
@@ -22,10 +22,10 @@ internal sealed class ManagedFields
 
     private static string Text(JsonObject entry, string name) => (string?)entry[name] ?? "";
 
-    /// <summary>What a manager owns.</summary>
+    /// <summary>The fields that a manager owns.</summary>
     public FieldSet OwnedBy(Manager manager) => _entries.Find(entry => entry.Manager == manager).Fields ?? new FieldSet();
 
-    /// <summary>What all others own.</summary>
+    /// <summary>The fields that all other managers own.</summary>
     public FieldSet OwnedByOthers(Manager manager) => _entries.Where(entry => entry.Manager != manager)
         .Aggregate(new FieldSet(), (all, entry) => all.Or(entry.Fields));
 
@@ -35,7 +35,7 @@ internal sealed class ManagedFields
         .Select(entry => (entry.Manager, Fields: entry.Fields.And(wanted)))
         .Where(conflict => !conflict.Fields.IsEmpty);
 
-    /// <summary>Nobody but the manager owns some fields any more.</summary>
+    /// <summary>Removes these fields from all other managers.</summary>
     public void TakeFromOthers(Manager manager, FieldSet fields)
     {
         for (var i = 0; i < _entries.Count; i++)

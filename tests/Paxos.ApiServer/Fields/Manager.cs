@@ -1,6 +1,6 @@
 namespace Paxos.ApiServer.Fields;
 
-/// <summary>Who writes, as managed fields tell managers apart.</summary>
+/// <summary>The identity of a field manager.</summary>
 /// <param name="Name">The field manager.</param>
 /// <param name="Operation"><c>Apply</c> or <c>Update</c>.</param>
 /// <param name="Subresource">The subresource that is written through; empty for none.</param>

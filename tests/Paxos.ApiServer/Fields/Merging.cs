@@ -5,7 +5,7 @@ namespace Paxos.ApiServer.Fields;
 /// <summary>The three operations of server-side apply on values: lay over, take out, compare.</summary>
 internal static class Merging
 {
-    /// <summary>What a value is after a configuration was laid over it; neither is changed.</summary>
+    /// <summary>Returns a value merged with a configuration; neither is changed.</summary>
     public static JsonNode? Merge(JsonNode? live, JsonNode? applied, Shape shape)
     {
         if (live is JsonObject liveFields && applied is JsonObject appliedFields && !shape.IsAtomic)

@@ -3,7 +3,7 @@ using Paxos.ApiServer.Resources;
 
 namespace Paxos.ApiServer.Fields;
 
-/// <summary>Who owns which field after a write, and what an applied configuration makes of an object.</summary>
+/// <summary>Applies configurations to objects and tracks field ownership.</summary>
 internal static class ServerSideApply
 {
     /// <summary>
@@ -13,8 +13,8 @@ internal static class ServerSideApply
     public static JsonObject Apply(ResourceType type, JsonObject? live, JsonObject applied, Manager manager, bool force, string time)
     {
         var shape = type.Shape;
-        var wanted = FieldSet.Of(applied, shape);
-        var owners = ManagedFields.Of(live);
+        var wanted = FieldSet.FromValue(applied, shape);
+        var owners = ManagedFields.FromObject(live);
         var conflicting = Merging.Differing(wanted, live, applied, shape);
         var conflicts = owners.Conflicts(manager, conflicting).ToList();
         if (conflicts.Count > 0 && !force)
@@ -36,11 +36,11 @@ internal static class ServerSideApply
     public static void Track(ResourceType type, JsonObject? before, JsonObject after, Manager manager, string time)
     {
         var shape = type.Shape;
-        var fields = FieldSet.Of(after, shape);
-        var had = before is null ? new FieldSet() : FieldSet.Of(before, shape);
+        var fields = FieldSet.FromValue(after, shape);
+        var had = before is null ? new FieldSet() : FieldSet.FromValue(before, shape);
         var changed = Merging.Differing(fields, before, after, shape).Or(fields.Without(had));
         var removed = had.Without(fields);
-        var owners = ManagedFields.Of(before);
+        var owners = ManagedFields.FromObject(before);
         owners.TakeFromOthers(manager, changed.Or(removed));
         var owned = owners.OwnedBy(manager).Or(changed).Without(removed);
         if (!owned.IsEmpty)

@@ -22,7 +22,7 @@ internal abstract record Shape
     /// <summary>The shape of the items.</summary>
     public abstract Shape Item();
 
-    /// <summary>What identifies an item of a list that is no atom, in the form of managed fields: <c>k:{…}</c> or <c>v:…</c>.</summary>
+    /// <summary>The key of an item of a list that is not atomic, in the form of managed fields: <c>k:{…}</c> or <c>v:…</c>.</summary>
     public string Element(JsonNode? item)
     {
         if (List == ListKind.Set)

@@ -5,7 +5,7 @@ namespace Paxos.ApiServer.Patching;
 /// <summary>RFC 7386: objects are merged, null takes out, everything else replaces.</summary>
 internal static class JsonMergePatch
 {
-    /// <summary>What a value is after the patch.</summary>
+    /// <summary>Returns the patched value.</summary>
     public static JsonNode? Apply(JsonNode? value, JsonNode? patch)
     {
         if (patch is not JsonObject changes)

@@ -6,7 +6,7 @@ namespace Paxos.ApiServer.Patching;
 /// <summary>RFC 6902: operations on places.</summary>
 internal static class JsonPatch
 {
-    /// <summary>What an object is after all operations.</summary>
+    /// <summary>Returns the object with all operations applied.</summary>
     /// <exception cref="ApiException">An operation is unknown, names no place, or its test fails.</exception>
     public static JsonObject Apply(JsonObject value, JsonArray operations)
     {

@@ -11,7 +11,7 @@ internal static class StrategicMergePatch
     private const string DeleteValues = "$deleteFromPrimitiveList/";
     private const string Retain = "$retainKeys";
 
-    /// <summary>What an object is after the patch.</summary>
+    /// <summary>Returns the patched object.</summary>
     public static JsonNode? Apply(JsonNode? value, JsonNode? patch, Shape shape)
     {
         if (patch is not JsonObject changes)

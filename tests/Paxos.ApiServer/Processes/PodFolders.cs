@@ -6,7 +6,7 @@ namespace Paxos.ApiServer.Processes;
 /// <param name="uid">The pod's uid: an empty folder goes with its pod, a claim's stays.</param>
 internal sealed class PodFolders(string all, PodSpec spec, string uid)
 {
-    /// <summary>What it has written.</summary>
+    /// <summary>The pod's log.</summary>
     public string Log => Path.Combine(all, $"{spec.Name}.log");
 
     /// <summary>The names of the pods of its namespace.</summary>

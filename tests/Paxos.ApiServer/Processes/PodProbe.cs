@@ -8,7 +8,7 @@ namespace Paxos.ApiServer.Processes;
 internal sealed record PodProbe(Uri Address, TimeSpan Period, TimeSpan Timeout, int Failures)
 {
     /// <summary>Asks once.</summary>
-    public async Task<bool> AskAsync(HttpClient client, CancellationToken cancellationToken)
+    public async Task<bool> CheckAsync(HttpClient client, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(Timeout);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);

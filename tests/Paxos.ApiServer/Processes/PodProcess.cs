@@ -43,20 +43,20 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
     private readonly CancellationTokenSource _stop = new();
     private volatile PodState _state = new() { Phase = "Pending", WaitingReason = "ContainerCreating", Address = spec.Address };
     private Process? _process;
-    private Task _life = Task.CompletedTask;
+    private Task _running = Task.CompletedTask;
     private Task _killing = Task.CompletedTask;
 
     /// <summary>How it is.</summary>
     public PodState State => _state;
 
-    /// <summary>What it is.</summary>
+    /// <summary>The pod's spec.</summary>
     public PodSpec Spec => spec;
 
     /// <summary>Whether it has ended for good.</summary>
-    public bool HasEnded => _life.IsCompleted && _killing.IsCompleted;
+    public bool HasEnded => _running.IsCompleted && _killing.IsCompleted;
 
     /// <summary>Starts it.</summary>
-    public void Start() => _life = Task.Run(LiveAsync);
+    public void Start() => _running = Task.Run(SuperviseAsync);
 
     /// <summary>Ends it: after the sleep that it wants a signal to end, and after the time it is given, an end.</summary>
     public void Stop(TimeSpan grace)
@@ -65,7 +65,7 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
         {
             _stop.Cancel();
             _killing = KillAfterAsync(spec.StopDelay < grace ? spec.StopDelay : grace, grace);
-            _ = TellEndAsync();
+            _ = ReportEndAsync();
         }
     }
 
@@ -73,7 +73,7 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
     public void Kill() => WithProcess(process => process.Kill(entireProcessTree: true));
 
     /// <summary>Ends when it has ended.</summary>
-    public Task EndedAsync() => Task.WhenAll(_life, _killing);
+    public Task EndedAsync() => Task.WhenAll(_running, _killing);
 
     /// <inheritdoc/>
     public void Dispose() => _stop.Dispose();
@@ -81,14 +81,14 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
     // The sleep counts towards the time that a pod is given.
     private async Task KillAfterAsync(TimeSpan delay, TimeSpan grace)
     {
-        await Task.WhenAny(_life, Task.Delay(delay));
+        await Task.WhenAny(_running, Task.Delay(delay));
         WithProcess(process => _ = Signal(process.Id, SigTerm));
-        await Task.WhenAny(_life, Task.Delay(grace - delay));
+        await Task.WhenAny(_running, Task.Delay(grace - delay));
         Kill();
     }
 
-    // From outside of both tasks: whoever looks while one of them still tells it would find that it has not ended, and not look again.
-    private async Task TellEndAsync()
+    // Reported from outside both tasks: a listener called by one of them would find the pod still running, and not check again.
+    private async Task ReportEndAsync()
     {
         await EndedAsync();
         changed();
@@ -106,7 +106,7 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
         }
     }
 
-    private async Task LiveAsync()
+    private async Task SuperviseAsync()
     {
         var wait = FirstWait;
         for (var restarts = 0; !_stop.IsCancellationRequested; restarts++)
@@ -117,7 +117,7 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
                 break;
             }
 
-            Tell(new PodState { WaitingReason = "CrashLoopBackOff", Message = message, Restarts = restarts + 1, Address = spec.Address });
+            SetState(new() { WaitingReason = "CrashLoopBackOff", Message = message, Restarts = restarts + 1, Address = spec.Address });
             await Task.Delay(wait, _stop.Token).ContinueWith(_ => { }, TaskScheduler.Default);
             wait = wait * 2 < LongestWait ? wait * 2 : LongestWait;
         }
@@ -128,7 +128,7 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
         await using var log = new FileStream(folders.Log, FileMode.Append, FileAccess.Write, FileShare.Read, bufferSize: 0);
         using var process = Process.Start(Command())!;
         Hold(process);
-        Tell(new PodState { Restarts = restarts, Address = spec.Address });
+        SetState(new PodState { Restarts = restarts, Address = spec.Address });
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
         var probing = ProbeAsync(restarts, ended.Token);
         var output = process.StandardOutput.BaseStream.CopyToAsync(log);
@@ -197,16 +197,16 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
     {
         if (spec.Probe("readinessProbe") is not { } probe)
         {
-            Tell(new PodState { IsReady = true, Restarts = restarts, Address = spec.Address });
+            SetState(new PodState { IsReady = true, Restarts = restarts, Address = spec.Address });
             return;
         }
 
         while (true)
         {
-            var isReady = await probe.AskAsync(client, cancellationToken);
+            var isReady = await probe.CheckAsync(client, cancellationToken);
             if (isReady != _state.IsReady)
             {
-                Tell(new PodState { IsReady = isReady, Restarts = restarts, Address = spec.Address });
+                SetState(new PodState { IsReady = isReady, Restarts = restarts, Address = spec.Address });
             }
 
             await Task.Delay(probe.Period, cancellationToken);
@@ -228,7 +228,7 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
         var failures = 0;
         while (failures < probe.Failures)
         {
-            var isRight = await probe.AskAsync(client, cancellationToken);
+            var isRight = await probe.CheckAsync(client, cancellationToken);
             if (isRight && wanted)
             {
                 return true;
@@ -241,7 +241,7 @@ internal sealed class PodProcess(PodSpec spec, PodImage image, NodeNetwork netwo
         return false;
     }
 
-    private void Tell(PodState state)
+    private void SetState(PodState state)
     {
         _state = state;
         changed();

@@ -5,7 +5,7 @@ using Paxos.ApiServer.Controllers;
 
 namespace Paxos.ApiServer.Processes;
 
-/// <summary>What a pod says about its only container, read as a kubelet reads it.</summary>
+/// <summary>The spec of a pod's only container, read as a kubelet reads it.</summary>
 internal sealed partial class PodSpec
 {
     private readonly JsonObject _pod;
@@ -42,7 +42,7 @@ internal sealed partial class PodSpec
     /// <summary>The arguments after the entry point; a command takes its place.</summary>
     public IReadOnlyList<string> Arguments => Texts("args");
 
-    /// <summary>What is run instead of the image's entry point; empty for that.</summary>
+    /// <summary>The command that overrides the image's entry point; empty for none.</summary>
     public IReadOnlyList<string> Command => Texts("command");
 
     /// <summary>User and group, as <c>chroot</c> takes them.</summary>
@@ -69,11 +69,11 @@ internal sealed partial class PodSpec
             yield return name;
             if ((string?)_pod["spec"]!["subdomain"] is { } domain)
             {
-                var space = World.NamespaceOf(_pod);
+                var @namespace = World.NamespaceOf(_pod);
                 yield return $"{name}.{domain}";
-                yield return $"{name}.{domain}.{space}";
-                yield return $"{name}.{domain}.{space}.svc";
-                yield return $"{name}.{domain}.{space}.svc.cluster.local";
+                yield return $"{name}.{domain}.{@namespace}";
+                yield return $"{name}.{domain}.{@namespace}.svc";
+                yield return $"{name}.{domain}.{@namespace}.svc.cluster.local";
             }
         }
     }

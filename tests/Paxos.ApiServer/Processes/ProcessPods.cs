@@ -105,11 +105,11 @@ internal sealed class ProcessPods : IPodRunner, IAsyncDisposable
     }
 
     /// <summary>Kills the process of a pod, as a crash would.</summary>
-    public void Kill(string space, string name)
+    public void Kill(string @namespace, string name)
     {
         lock (_gate)
         {
-            _pods.Values.Single(process => process.Spec.Name == $"{space}.{name}").Kill();
+            _pods.Values.Single(process => process.Spec.Name == $"{@namespace}.{name}").Kill();
         }
     }
 
@@ -152,9 +152,9 @@ internal sealed class ProcessPods : IPodRunner, IAsyncDisposable
     // Written in place: pods have this very file mounted.
     private void WriteHosts(PodFolders folders)
     {
-        var space = Path.GetExtension(folders.Hosts)[1..];
+        var @namespace = Path.GetExtension(folders.Hosts)[1..];
         var lines = _pods.Values.Select(process => process.Spec)
-            .Where(spec => spec.Name.StartsWith(space + ".", StringComparison.Ordinal))
+            .Where(spec => spec.Name.StartsWith(@namespace + ".", StringComparison.Ordinal))
             .Select(spec => $"{spec.Address} {string.Join(' ', spec.HostNames)}");
         File.WriteAllText(folders.Hosts, $"127.0.0.1 localhost\n{string.Join('\n', lines)}\n");
     }

@@ -17,7 +17,7 @@ internal static class BuiltIns
     };
 
     /// <summary>Pods.</summary>
-    public static ResourceType Pod { get; } = Spaced("", "v1", "Pod", "po") with
+    public static ResourceType Pod { get; } = Namespaced("", "v1", "Pod", "po") with
     {
         HasStatus = true,
         Categories = ["all"],
@@ -32,7 +32,7 @@ internal static class BuiltIns
     };
 
     /// <summary>Names and ports for pods that are chosen by labels.</summary>
-    public static ResourceType Service { get; } = Spaced("", "v1", "Service", "svc") with
+    public static ResourceType Service { get; } = Namespaced("", "v1", "Service", "svc") with
     {
         HasStatus = true,
         Categories = ["all"],
@@ -40,10 +40,10 @@ internal static class BuiltIns
     };
 
     /// <summary>The addresses behind services.</summary>
-    public static ResourceType EndpointSlice { get; } = Spaced("discovery.k8s.io", "v1", "EndpointSlice");
+    public static ResourceType EndpointSlice { get; } = Namespaced("discovery.k8s.io", "v1", "EndpointSlice");
 
     /// <summary>Claims of volumes.</summary>
-    public static ResourceType PersistentVolumeClaim { get; } = Spaced("", "v1", "PersistentVolumeClaim", "pvc") with
+    public static ResourceType PersistentVolumeClaim { get; } = Namespaced("", "v1", "PersistentVolumeClaim", "pvc") with
     {
         HasStatus = true,
         Columns =
@@ -89,7 +89,7 @@ internal static class BuiltIns
     };
 
     /// <summary>Limits of what a namespace may hold.</summary>
-    public static ResourceType ResourceQuota { get; } = Spaced("", "v1", "ResourceQuota", "quota") with { HasStatus = true };
+    public static ResourceType ResourceQuota { get; } = Namespaced("", "v1", "ResourceQuota", "quota") with { HasStatus = true };
 
     /// <summary>All of them.</summary>
     public static IReadOnlyList<ResourceType> All { get; } =
@@ -98,10 +98,10 @@ internal static class BuiltIns
         Pod,
         PersistentVolumeClaim,
         ResourceQuota,
-        Spaced("", "v1", "ConfigMap", "cm"),
-        Spaced("", "v1", "Secret") with { Columns = [new("Type", "string", ".type"), PrinterColumn.Age] },
-        Spaced("", "v1", "ServiceAccount", "sa"),
-        Spaced("", "v1", "Event", "ev") with { Columns = EventColumns },
+        Namespaced("", "v1", "ConfigMap", "cm"),
+        Namespaced("", "v1", "Secret") with { Columns = [new("Type", "string", ".type"), PrinterColumn.Age] },
+        Namespaced("", "v1", "ServiceAccount", "sa"),
+        Namespaced("", "v1", "Event", "ev") with { Columns = EventColumns },
         Service,
         EndpointSlice,
         Cluster("", "v1", "Node", "no") with { HasStatus = true },
@@ -109,14 +109,14 @@ internal static class BuiltIns
         StatefulSet,
         ReplicaSet,
         Deployment,
-        Spaced("policy", "v1", "PodDisruptionBudget", "pdb") with { HasStatus = true, HasGeneration = true },
-        Spaced("networking.k8s.io", "v1", "NetworkPolicy", "netpol") with { Plural = "networkpolicies", HasGeneration = true },
-        Spaced("coordination.k8s.io", "v1", "Lease") with
+        Namespaced("policy", "v1", "PodDisruptionBudget", "pdb") with { HasStatus = true, HasGeneration = true },
+        Namespaced("networking.k8s.io", "v1", "NetworkPolicy", "netpol") with { Plural = "networkpolicies", HasGeneration = true },
+        Namespaced("coordination.k8s.io", "v1", "Lease") with
         {
             Columns = [new("Holder", "string", ".spec.holderIdentity"), PrinterColumn.Age],
         },
-        Spaced("rbac.authorization.k8s.io", "v1", "Role"),
-        Spaced("rbac.authorization.k8s.io", "v1", "RoleBinding"),
+        Namespaced("rbac.authorization.k8s.io", "v1", "Role"),
+        Namespaced("rbac.authorization.k8s.io", "v1", "RoleBinding"),
         Cluster("rbac.authorization.k8s.io", "v1", "ClusterRole"),
         Cluster("rbac.authorization.k8s.io", "v1", "ClusterRoleBinding"),
         StorageClass,
@@ -132,7 +132,7 @@ internal static class BuiltIns
         new("Message", "string", ".message"),
     ];
 
-    private static ResourceType Workload(string kind, string shortName) => Spaced("apps", "v1", kind, shortName) with
+    private static ResourceType Workload(string kind, string shortName) => Namespaced("apps", "v1", kind, shortName) with
     {
         HasStatus = true,
         HasGeneration = true,
@@ -141,9 +141,9 @@ internal static class BuiltIns
     };
 
     private static ResourceType Cluster(string group, string version, string kind, params string[] shortNames) =>
-        Spaced(group, version, kind, shortNames) with { IsNamespaced = false };
+        Namespaced(group, version, kind, shortNames) with { IsNamespaced = false };
 
-    private static ResourceType Spaced(string group, string version, string kind, params string[] shortNames) => new()
+    private static ResourceType Namespaced(string group, string version, string kind, params string[] shortNames) => new()
     {
         Group = group,
         Version = version,

@@ -3,7 +3,7 @@ using Paxos.ApiServer.Schema;
 
 namespace Paxos.ApiServer.Resources;
 
-/// <summary>What a definition makes: kinds, and its own status.</summary>
+/// <summary>Derives the kinds and the status of a custom resource definition.</summary>
 internal static class CustomResources
 {
     private static readonly string[] Needed = ["group", "names", "scope", "versions"];

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Paxos.ApiServer.Resources;
 
-/// <summary>A kind of object that the server keeps: what discovery tells of it and how its objects are treated.</summary>
+/// <summary>A kind of object that the server keeps: its entry in discovery and how its objects are treated.</summary>
 internal sealed record ResourceType
 {
     /// <summary>The API group; empty for the core group.</summary>
@@ -23,7 +23,7 @@ internal sealed record ResourceType
     /// <summary>Whether its objects live in namespaces.</summary>
     public bool IsNamespaced { get; init; } = true;
 
-    /// <summary>What people may type instead of the plural.</summary>
+    /// <summary>Abbreviations of the plural for kubectl.</summary>
     public IReadOnlyList<string> ShortNames { get; init; } = [];
 
     /// <summary>Groups of kinds that are asked for together, such as <c>all</c>.</summary>

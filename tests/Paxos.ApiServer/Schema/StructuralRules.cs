@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Paxos.ApiServer.Schema;
 
-/// <summary>What a schema must keep to be structural; a real API server refuses a definition that does not.</summary>
+/// <summary>The rules of structural schemas; a real API server rejects a definition that breaks them.</summary>
 internal static class StructuralRules
 {
-    /// <summary>What is wrong with a schema, each with its field.</summary>
+    /// <summary>The errors of a schema, each with its field.</summary>
     public static IReadOnlyList<(string Field, string Message)> Check(JsonObject schema, string path)
     {
         var findings = new List<(string, string)>();

@@ -20,7 +20,7 @@ internal sealed class LabelSelector
     }
 
     /// <summary>Reads an object with <c>matchLabels</c> and <c>matchExpressions</c>.</summary>
-    public static LabelSelector Of(JsonNode? value)
+    public static LabelSelector FromJson(JsonNode? value)
     {
         var selector = new LabelSelector();
         foreach (var (name, wanted) in value?["matchLabels"] as JsonObject ?? [])

@@ -102,7 +102,7 @@ internal sealed class Discovery(ResourceCatalog catalog)
         ["verbs"] = Texts(["get", "patch", "update"]),
     };
 
-    // What helm and kubectl compare with is the version; the rest says who this is.
+    // helm and kubectl compare only the version; the rest identifies this server.
     private static JsonObject Version() => new()
     {
         ["major"] = "1",

@@ -29,7 +29,7 @@ internal sealed class Listing(ObjectStore store, Tables tables)
             IReadOnlyList<JsonObject> objects = Selected(target, query);
             if (query["continue"] is { Length: > 0 } token)
             {
-                (version, objects) = GoOn(token, objects);
+                (version, objects) = ContinueAfter(token, objects);
             }
 
             string? next = null;
@@ -40,14 +40,14 @@ internal sealed class Listing(ObjectStore store, Tables tables)
             }
 
             return Tables.IsWanted(request)
-                ? tables.Of(target.Type, objects, version, next, query["includeObject"] == "Object")
+                ? tables.ToTable(target.Type, objects, version, next, query["includeObject"] == "Object")
                 : List(target.Type, objects, version, next);
         }
     }
 
     /// <summary>Objects as rows.</summary>
     public JsonObject Table(ResourceType type, IEnumerable<JsonObject> objects, string version) =>
-        tables.Of(type, objects, version, null, wholeObjects: false);
+        tables.ToTable(type, objects, version, null, wholeObjects: false);
 
     private static JsonObject List(ResourceType type, IEnumerable<JsonObject> objects, string version, string? next) => new()
     {
@@ -57,7 +57,7 @@ internal sealed class Listing(ObjectStore store, Tables tables)
         ["items"] = new JsonArray([.. objects.Select(value => value.DeepClone())]),
     };
 
-    private (string Version, IReadOnlyList<JsonObject> Objects) GoOn(string token, IReadOnlyList<JsonObject> objects)
+    private (string Version, IReadOnlyList<JsonObject> Objects) ContinueAfter(string token, IReadOnlyList<JsonObject> objects)
     {
         var parts = Encoding.UTF8.GetString(Convert.FromBase64String(token)).Split('\n');
         if (store.ChangesAfter(long.Parse(parts[0], CultureInfo.InvariantCulture), "") is null)

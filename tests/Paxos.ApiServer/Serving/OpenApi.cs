@@ -44,8 +44,8 @@ internal sealed class OpenApi(ResourceCatalog catalog)
         var schemas = new JsonObject();
         foreach (var type in types)
         {
-            var space = type.IsNamespaced ? "namespaces/{namespace}/" : "";
-            paths[$"/{path}/{space}{type.Plural}/{{name}}"] = new JsonObject { ["patch"] = Patch(type) };
+            var @namespace = type.IsNamespaced ? "namespaces/{namespace}/" : "";
+            paths[$"/{path}/{@namespace}{type.Plural}/{{name}}"] = new JsonObject { ["patch"] = Patch(type) };
             schemas[NameOf(type)] = Schema(type);
         }
 

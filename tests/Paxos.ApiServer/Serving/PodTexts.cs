@@ -3,11 +3,11 @@ using Paxos.ApiServer.Resources;
 
 namespace Paxos.ApiServer.Serving;
 
-/// <summary>What pods say in plain text: their logs, and pages of their own that the server passes on. Tests stage it.</summary>
+/// <summary>The logs and proxied pages of pods, which tests provide.</summary>
 internal sealed class PodTexts
 {
     /// <summary>
-    /// What is said, by the path from the pod's name on and the query, such as <c>a-0/log</c> with <c>previous</c>; null for nothing.
+    /// The text, by the path from the pod's name on and the query, such as <c>a-0/log</c> with <c>previous</c>; null for nothing.
     /// </summary>
     public Func<string, Query, string?> Say { get; set; } = (_, _) => null;
 

@@ -12,7 +12,7 @@ internal sealed class Query(HttpRequest request)
     /// <summary>Whether a parameter says yes.</summary>
     public bool Has(string name) => this[name] is "true" or "1";
 
-    /// <summary>What it says about a write; without a field manager the client's own name is taken.</summary>
+    /// <summary>The options of a write; without a field manager the client's own name is taken.</summary>
     public WriteOptions Options(string subresource, Action<string> warn) => new()
     {
         Manager = this["fieldManager"] ?? request.Headers.UserAgent.ToString().Split('/')[0],

@@ -16,7 +16,7 @@ internal sealed class RequestHandler(ObjectStore store, ObjectWriter writer, Fau
     private readonly Listing _listing = new(store, new Tables(time));
     private readonly Watching _watching = new(store, faults, new Tables(time), time, bookmarks);
 
-    /// <summary>What pods say.</summary>
+    /// <summary>The logs and proxied pages of pods.</summary>
     public PodTexts Texts { get; } = new();
 
     /// <summary>Answers a request; refusals become objects of kind <c>Status</c>.</summary>
@@ -82,7 +82,7 @@ internal sealed class RequestHandler(ObjectStore store, ObjectWriter writer, Fau
             answer = request.Verb switch
             {
                 "watch" => await WatchAsync(context, target, query),
-                "get" when PodTexts.IsFor(target) => await SayAsync(context, target, query),
+                "get" when PodTexts.IsFor(target) => await ServePodTextAsync(context, target, query),
                 "list" => _listing.Answer(context.Request, target, query),
                 "get" => Get(context, target),
                 _ => await WriteAsync(context, target, query, request.Verb),
@@ -101,7 +101,7 @@ internal sealed class RequestHandler(ObjectStore store, ObjectWriter writer, Fau
         }
         finally
         {
-            // Before the answer: whoever has it may look at the record.
+            // Recorded first, because a test may read the record as soon as it has the response.
             faults.Note(request with { Code = code, HasChanged = hasChanged });
         }
 
@@ -117,7 +117,7 @@ internal sealed class RequestHandler(ObjectStore store, ObjectWriter writer, Fau
         return null;
     }
 
-    private async Task<JsonObject?> SayAsync(HttpContext context, Target target, Query query)
+    private async Task<JsonObject?> ServePodTextAsync(HttpContext context, Target target, Query query)
     {
         await Texts.AnswerAsync(context, target, query);
         return null;
@@ -161,7 +161,7 @@ internal sealed class RequestHandler(ObjectStore store, ObjectWriter writer, Fau
             "" when Tables.IsWanted(context.Request) => _listing.Table(target.Type, [found], ObjectStore.VersionOf(found)),
             "" => found,
             "status" when target.Type.HasStatus => found,
-            "scale" when target.Type.Scale is not null => Scales.Of(target.Type, found),
+            "scale" when target.Type.Scale is not null => Scales.ToScale(target.Type, found),
             _ => throw ApiException.NoSuchPath(),
         };
     }
@@ -216,8 +216,8 @@ internal sealed class RequestHandler(ObjectStore store, ObjectWriter writer, Fau
 
     private JsonObject Delete(Target target, JsonObject? body, Query query)
     {
-        var (value, isGone) = writer.Delete(target.Type, target.Key, DeleteOptions.Read(body, name => query[name]));
-        return isGone ? Success(target, value) : value;
+        var (value, isDeleted) = writer.Delete(target.Type, target.Key, DeleteOptions.Read(body, name => query[name]));
+        return isDeleted ? Success(target, value) : value;
     }
 
     private JsonObject DeleteAll(Target target, JsonObject? body, Query query)

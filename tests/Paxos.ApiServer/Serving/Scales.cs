@@ -11,7 +11,7 @@ namespace Paxos.ApiServer.Serving;
 internal static class Scales
 {
     /// <summary>An object seen as its numbers.</summary>
-    public static JsonObject Of(ResourceType type, JsonObject value)
+    public static JsonObject ToScale(ResourceType type, JsonObject value)
     {
         var paths = type.Scale!;
         var metadata = new JsonObject();
@@ -39,7 +39,7 @@ internal static class Scales
         lock (store.Gate)
         {
             var live = store.Find(target.Type, target.Key) ?? throw ApiException.NotFound(target.Type, target.Name!);
-            var scale = change(Of(target.Type, live));
+            var scale = change(ToScale(target.Type, live));
             var wanted = scale?["spec"]?["replicas"] ?? throw ApiException.BadRequest("spec.replicas of a Scale is missing");
             var changed = (JsonObject)live.DeepClone();
             JsonPath.Set(changed, target.Type.Scale!.Spec, wanted.DeepClone());
@@ -48,7 +48,7 @@ internal static class Scales
                 changed["metadata"]!["resourceVersion"] = version.DeepClone();
             }
 
-            return Of(target.Type, writer.Replace(target.Type, target.Key, changed, options with { Subresource = "scale" }));
+            return ToScale(target.Type, writer.Replace(target.Type, target.Key, changed, options with { Subresource = "scale" }));
         }
     }
 

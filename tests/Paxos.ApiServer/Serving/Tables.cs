@@ -15,7 +15,7 @@ internal sealed class Tables(TimeProvider time)
         request.Headers.Accept.ToString().Contains("as=Table", StringComparison.Ordinal);
 
     /// <summary>The rows of some objects.</summary>
-    public JsonObject Of(ResourceType type, IEnumerable<JsonObject> objects, string version, string? next, bool wholeObjects) => new()
+    public JsonObject ToTable(ResourceType type, IEnumerable<JsonObject> objects, string version, string? next, bool wholeObjects) => new()
     {
         ["kind"] = "Table",
         ["apiVersion"] = "meta.k8s.io/v1",

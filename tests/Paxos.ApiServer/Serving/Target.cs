@@ -3,7 +3,7 @@ using Paxos.ApiServer.Storage;
 
 namespace Paxos.ApiServer.Serving;
 
-/// <summary>What a path of the API names.</summary>
+/// <summary>The resource that a request's path names.</summary>
 /// <param name="Type">The kind.</param>
 /// <param name="Namespace">The namespace; null for all of them, or for a kind without.</param>
 /// <param name="Name">The object; null for the collection.</param>
@@ -31,17 +31,17 @@ internal sealed record Target(ResourceType Type, string? Namespace, string? Name
 
         var version = rest[0];
         rest = rest[1..];
-        string? space = null;
+        string? @namespace = null;
         if (rest is ["namespaces", _, not ("status" or "finalize"), ..])
         {
-            space = rest[1];
+            @namespace = rest[1];
             rest = rest[2..];
         }
 
         var type = catalog.Find(group, version, rest[0]);
         var subresource = string.Join('/', rest.Skip(2));
-        return type is null || (rest.Length > 3 && rest[2] != "proxy") || (space is not null && !type.IsNamespaced)
+        return type is null || (rest.Length > 3 && rest[2] != "proxy") || (@namespace is not null && !type.IsNamespaced)
             ? throw ApiException.NoSuchPath()
-            : new Target(type, space, rest.ElementAtOrDefault(1), subresource);
+            : new Target(type, @namespace, rest.ElementAtOrDefault(1), subresource);
     }
 }

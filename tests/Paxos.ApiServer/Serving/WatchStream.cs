@@ -7,7 +7,7 @@ using Paxos.ApiServer.Storage;
 
 namespace Paxos.ApiServer.Serving;
 
-/// <summary>What one watch is sent: changes as its selectors see them, and as rows where it asks for rows.</summary>
+/// <summary>The events of one watch: changes as its selectors see them, and as rows where it asks for rows.</summary>
 internal sealed class WatchStream(HttpContext context, Target target, Query query, Tables tables)
 {
     private readonly LabelSelector _labels = LabelSelector.Parse(query["labelSelector"]);
@@ -15,7 +15,7 @@ internal sealed class WatchStream(HttpContext context, Target target, Query quer
     private readonly bool _asTable = Tables.IsWanted(context.Request);
     private readonly StringBuilder _lines = new();
 
-    /// <summary>What is watched.</summary>
+    /// <summary>The watched resource.</summary>
     public Target Target => target;
 
     /// <summary>Adds a change. One that makes an object fit or no longer fit is an addition or a deletion for this watch.</summary>
@@ -45,7 +45,7 @@ internal sealed class WatchStream(HttpContext context, Target target, Query quer
     });
 
     /// <summary>Whether there is something to send.</summary>
-    public bool HasNews => _lines.Length > 0;
+    public bool HasPendingEvents => _lines.Length > 0;
 
     /// <summary>Takes the second half away of what is to be sent.</summary>
     public void Cut() => _lines.Length /= 2;
@@ -53,7 +53,7 @@ internal sealed class WatchStream(HttpContext context, Target target, Query quer
     /// <summary>Sends what was added.</summary>
     public async Task FlushAsync(CancellationToken cancellationToken)
     {
-        if (HasNews)
+        if (HasPendingEvents)
         {
             await context.Response.WriteAsync(_lines.ToString(), cancellationToken);
             _lines.Clear();
@@ -77,7 +77,7 @@ internal sealed class WatchStream(HttpContext context, Target target, Query quer
     private void AddLine(string type, JsonObject value)
     {
         JsonNode shown = _asTable && type != "BOOKMARK"
-            ? tables.Of(target.Type, [value], ObjectStore.VersionOf(value), null, query["includeObject"] == "Object")
+            ? tables.ToTable(target.Type, [value], ObjectStore.VersionOf(value), null, query["includeObject"] == "Object")
             : value.DeepClone();
         _lines.Append(new JsonObject { ["type"] = type, ["object"] = shown }.ToJsonString()).Append('\n');
     }

@@ -83,7 +83,7 @@ internal sealed class Watching(ObjectStore store, FaultSwitch faults, Tables tab
             }
 
             version = Math.Max(version, changes.Count > 0 ? version : seen);
-            if (stream.HasNews && faults.TakeCut())
+            if (stream.HasPendingEvents && faults.TakeCut())
             {
                 stream.Cut();
                 await stream.FlushAsync(cancellationToken);

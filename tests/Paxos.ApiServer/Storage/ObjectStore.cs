@@ -41,16 +41,17 @@ internal sealed class ObjectStore
     {
         lock (Gate)
         {
-            return Of(type).GetValueOrDefault(key);
+            return ObjectsOfType(type).GetValueOrDefault(key);
         }
     }
 
     /// <summary>The objects of a kind in order, of one namespace or of all, with the version that the list shows.</summary>
-    public (IReadOnlyList<JsonObject> Objects, long Version) List(ResourceType type, string? space = null)
+    public (IReadOnlyList<JsonObject> Objects, long Version) List(ResourceType type, string? @namespace = null)
     {
         lock (Gate)
         {
-            return ([.. Of(type).Where(pair => space is null || pair.Key.Namespace == space).Select(pair => pair.Value)], Version);
+            var found = ObjectsOfType(type).Where(pair => @namespace is null || pair.Key.Namespace == @namespace);
+            return ([.. found.Select(pair => pair.Value)], Version);
         }
     }
 
@@ -59,9 +60,9 @@ internal sealed class ObjectStore
     {
         lock (Gate)
         {
-            var previous = Of(type).GetValueOrDefault(key);
+            var previous = ObjectsOfType(type).GetValueOrDefault(key);
             var kept = Stamp(value);
-            Of(type)[key] = kept;
+            ObjectsOfType(type)[key] = kept;
             Note(new Change(Version, previous is null ? "ADDED" : "MODIFIED", type.GroupResource, kept, previous));
             return kept;
         }
@@ -72,7 +73,7 @@ internal sealed class ObjectStore
     {
         lock (Gate)
         {
-            Of(type).Remove(key, out var previous);
+            ObjectsOfType(type).Remove(key, out var previous);
             var last = Stamp(previous!);
             Note(new Change(Version, "DELETED", type.GroupResource, last, previous));
             return last;
@@ -112,7 +113,7 @@ internal sealed class ObjectStore
     /// <summary>The version in an object.</summary>
     public static string VersionOf(JsonObject value) => (string?)value["metadata"]?["resourceVersion"] ?? "";
 
-    private SortedDictionary<ObjectKey, JsonObject> Of(ResourceType type)
+    private SortedDictionary<ObjectKey, JsonObject> ObjectsOfType(ResourceType type)
     {
         if (!_objects.TryGetValue(type.GroupResource, out var objects))
         {

@@ -81,22 +81,23 @@ internal static partial class Admission
             return;
         }
 
-        var space = (string)candidate["metadata"]!["namespace"]!;
-        var found = store.Find(BuiltIns.Namespace, new ObjectKey("", space)) ?? throw ApiException.NotFound(BuiltIns.Namespace, space);
+        var @namespace = (string)candidate["metadata"]!["namespace"]!;
+        var found = store.Find(BuiltIns.Namespace, new ObjectKey("", @namespace))
+            ?? throw ApiException.NotFound(BuiltIns.Namespace, @namespace);
         if (found["metadata"]!["deletionTimestamp"] is not null)
         {
-            throw Forbidden(type, candidate, $"unable to create new content in namespace {space} because it is being terminated");
+            throw Forbidden(type, candidate, $"unable to create new content in namespace {@namespace} because it is being terminated");
         }
     }
 
     private static void CheckQuota(ResourceType type, JsonObject candidate, ObjectStore store)
     {
-        var space = (string?)candidate["metadata"]!["namespace"] ?? "";
-        foreach (var quota in store.List(BuiltIns.ResourceQuota, space).Objects)
+        var @namespace = (string?)candidate["metadata"]!["namespace"] ?? "";
+        foreach (var quota in store.List(BuiltIns.ResourceQuota, @namespace).Objects)
         {
             foreach (var (what, limit) in quota["spec"]?["hard"] as JsonObject ?? [])
             {
-                var used = store.List(type, space).Objects.Count;
+                var used = store.List(type, @namespace).Objects.Count;
                 if (what.Replace("count/", "", StringComparison.Ordinal) == type.GroupResource
                     && used + 1 > int.Parse(limit!.ToString(), CultureInfo.InvariantCulture))
                 {

@@ -76,7 +76,7 @@ internal static class BuiltInDefaults
         value["status"] ??= new JsonObject { ["phase"] = "Pending" };
     }
 
-    // A server keeps no empty value: whoever gives one finds a difference each time.
+    // A server keeps no empty value: a client that sends one finds a difference each time.
     private static void Variables(JsonNode? pod)
     {
         foreach (var variable in (pod?["spec"]?["containers"] as JsonArray ?? []).SelectMany(one => one!["env"] as JsonArray ?? []))

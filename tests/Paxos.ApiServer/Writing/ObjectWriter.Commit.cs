@@ -57,7 +57,7 @@ internal sealed partial class ObjectWriter
             return candidate;
         }
 
-        return live is not null && IsGone(candidate) ? RemoveLast(type, key, candidate) : store.Put(type, key, candidate);
+        return live is not null && IsDeleted(candidate) ? RemoveLast(type, key, candidate) : store.Put(type, key, candidate);
     }
 
     private JsonObject RemoveLast(ResourceType type, ObjectKey key, JsonObject candidate)
@@ -67,7 +67,7 @@ internal sealed partial class ObjectWriter
     }
 
     // A pod is gone only when its node says so.
-    private static bool IsGone(JsonObject value) => value["metadata"]!["deletionTimestamp"] is not null
+    private static bool IsDeleted(JsonObject value) => value["metadata"]!["deletionTimestamp"] is not null
         && value["metadata"]!["finalizers"] is not JsonArray { Count: > 0 }
         && (value["metadata"]!["deletionGracePeriodSeconds"].AsLong() ?? 0) == 0;
 
@@ -158,7 +158,7 @@ internal sealed partial class ObjectWriter
         }
     }
 
-    // What is applied is not filled up with defaults: its manager would own them.
+    // An applied configuration gets no defaults: its manager would own them.
     private static void Prune(ResourceType type, JsonObject candidate, WriteOptions options)
     {
         if (type.Schema is not { } schema)

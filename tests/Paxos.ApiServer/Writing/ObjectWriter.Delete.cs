@@ -15,7 +15,7 @@ internal sealed partial class ObjectWriter
     /// <summary>Deletes an object, or marks it when somebody has to finish first.</summary>
     /// <returns>The object as it is now, and whether it is gone.</returns>
     /// <exception cref="ApiException">It does not exist, or a condition is not met.</exception>
-    public (JsonObject Object, bool IsGone) Delete(ResourceType type, ObjectKey key, DeleteOptions options)
+    public (JsonObject Object, bool IsDeleted) Delete(ResourceType type, ObjectKey key, DeleteOptions options)
     {
         lock (store.Gate)
         {
@@ -28,11 +28,11 @@ internal sealed partial class ObjectWriter
 
             if (options.Propagation == Orphan)
             {
-                LetGo(live);
+                OrphanDependents(live);
             }
 
             var marked = Marked(type, live, options);
-            return IsGone(marked) ? (store.Remove(type, key), true) : (Keep(type, key, live, marked), false);
+            return IsDeleted(marked) ? (store.Remove(type, key), true) : (Keep(type, key, live, marked), false);
         }
     }
 
@@ -92,7 +92,7 @@ internal sealed partial class ObjectWriter
         return marked;
     }
 
-    private void LetGo(JsonObject owner)
+    private void OrphanDependents(JsonObject owner)
     {
         var uid = (string?)owner["metadata"]!["uid"];
         foreach (var type in catalog.All.ToList())

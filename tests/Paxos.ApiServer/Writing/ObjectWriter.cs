@@ -20,11 +20,11 @@ internal sealed partial class ObjectWriter(ObjectStore store, ResourceCatalog ca
 
     /// <summary>Makes a new object.</summary>
     /// <exception cref="ApiException">It exists, its namespace does not, or it breaks rules.</exception>
-    public JsonObject Create(ResourceType type, string space, JsonObject body, WriteOptions options)
+    public JsonObject Create(ResourceType type, string @namespace, JsonObject body, WriteOptions options)
     {
         lock (store.Gate)
         {
-            var candidate = Prepared(type, space, body);
+            var candidate = Prepared(type, @namespace, body);
             var metadata = (JsonObject)candidate["metadata"]!;
             if (metadata["name"] is null && metadata["generateName"] is { } prefix)
             {
@@ -130,7 +130,7 @@ internal sealed partial class ObjectWriter(ObjectStore store, ResourceCatalog ca
         }
     }
 
-    private static JsonObject Prepared(ResourceType type, string space, JsonObject body)
+    private static JsonObject Prepared(ResourceType type, string @namespace, JsonObject body)
     {
         var candidate = (JsonObject)body.DeepClone();
         var (kind, version) = ((string?)candidate["kind"] ?? type.Kind, (string?)candidate["apiVersion"] ?? type.GroupVersion);
@@ -144,12 +144,12 @@ internal sealed partial class ObjectWriter(ObjectStore store, ResourceCatalog ca
         candidate["metadata"] ??= new JsonObject();
         if (type.IsNamespaced)
         {
-            if (((string?)candidate["metadata"]!["namespace"] ?? space) != space)
+            if (((string?)candidate["metadata"]!["namespace"] ?? @namespace) != @namespace)
             {
                 throw ApiException.BadRequest($"the namespace of the provided object does not match the namespace sent on the request");
             }
 
-            candidate["metadata"]!["namespace"] = space;
+            candidate["metadata"]!["namespace"] = @namespace;
         }
 
         return candidate;

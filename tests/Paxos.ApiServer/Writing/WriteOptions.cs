@@ -1,9 +1,9 @@
 namespace Paxos.ApiServer.Writing;
 
-/// <summary>What a request says about how to write.</summary>
+/// <summary>The options of a write request.</summary>
 internal sealed record WriteOptions
 {
-    /// <summary>Who writes.</summary>
+    /// <summary>The field manager.</summary>
     public string Manager { get; init; } = "unknown";
 
     /// <summary>Whether nothing is kept.</summary>
@@ -12,7 +12,7 @@ internal sealed record WriteOptions
     /// <summary>Whether an apply takes fields from other managers.</summary>
     public bool Force { get; init; }
 
-    /// <summary>What is done about unknown fields: <c>Ignore</c>, <c>Warn</c> or <c>Strict</c>.</summary>
+    /// <summary>The handling of unknown fields: <c>Ignore</c>, <c>Warn</c> or <c>Strict</c>.</summary>
     public string FieldValidation { get; init; } = "Warn";
 
     /// <summary>The subresource; empty for the object itself.</summary>

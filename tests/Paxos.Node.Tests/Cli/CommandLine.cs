@@ -8,7 +8,7 @@ namespace Paxos.Node.Tests.Cli;
 /// <summary>Runs paxosctl inside the test process.</summary>
 internal static class CommandLine
 {
-    /// <summary>What a run left behind.</summary>
+    /// <summary>The exit code and output of a run.</summary>
     public sealed record Outcome(int ExitCode, string Output, string Error)
     {
         public string[] Lines => Output.TrimEnd('\n').Split('\n');
@@ -35,8 +35,8 @@ internal static class CommandLine
             ReadVariable = variables.GetValueOrDefault,
         };
         // A busy machine may need more than the default of five seconds; a test that is about time says so itself.
-        var patience = arguments.Contains("--timeout") ? Array.Empty<string>() : ["--timeout", "60s"];
-        var exitCode = await new Paxosctl(environment).RunAsync([.. patience, .. arguments], cancellationToken);
+        var timeout = arguments.Contains("--timeout") ? Array.Empty<string>() : ["--timeout", "60s"];
+        var exitCode = await new Paxosctl(environment).RunAsync([.. timeout, .. arguments], cancellationToken);
         return new Outcome(exitCode, output.ToString(), error.ToString());
     }
 }

@@ -3,7 +3,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>What lasts longer than a call depends on no single node.</summary>
+/// <summary>Long-running verbs survive the loss of a node.</summary>
 public sealed class EtcdctlStreamTests
 {
     [Fact]

@@ -5,7 +5,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>The key space behind a <see cref="FakeClientNode"/>, and the faults it is told to have.</summary>
+/// <summary>The key space behind a <see cref="FakeClientNode"/>, and its injected faults.</summary>
 public sealed class FakeStore
 {
     private readonly SortedDictionary<string, KeyValue> pairs = new(StringComparer.Ordinal);

@@ -3,7 +3,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>etcd's watches: each begins, meets the fault that waits, and else tells of one change at the revision asked for.</summary>
+/// <summary>etcd's watches: each fails with the next injected fault, or else reports one change at the requested revision.</summary>
 public sealed class FakeWatches(FakeStore store) : Watch.WatchBase
 {
     public override async Task Watch(

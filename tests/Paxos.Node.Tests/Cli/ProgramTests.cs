@@ -6,7 +6,7 @@ namespace Paxos.Node.Tests.Cli;
 /// <summary>paxosctl as a process: what only its Program.cs can get wrong.</summary>
 public sealed class ProgramTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
 
     // The copy beside the tests lacks the libraries that the tests take from ASP.NET; the one where it was built is
     // whole.
@@ -20,8 +20,8 @@ public sealed class ProgramTests
     {
         using var process = Start("frobnicate");
 
-        var output = await process.StandardOutput.ReadToEndAsync().WaitAsync(Patience);
-        var error = await process.StandardError.ReadToEndAsync().WaitAsync(Patience);
+        var output = await process.StandardOutput.ReadToEndAsync().WaitAsync(WaitMax);
+        var error = await process.StandardError.ReadToEndAsync().WaitAsync(WaitMax);
         await WaitAsync(process);
 
         Assert.Equal(2, process.ExitCode);
@@ -52,7 +52,7 @@ public sealed class ProgramTests
         node.Store.Put(null, Google.Protobuf.ByteString.CopyFromUtf8("value"));
         using var process = Start("--timeout", "60s", "--endpoints", node.Endpoint, "watch-values", "--from", "1");
         Assert.EndsWith(
-            "\tvalue", await process.StandardOutput.ReadLineAsync().WaitAsync(Patience), StringComparison.Ordinal);
+            "\tvalue", await process.StandardOutput.ReadLineAsync().WaitAsync(WaitMax), StringComparison.Ordinal);
 
         using var interrupt = Process.Start(
             "/bin/sh", ["-c", "kill -INT \"$1\"", "sh", process.Id.ToString(CultureInfo.InvariantCulture)]);
@@ -80,13 +80,13 @@ public sealed class ProgramTests
     {
         await using var node = await FakeClientNode.StartAsync();
         using var process = Start("--endpoints", node.Endpoint, "txn", "--interactive");
-        Assert.Equal("compares:", await process.StandardOutput.ReadLineAsync().WaitAsync(Patience));
+        Assert.Equal("compares:", await process.StandardOutput.ReadLineAsync().WaitAsync(WaitMax));
 
         using var interrupt = Process.Start(
             "/bin/sh", ["-c", "kill -INT \"$1\"", "sh", process.Id.ToString(CultureInfo.InvariantCulture)]);
         await WaitAsync(process);
 
-        Assert.Equal("paxosctl: Interrupted.\n", await process.StandardError.ReadToEndAsync().WaitAsync(Patience));
+        Assert.Equal("paxosctl: Interrupted.\n", await process.StandardError.ReadToEndAsync().WaitAsync(WaitMax));
         Assert.Equal(3, process.ExitCode);
     }
 
@@ -168,7 +168,7 @@ public sealed class ProgramTests
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
         })!;
-        var output = await shell.StandardOutput.ReadToEndAsync().WaitAsync(Patience);
+        var output = await shell.StandardOutput.ReadToEndAsync().WaitAsync(WaitMax);
         await WaitAsync(shell);
         return output;
     }
@@ -184,7 +184,7 @@ public sealed class ProgramTests
 
     private static async Task WaitAsync(Process process)
     {
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(WaitMax);
         await process.WaitForExitAsync(limit.Token);
     }
 }

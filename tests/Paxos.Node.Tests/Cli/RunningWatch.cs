@@ -9,9 +9,9 @@ namespace Paxos.Node.Tests.Cli;
 /// <summary>A watch in the background whose lines can be waited for.</summary>
 internal sealed class RunningWatch : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
 
-    private readonly CancellationTokenSource interrupt = new(Patience);
+    private readonly CancellationTokenSource interrupt = new(WaitMax);
     private readonly LineWriter output = new();
     private readonly LineWriter error = new();
     private readonly Task<int> run;
@@ -56,6 +56,6 @@ internal sealed class RunningWatch : IDisposable
             return Task.CompletedTask;
         }
 
-        public async Task<string> NextAsync() => await lines.Reader.ReadAsync().AsTask().WaitAsync(Patience);
+        public async Task<string> NextAsync() => await lines.Reader.ReadAsync().AsTask().WaitAsync(WaitMax);
     }
 }

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using Paxos.Operator.EndToEnd.Tests.Sites;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 
-/// <summary>Resources as a person would write them, with the images that the site has.</summary>
+/// <summary>Resources as a person would write them, with the images that the testbed has.</summary>
 internal static partial class Manifests
 {
     /// <summary>One of the samples, as it is but for the image.</summary>

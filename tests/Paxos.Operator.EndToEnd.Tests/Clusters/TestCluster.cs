@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using Paxos.Operator.EndToEnd.Tests.Sites;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 
@@ -8,34 +8,34 @@ namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 internal sealed class TestCluster : IAsyncDisposable
 {
     /// <summary>How long a cluster may take for anything; a quiet machine needs a tenth of it.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(5);
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
-    private readonly Site site;
+    private readonly Testbed testbed;
 
-    private TestCluster(Site site, string space, string name) => (this.site, Space, Name) = (site, space, name);
+    private TestCluster(Testbed testbed, string @namespace, string name) => (this.testbed, Namespace, Name) = (testbed, @namespace, name);
 
     /// <summary>Its namespace.</summary>
-    public string Space { get; }
+    public string Namespace { get; }
 
     /// <summary>Its name.</summary>
     public string Name { get; }
 
     /// <summary>Makes the namespace; the cluster itself is not applied yet.</summary>
-    public static async Task<TestCluster> InNewNamespaceAsync(Site site, string name)
+    public static async Task<TestCluster> InNewNamespaceAsync(Testbed testbed, string name)
     {
-        var space = $"paxos-test-{Guid.NewGuid().ToString("N")[..8]}";
-        await site.Kubectl.RunAsync("create", "namespace", space);
-        return new TestCluster(site, space, name);
+        var @namespace = $"paxos-test-{Guid.NewGuid().ToString("N")[..8]}";
+        await testbed.Kubectl.RunAsync("create", "namespace", @namespace);
+        return new TestCluster(testbed, @namespace, name);
     }
 
     /// <summary>Runs kubectl in the namespace; it must succeed.</summary>
-    public Task<string> KubectlAsync(params string[] arguments) => site.Kubectl.RunAsync(["-n", Space, .. arguments]);
+    public Task<string> KubectlAsync(params string[] arguments) => testbed.Kubectl.RunAsync(["-n", Namespace, .. arguments]);
 
     /// <summary>Runs kubectl in the namespace; it may fail.</summary>
     public Task<(int Code, string Text)> TryKubectlAsync(string? input, params string[] arguments) =>
-        site.Kubectl.TryAsync(input, ["-n", Space, .. arguments]);
+        testbed.Kubectl.TryAsync(input, ["-n", Namespace, .. arguments]);
 
     /// <summary>
     /// Deletes a pod. kubectl's own waiting looks for the pod's name, and waits for ever for the end of the new one where that is there
@@ -80,9 +80,9 @@ internal sealed class TestCluster : IAsyncDisposable
         var clock = Stopwatch.StartNew();
         while (!await holds())
         {
-            if (clock.Elapsed > Patience)
+            if (clock.Elapsed > WaitMax)
             {
-                throw new TimeoutException($"Not within {Patience.TotalSeconds} s: {what}.\n{await EvidenceAsync()}");
+                throw new TimeoutException($"Not within {WaitMax.TotalSeconds} s: {what}.\n{await EvidenceAsync()}");
             }
 
             await Task.Delay(LookInterval);
@@ -135,7 +135,7 @@ internal sealed class TestCluster : IAsyncDisposable
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync() =>
-        await site.Kubectl.TryAsync(null, "delete", "namespace", Space, "--wait=false");
+        await testbed.Kubectl.TryAsync(null, "delete", "namespace", Namespace, "--wait=false");
 
     private async Task<IEnumerable<JsonObject>> ItemsAsync(string kind) =>
         JsonNode.Parse(await KubectlAsync("get", kind, "-o", "json"))!["items"]!.AsArray().Select(item => item!.AsObject());
@@ -144,6 +144,6 @@ internal sealed class TestCluster : IAsyncDisposable
     {
         var (_, resource) = await TryKubectlAsync(null, "get", "pxc", "-o", "yaml");
         var (_, objects) = await TryKubectlAsync(null, "get", "pods,pvc,sts,events", "-o", "wide");
-        return $"{resource}\n{objects}\n{await site.LogAsync(Space)}";
+        return $"{resource}\n{objects}\n{await testbed.LogAsync(Namespace)}";
     }
 }

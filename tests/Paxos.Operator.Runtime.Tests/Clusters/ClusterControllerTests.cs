@@ -90,7 +90,7 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
         Assert.Equal(5, claims.Count);
 
         simulation.Delete(Name);
-        await simulation.RunUntilAsync(simulation.GoneAsync(BuiltIns.StatefulSet));
+        await simulation.RunUntilAsync(simulation.UntilDeletedAsync(BuiltIns.StatefulSet));
         Assert.Equal(claims, simulation.Names(BuiltIns.PersistentVolumeClaim));
 
         simulation.Apply(Sample);
@@ -99,7 +99,7 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task A_name_that_somebody_else_uses_is_left_alone_and_told()
+    public async Task A_name_that_somebody_else_uses_is_left_alone_and_reported()
     {
         await using var simulation = await SimulatedKubernetes.StartAsync();
         simulation.MakeService("paxos-client", "somebody");

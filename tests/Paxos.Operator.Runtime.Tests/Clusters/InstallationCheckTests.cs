@@ -40,7 +40,7 @@ public sealed partial class InstallationCheckTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_kind_that_nobody_defined_is_told_with_what_to_do()
+    public async Task A_kind_that_nobody_defined_is_reported_with_what_to_do()
     {
         await using var instance = await OperatorAsync();
 

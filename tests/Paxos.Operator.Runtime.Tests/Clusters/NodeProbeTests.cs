@@ -15,7 +15,7 @@ namespace Paxos.Operator.Runtime.Tests.Clusters;
 /// <summary>The probe over real connections, to a node that stands on an address of loopback of its own.</summary>
 public sealed class NodeProbeTests : IAsyncLifetime
 {
-    // Nobody else's: nodes of local clusters are on 127.0.0.1, and pods have fixed ports.
+    // An unused address: nodes of local clusters are on 127.0.0.1, and pods have fixed ports.
     private static readonly IPAddress Address = IPAddress.Parse("127.213.7.1");
 
     private readonly V1Pod pod = new()
@@ -50,7 +50,7 @@ public sealed class NodeProbeTests : IAsyncLifetime
     public async Task DisposeAsync() => await node.DisposeAsync();
 
     [Fact]
-    public async Task A_leader_that_was_looked_at_is_asked_to_hand_over_as_often_as_needed()
+    public async Task A_leader_that_was_looked_at_is_asked_to_transfer_leadership_as_often_as_needed()
     {
         using var probe = new NodeProbe();
 
@@ -62,7 +62,7 @@ public sealed class NodeProbeTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_that_is_not_there_is_left_out_and_its_hand_over_fails_by_name()
+    public async Task A_node_that_is_not_there_is_left_out_and_its_leadership_transfer_fails_by_name()
     {
         await node.StopAsync();
         using var probe = new NodeProbe();

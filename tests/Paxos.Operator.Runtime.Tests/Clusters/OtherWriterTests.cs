@@ -71,9 +71,9 @@ public sealed class OtherWriterTests
 
         // The clock stands still meanwhile: it would fly past the time for an answer, and the network does not.
         await simulation.StartOperatorAsync("second");
-        await simulation.SeenAsync(Name, resource => KeptBy(resource) == "first/paxos-operator (asked by second/paxos-operator)");
+        await simulation.UntilObservedAsync(Name, resource => KeptBy(resource) == "first/paxos-operator (asked by second/paxos-operator)");
         simulation.Apply(Sample, spec => spec with { Version = "0.2.0" });
-        await simulation.SeenAsync(Name, resource => KeptBy(resource) == "first/paxos-operator" && Current(resource) == "0.2.0");
+        await simulation.UntilObservedAsync(Name, resource => KeptBy(resource) == "first/paxos-operator" && Current(resource) == "0.2.0");
 
         await simulation.StopOperatorAsync("first");
         await simulation.UntilAsync(Name, resource =>
@@ -81,7 +81,7 @@ public sealed class OtherWriterTests
         Assert.Equal(10, simulation.Nodes.Stopped.Count);
 
         await simulation.StartOperatorAsync("first");
-        await simulation.SeenAsync(Name, resource => KeptBy(resource) == "second/paxos-operator (asked by first/paxos-operator)");
+        await simulation.UntilObservedAsync(Name, resource => KeptBy(resource) == "second/paxos-operator (asked by first/paxos-operator)");
     }
 
     // What a service mesh and a platform that sets its own requests do, to workloads and to pods.

@@ -57,8 +57,8 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     public void Delete(string name) => Server.Writer.Delete(Type, KeyOf(name), new DeleteOptions());
 
     /// <summary>Starts an operator.</summary>
-    /// <param name="space">Its own namespace: one that is installed in another namespace is another operator.</param>
-    public async Task StartOperatorAsync(string space = "default")
+    /// <param name="namespace">Its own namespace: one that is installed in another namespace is another operator.</param>
+    public async Task StartOperatorAsync(string @namespace = "default")
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Logging.ClearProviders();
@@ -68,21 +68,21 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
             new KubernetesClientConfiguration { Host = Server.Address.ToString() },
             TestOperator.Settings with
             {
-                Namespace = space,
+                Namespace = @namespace,
 
                 // Nothing of this is tested here, and time flies while the network does not.
                 RequestTimeout = TimeSpan.FromDays(30),
                 ReconciliationTimeout = TimeSpan.FromDays(20),
                 WatchIdleMax = TimeSpan.FromDays(30),
             });
-        running[space] = builder.Build();
-        await running[space].StartAsync();
+        running[@namespace] = builder.Build();
+        await running[@namespace].StartAsync();
     }
 
     /// <summary>Ends the operator of a namespace, in the middle of whatever it does.</summary>
-    public async Task StopOperatorAsync(string space = "default")
+    public async Task StopOperatorAsync(string @namespace = "default")
     {
-        if (running.Remove(space, out var host))
+        if (running.Remove(@namespace, out var host))
         {
             await host.StopAsync();
             await ((IAsyncDisposable)host).DisposeAsync();
@@ -110,14 +110,14 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     }
 
     /// <summary>Ends when a resource is as it should be, without letting time pass.</summary>
-    public Task SeenAsync(string name, Func<JsonObject, bool> holds) =>
+    public Task UntilObservedAsync(string name, Func<JsonObject, bool> holds) =>
         ReachedAsync(() => Find(name) is { } resource && holds(resource));
 
     /// <summary>Lets the operator look so many times.</summary>
     public async Task PassesAsync(int times)
     {
-        var until = Nodes.Asked + times;
-        await time.RunUntilAsync(Nodes.AskedAsync(until), Step);
+        var until = Nodes.Probes + times;
+        await time.RunUntilAsync(Nodes.UntilProbedAsync(until), Step);
     }
 
     /// <summary>Lets the operator's writes fail after so many, as when its process has died.</summary>
@@ -170,7 +170,7 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
         Server.Store.List(Core("events"), "default").Objects.Any(one => (string?)one["reason"] == reason);
 
     /// <summary>Ends when no object of a kind is left.</summary>
-    public Task GoneAsync(ResourceType type) => ReachedAsync(() => Names(type).Count == 0);
+    public Task UntilDeletedAsync(ResourceType type) => ReachedAsync(() => Names(type).Count == 0);
 
     /// <summary>Ends when an event of a reason says something.</summary>
     public Task EventAsync(string reason, string words) => ReachedAsync(() => Server.Store.List(Core("events"), "default").Objects
@@ -183,14 +183,14 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
         ["spec"] = new JsonObject { ["ports"] = new JsonArray(new JsonObject { ["port"] = 1 }) },
     }, new WriteOptions());
 
-    /// <summary>Whose a service is.</summary>
+    /// <summary>The owner of a service.</summary>
     public string? OwnerOf(string service) => (string?)FindObject(Core("services"), service)!["metadata"]!["labels"]!["owner"];
 
     /// <summary>The images of the pods.</summary>
     public IEnumerable<string> Images => Server.Store.List(BuiltIns.Pod, "default").Objects
         .Select(pod => (string)pod["spec"]!["containers"]![0]!["image"]!);
 
-    /// <summary>What the operator made, without identities, which differ from run to run.</summary>
+    /// <summary>The operator's objects, without identities, which differ from run to run.</summary>
     public IReadOnlyList<string> Objects() =>
     [
         .. new[] { BuiltIns.StatefulSet, Core("services"), Core("serviceaccounts"), BuiltIns.PersistentVolumeClaim }
@@ -211,9 +211,9 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        foreach (var space in running.Keys.ToList())
+        foreach (var @namespace in running.Keys.ToList())
         {
-            await StopOperatorAsync(space);
+            await StopOperatorAsync(@namespace);
         }
 
         await Server.DisposeAsync();

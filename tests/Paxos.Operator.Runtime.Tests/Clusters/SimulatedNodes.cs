@@ -33,7 +33,7 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
     public HashSet<string> BadVersions { get; } = [];
 
     /// <summary>How often the nodes were queried.</summary>
-    public int Asked { get; private set; }
+    public int Probes { get; private set; }
 
     /// <summary>The fewest acceptors that ran at a time since the cluster was formed.</summary>
     public int FewestAcceptors { get; private set; } = int.MaxValue;
@@ -82,7 +82,7 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
     {
         lock (gate)
         {
-            Asked++;
+            Probes++;
             nextAsk.SetResult();
             nextAsk = NewSource();
             var names = pods.Where(pod => running.Contains(pod.Metadata.Name)).Select(NodeOf).ToList();
@@ -107,14 +107,14 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
     }
 
     /// <summary>Completes when the nodes were queried so often.</summary>
-    public async Task AskedAsync(int times)
+    public async Task UntilProbedAsync(int times)
     {
         while (true)
         {
             Task next;
             lock (gate)
             {
-                if (Asked >= times)
+                if (Probes >= times)
                 {
                     return;
                 }

@@ -36,7 +36,7 @@ public sealed class ApiReaderTests
     }
 
     [Fact]
-    public void A_wrong_spec_is_told_and_who_it_was_is_still_known()
+    public void A_wrong_spec_is_reported_and_who_it_was_is_still_known()
     {
         var resource = JsonNode.Parse(Resource)!.AsObject();
         resource["spec"]!["backup"] = new JsonObject();

@@ -70,7 +70,7 @@ public sealed class ClusterReaderTests
     [InlineData("publish: {webFrom: 0}", "line 10, column 22", "spec.publish.webFrom must be a whole number from 1 to 65535. It is 0.")]
     [InlineData("consensus: {heartbeatMilliseconds: 5}", "line 10, column 38", "spec.consensus.heartbeatMilliseconds must be a whole number from 10 to 1000 (milliseconds). It is 5.")]
     [InlineData("image: {repository: x}", "line 10, column 3", "spec.image must be given once")]
-    public void A_mistake_is_told_with_its_place_path_value_and_rule(string lines, string place, string text)
+    public void A_mistake_is_reported_with_its_place_path_value_and_rule(string lines, string place, string text)
     {
         var reading = ClusterReader.Read(Samples.With(lines));
 
@@ -123,7 +123,7 @@ public sealed class ClusterReaderTests
     [InlineData("- a\n", "line 1, column 1: The text must hold one PaxosCluster: a mapping of fields.")]
     [InlineData("a: 1\n", "line 1, column 1: kind is missing. It must be PaxosCluster.")]
     [InlineData("---\n---\n# a note\n---\n~\n...\n", "The text must hold one PaxosCluster. It is empty.")]
-    public void A_text_that_is_no_single_mapping_is_told_with_the_reason(string text, string expected)
+    public void A_text_that_is_no_single_mapping_is_reported_with_the_reason(string text, string expected)
     {
         var reading = ClusterReader.Read(text);
 

@@ -35,7 +35,7 @@ public sealed class ClusterRulesTests
     [InlineData("placement: {acceptorNodes: [a, b, a], acceptorSpread: Required}", "acceptor-hosts", "spec.placement.acceptorNodes must name a host once where spec.placement.acceptorSpread is Required. 'a' is named again.")]
     [InlineData("podTemplate: {labels: {paxos.dev/role: boss}}", "reserved-keys", "A key of spec.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are the tools' own. It is 'paxos.dev/role'.")]
     [InlineData("podTemplate: {annotations: {com.docker.stack: x}}", "reserved-keys", "It is 'com.docker.stack'.")]
-    public void A_broken_rule_is_told_once_with_path_value_and_rule(string lines, string rule, string text)
+    public void A_broken_rule_is_reported_once_with_path_value_and_rule(string lines, string rule, string text)
     {
         var reading = ClusterReader.Read(Samples.With(lines));
 

@@ -139,9 +139,9 @@ public sealed class SavedFileTests
     [Fact]
     public void Objects_beside_the_cluster_are_ignored_with_a_warning()
     {
-        var space = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n";
+        var @namespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n";
 
-        var reading = ClusterReader.Read($"{space}---\n{Sample}---\n{space}");
+        var reading = ClusterReader.Read($"{@namespace}---\n{Sample}---\n{@namespace}");
 
         Assert.Equal("orders", reading.Cluster?.Metadata.Name);
         var warning = Assert.Single(reading.Findings);

@@ -38,8 +38,8 @@ internal sealed record CommandLine(int ExitCode, string Output, string Error)
             ReadVariable = variables.GetValueOrDefault,
         };
         // A busy machine may need more than the default of five seconds.
-        var patience = arguments.Contains("--timeout") || arguments is ["--version"] ? Array.Empty<string>() : ["--timeout", "60s"];
-        var exitCode = await new Paxosctl(environment).RunAsync([.. arguments, .. patience], cancellationToken);
+        var timeout = arguments.Contains("--timeout") || arguments is ["--version"] ? Array.Empty<string>() : ["--timeout", "60s"];
+        var exitCode = await new Paxosctl(environment).RunAsync([.. arguments, .. timeout], cancellationToken);
         return new CommandLine(exitCode, output.ToString(), error.ToString());
     }
 }

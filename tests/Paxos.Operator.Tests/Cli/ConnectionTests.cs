@@ -10,7 +10,7 @@ public sealed class ConnectionTests
     [Fact]
     public async Task A_missing_name_is_reported_with_the_existing_ones()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
 
         var run = await CommandLine.RunAsync(staged, "operator", "status", "paxo", "-n", "prod");
 
@@ -24,11 +24,11 @@ public sealed class ConnectionTests
     [Theory]
     [InlineData("default", "There is no PaxosCluster 'paxos' in namespace 'default' of {0}, nor any other there.")]
     [InlineData("nowhere", "There is no namespace 'nowhere' on {0}.")]
-    public async Task An_empty_namespace_and_one_that_is_not_there_are_told_apart(string space, string message)
+    public async Task An_empty_namespace_and_one_that_is_not_there_are_told_apart(string @namespace, string message)
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
 
-        var run = await CommandLine.RunAsync(staged, [.. Status, "-n", space]);
+        var run = await CommandLine.RunAsync(staged, [.. Status, "-n", @namespace]);
 
         var expected = message.Replace("{0}", "http://server (context loopback)", StringComparison.Ordinal);
         Assert.Equal((1, $"paxosctl: {expected}\n"), (run.ExitCode, staged.Steady(run.Error)));
@@ -80,7 +80,7 @@ public sealed class ConnectionTests
     [Fact]
     public async Task What_may_not_be_seen_beside_the_resource_hides_nothing_else()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         staged.Server.Faults.Answer(request => request.Resource is "events" or "deployments.apps", 403, int.MaxValue);
 
         var run = await CommandLine.RunAsync(staged, [.. Status, "-n", "prod"]);
@@ -95,7 +95,7 @@ public sealed class ConnectionTests
     [Fact]
     public async Task Several_kubeconfigs_are_one_and_the_contexts_namespace_is_the_default()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         var second = Path.Combine(staged.Folder, "second");
         await File.WriteAllTextAsync(second, """
             apiVersion: v1

@@ -53,7 +53,7 @@ public sealed class PluginTests
     [Fact]
     public async Task Real_kubectl_finds_the_program_by_a_link_and_passes_everything_on()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         File.CreateSymbolicLink(Path.Combine(staged.Folder, "kubectl-paxos"), Program);
         var kubectl = Tool.Find("kubectl", staged.Folder);
 

@@ -26,7 +26,7 @@ public sealed class RedactionTests
     }
 
     [Fact]
-    public void Of_an_object_values_go_by_the_names_that_they_have_and_each_place_is_told()
+    public void Of_an_object_values_go_by_the_names_that_they_have_and_each_place_is_reported()
     {
         var redaction = new Redaction();
 

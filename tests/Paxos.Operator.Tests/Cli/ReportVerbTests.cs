@@ -131,13 +131,13 @@ public sealed class ReportVerbTests
 
     private static async Task<StagedCluster> RunningAsync()
     {
-        var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         await staged.MakeObjectsAsync();
         await staged.InstallOperatorAsync();
-        staged.Tell("Normal", "AllNodesReady", "All 10 nodes are ready.", TimeSpan.FromMinutes(1));
+        staged.RecordEvent("Normal", "AllNodesReady", "All 10 nodes are ready.", TimeSpan.FromMinutes(1));
         foreach (var kind in new[] { "secrets", "configmaps" })
         {
-            staged.Server.Writer.Create(staged.Server.Writer.Catalog.Find("", "v1", kind)!, StagedCluster.Space, new JsonObject
+            staged.Server.Writer.Create(staged.Server.Writer.Catalog.Find("", "v1", kind)!, StagedCluster.Namespace, new JsonObject
             {
                 ["metadata"] = new JsonObject { ["name"] = "own", ["labels"] = new JsonObject { ["paxos.dev/cluster"] = "paxos" } },
                 ["data"] = new JsonObject { ["password"] = "hunter2" },

@@ -12,17 +12,17 @@ public sealed class RestartVerbTests
     [InlineData(null, "paxos.dev/restartedAt", "restart the 10 nodes of 'paxos'")]
     [InlineData("acceptors", "paxos.dev/restartedAt.acceptor", "restart the 3 acceptors of 'paxos'")]
     [InlineData("client", "paxos.dev/restartedAt.client", "restart the 2 clients of 'paxos'")]
-    public async Task The_resource_asks_for_it_by_the_servers_clock(string? role, string annotation, string told)
+    public async Task The_resource_asks_for_it_by_the_servers_clock(string? role, string annotation, string expected)
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
 
         var run = await RunAsync(staged, role is null ? [] : ["--role", role]);
 
         Assert.Equal((0, ""), (run.ExitCode, run.Error));
-        Assert.Contains(told, run.Output, StringComparison.Ordinal);
+        Assert.Contains(expected, run.Output, StringComparison.Ordinal);
         var stored = staged.Server.Store.Find(staged.Clusters, staged.Key)!;
 
-        // The server's clock is two hours behind the one of whoever asks.
+        // The server's clock is two hours behind the client's.
         Assert.Equal(RestartRequests.Format(staged.Now - TimeSpan.FromHours(2)), (string?)stored["metadata"]!["annotations"]![annotation]);
         Assert.Equal("1", stored["metadata"]!["generation"]!.ToString());
         Assert.Contains(annotation, ApiReader.Read(JsonNode.Parse(stored.ToJsonString())!.AsObject()).Cluster.Metadata.Annotations.Keys);
@@ -31,7 +31,7 @@ public sealed class RestartVerbTests
     [Fact]
     public async Task Programs_get_one_object()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
 
         var answer = JsonNode.Parse((await RunAsync(staged, "-o", "json")).Output)!;
 
@@ -44,7 +44,7 @@ public sealed class RestartVerbTests
     {
         var world = SimulatedClusters.Settled();
         world.Edit(spec => spec with { Paused = true });
-        await using var staged = await StagedCluster.OfAsync(world);
+        await using var staged = await StagedCluster.CreateAsync(world);
 
         Assert.Contains("nothing restarts until it is false", (await RunAsync(staged)).Output, StringComparison.Ordinal);
     }
@@ -52,10 +52,10 @@ public sealed class RestartVerbTests
     [Fact]
     public async Task What_cannot_be_done_ends_as_with_the_other_verbs()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
 
         var role = await RunAsync(staged, "--role", "voters");
-        var missing = await CommandLine.RunAsync(staged, "operator", "restart", "paxo", "-n", StagedCluster.Space);
+        var missing = await CommandLine.RunAsync(staged, "operator", "restart", "paxo", "-n", StagedCluster.Namespace);
         staged.Server.Faults.Answer(request => request.Verb == "patch", 403);
         var forbidden = await RunAsync(staged);
         await staged.Server.StopListeningAsync();
@@ -68,5 +68,5 @@ public sealed class RestartVerbTests
     }
 
     private static Task<CommandLine> RunAsync(StagedCluster staged, params string[] more) =>
-        CommandLine.RunAsync(staged, ["operator", "restart", "paxos", "-n", StagedCluster.Space, .. more]);
+        CommandLine.RunAsync(staged, ["operator", "restart", "paxos", "-n", StagedCluster.Namespace, .. more]);
 }

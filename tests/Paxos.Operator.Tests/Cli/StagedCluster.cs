@@ -21,7 +21,7 @@ namespace Paxos.Operator.Tests.Cli;
 internal sealed class StagedCluster : IAsyncDisposable
 {
     /// <summary>Where the resource is.</summary>
-    public const string Space = "prod";
+    public const string Namespace = "prod";
 
     private const string Apply = "application/apply-patch+yaml";
 
@@ -32,7 +32,7 @@ internal sealed class StagedCluster : IAsyncDisposable
     /// <summary>The server.</summary>
     public LoopbackApiServer Server { get; }
 
-    /// <summary>When it is for whoever looks.</summary>
+    /// <summary>The time on the clock of paxosctl.</summary>
     public DateTimeOffset Now { get; }
 
     /// <summary>A kubeconfig that names the server.</summary>
@@ -51,8 +51,8 @@ internal sealed class StagedCluster : IAsyncDisposable
         var server = await LoopbackApiServer.StartAsync(new ServerSettings { Time = new StoppedTime(moment - TimeSpan.FromHours(2)) });
         var staged = new StagedCluster(server, moment);
         server.Writer.Create(BuiltIns.CustomResourceDefinition, "", ClusterDefinition.ToJson(), new WriteOptions());
-        var space = new JsonObject { ["metadata"] = new JsonObject { ["name"] = Space } };
-        server.Writer.Create(BuiltIns.Namespace, "", space, new WriteOptions());
+        var @namespace = new JsonObject { ["metadata"] = new JsonObject { ["name"] = Namespace } };
+        server.Writer.Create(BuiltIns.Namespace, "", @namespace, new WriteOptions());
         await server.WriteKubeconfigAsync(staged.Kubeconfig);
         return staged;
     }
@@ -61,7 +61,7 @@ internal sealed class StagedCluster : IAsyncDisposable
     /// <param name="world">The world.</param>
     /// <param name="hasStatus">Whether an operator has ever looked.</param>
     /// <param name="status">What an operator has said; null for what the planner finds.</param>
-    public static async Task<StagedCluster> OfAsync(SimulatedCluster world, bool hasStatus = true, ClusterStatus? status = null)
+    public static async Task<StagedCluster> CreateAsync(SimulatedCluster world, bool hasStatus = true, ClusterStatus? status = null)
     {
         var staged = await StartAsync(world.Now);
         var body = ClusterWriter.ToJson(world.Cluster);
@@ -77,7 +77,7 @@ internal sealed class StagedCluster : IAsyncDisposable
                 {
                     ["apiVersion"] = "paxos.dev/v1alpha1",
                     ["kind"] = "PaxosCluster",
-                    ["metadata"] = new JsonObject { ["name"] = staged.Key.Name, ["namespace"] = Space },
+                    ["metadata"] = new JsonObject { ["name"] = staged.Key.Name, ["namespace"] = Namespace },
                     ["status"] = said,
                 },
                 new WriteOptions { Manager = "paxos-operator", Subresource = "status" });
@@ -95,7 +95,7 @@ internal sealed class StagedCluster : IAsyncDisposable
             var entity = made.GetType().GetCustomAttribute<KubernetesEntityAttribute>()!;
             Server.Writer.Create(
                 Server.Writer.Catalog.Find(entity.Group, entity.ApiVersion, entity.PluralName)!,
-                Space,
+                Namespace,
                 JsonNode.Parse(KubernetesJson.Serialize(made))!.AsObject(),
                 new WriteOptions { Manager = "paxos-operator" });
         }
@@ -135,11 +135,11 @@ internal sealed class StagedCluster : IAsyncDisposable
     }
 
     /// <summary>Writes an event about the resource, so long ago.</summary>
-    public void Tell(string type, string reason, string message, TimeSpan ago, int count = 1)
+    public void RecordEvent(string type, string reason, string message, TimeSpan ago, int count = 1)
     {
         var uid = (string?)Server.Store.Find(Clusters, Key)!["metadata"]!["uid"];
         var time = (Now - ago).ToString("yyyy-MM-ddTHH:mm:ssZ", System.Globalization.CultureInfo.InvariantCulture);
-        Server.Writer.Create(Server.Writer.Catalog.Find("", "v1", "events")!, Space, new JsonObject
+        Server.Writer.Create(Server.Writer.Catalog.Find("", "v1", "events")!, Namespace, new JsonObject
         {
             ["metadata"] = new JsonObject { ["generateName"] = "event-" },
             ["involvedObject"] = new JsonObject { ["kind"] = "PaxosCluster", ["name"] = Key.Name, ["uid"] = uid },
@@ -170,7 +170,7 @@ internal sealed class StagedCluster : IAsyncDisposable
     }
 
     /// <summary>The resource's key.</summary>
-    public ObjectKey Key { get; } = new(Space, "paxos");
+    public ObjectKey Key { get; } = new(Namespace, "paxos");
 
     /// <summary>A text without what differs from run to run.</summary>
     public string Steady(string text) => text.Replace(Server.Address.ToString().TrimEnd('/'), "http://server", StringComparison.Ordinal)

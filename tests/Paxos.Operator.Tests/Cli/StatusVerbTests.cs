@@ -10,14 +10,14 @@ namespace Paxos.Operator.Tests.Cli;
 /// <summary><c>operator status</c> against an API server, in the states that people meet; Cli/Status has what is printed.</summary>
 public sealed class StatusVerbTests
 {
-    private static readonly string[] Verb = ["operator", "status", "paxos", "-n", StagedCluster.Space];
+    private static readonly string[] Verb = ["operator", "status", "paxos", "-n", StagedCluster.Namespace];
 
     [Fact]
     public async Task A_healthy_cluster() => await CheckAsync("healthy", SimulatedClusters.Settled(), staged =>
     {
-        staged.Tell("Normal", "AllNodesReady", "All 10 nodes are ready, and proposer1 leads.", TimeSpan.FromMinutes(5));
-        staged.Tell("Normal", "LeaderChanged", "proposer1 leads at ballot 0.7.1.", TimeSpan.FromHours(1), 3);
-        staged.Tell("Normal", "LeaderChanged", "proposer1 leads at ballot 0.7.1.", TimeSpan.FromMinutes(30), 2);
+        staged.RecordEvent("Normal", "AllNodesReady", "All 10 nodes are ready, and proposer1 leads.", TimeSpan.FromMinutes(5));
+        staged.RecordEvent("Normal", "LeaderChanged", "proposer1 leads at ballot 0.7.1.", TimeSpan.FromHours(1), 3);
+        staged.RecordEvent("Normal", "LeaderChanged", "proposer1 leads at ballot 0.7.1.", TimeSpan.FromMinutes(30), 2);
     });
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class StatusVerbTests
     [Fact]
     public async Task A_resource_that_no_operator_has_seen()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Empty(), hasStatus: false);
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Empty(), hasStatus: false);
 
         Golden.Check("Paxos.Operator.Tests/Cli/Status/no-status.txt", await TextAsync(staged));
     }
@@ -114,7 +114,7 @@ public sealed class StatusVerbTests
     [Fact]
     public async Task Advice_is_not_called_broken()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         await staged.InstallOperatorAsync();
 
         var text = await TextAsync(staged);
@@ -124,9 +124,9 @@ public sealed class StatusVerbTests
     }
 
     [Fact]
-    public async Task A_spec_that_is_newer_than_the_status_is_told_and_not_called_ready()
+    public async Task A_spec_that_is_newer_than_the_status_is_reported_and_not_called_ready()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         await staged.InstallOperatorAsync();
         staged.Server.Writer.Patch(
             staged.Clusters, staged.Key, "application/merge-patch+json",
@@ -141,12 +141,12 @@ public sealed class StatusVerbTests
     }
 
     [Fact]
-    public async Task What_the_operator_was_refused_is_told_while_the_cluster_is_not_ready()
+    public async Task What_the_operator_was_refused_is_reported_while_the_cluster_is_not_ready()
     {
         var world = SimulatedClusters.Empty();
-        await using var staged = await StagedCluster.OfAsync(world);
+        await using var staged = await StagedCluster.CreateAsync(world);
         await staged.InstallOperatorAsync();
-        staged.Tell("Warning", "ActionFailed", "ObjectMissing: exceeded quota", TimeSpan.Zero, 7);
+        staged.RecordEvent("Warning", "ActionFailed", "ObjectMissing: exceeded quota", TimeSpan.Zero, 7);
 
         Assert.Contains("ActionFailed: ObjectMissing: exceeded quota. Remove the obstacle, such as a quota",
             await TextAsync(staged), StringComparison.Ordinal);
@@ -155,7 +155,7 @@ public sealed class StatusVerbTests
     [Fact]
     public async Task An_operator_that_keeps_another_namespace_is_none()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         await staged.InstallOperatorAsync(watchedNamespace: "elsewhere");
 
         Assert.Matches("OPERATOR +none is installed", await TextAsync(staged));
@@ -164,10 +164,10 @@ public sealed class StatusVerbTests
     [Fact]
     public async Task Only_the_newest_events_are_shown_and_what_a_terminal_could_be_tricked_by_is_quoted()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         for (var i = 1; i <= 12; i++)
         {
-            staged.Tell("Normal", $"Reason{i}", i == 12 ? "\u001b[2Jgone" : "text", TimeSpan.FromMinutes(20 - i));
+            staged.RecordEvent("Normal", $"Reason{i}", i == 12 ? "\u001b[2Jgone" : "text", TimeSpan.FromMinutes(20 - i));
         }
 
         var text = await TextAsync(staged);
@@ -181,7 +181,7 @@ public sealed class StatusVerbTests
     [Fact]
     public async Task Every_field_of_the_document_is_described_in_the_manual()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "cli.md"));
 
         var document = JsonNode.Parse((await CommandLine.RunAsync(staged, [.. Verb, "-o", "json"])).Output)!.AsObject();
@@ -192,19 +192,19 @@ public sealed class StatusVerbTests
     [Fact]
     public async Task A_watch_shows_each_change_once_and_ends_well()
     {
-        await using var staged = await StagedCluster.OfAsync(SimulatedClusters.Settled());
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         using var interrupt = new CancellationTokenSource();
         var time = new SteppedTime(staged.Now);
-        var changed = new SpokenWriter("Somebody");
+        var changed = new FlushSignalWriter("Somebody");
         var looks = staged.LooksAsync(2);
         var running = CommandLine.RunAsync(
             "paxosctl", new() { ["KUBECONFIG"] = staged.Kubeconfig }, time, [.. Verb, "-w", "-o", "json"], changed, interrupt.Token);
 
         await time.TickAsync();
         await looks;
-        staged.Tell("Normal", "Somebody", "something", TimeSpan.Zero);
+        staged.RecordEvent("Normal", "Somebody", "something", TimeSpan.Zero);
         await time.TickAsync();
-        await changed.Spoken;
+        await changed.Flushed;
         await interrupt.CancelAsync();
         var run = await running;
 
@@ -214,7 +214,7 @@ public sealed class StatusVerbTests
 
     private static async Task<string> FirstAsync(SimulatedCluster world, int operators)
     {
-        await using var staged = await StagedCluster.OfAsync(world);
+        await using var staged = await StagedCluster.CreateAsync(world);
         await staged.InstallOperatorAsync(operators);
         return await TextAsync(staged);
     }
@@ -222,7 +222,7 @@ public sealed class StatusVerbTests
     private static async Task CheckAsync(
         string name, SimulatedCluster world, Action<StagedCluster>? more = null, int operators = 1, ClusterStatus? status = null)
     {
-        await using var staged = await StagedCluster.OfAsync(world, status: status);
+        await using var staged = await StagedCluster.CreateAsync(world, status: status);
         await staged.InstallOperatorAsync(operators);
         more?.Invoke(staged);
 

@@ -83,7 +83,7 @@ public sealed class NodeSettingTests
         var known = NodeSettings.For(Samples.Valid(Samples.With("paused: false"))).Select(pair => pair.Setting).ToList();
         var all = NodeSettings.For(Samples.Valid(Samples.With("paused: false").Replace("\"0.1.0\"", "0.2.0-rc.1"))).ToDictionary();
 
-        // What nodes of 0.1.0 know; they end at any other.
+        // The settings of version 0.1.0, whose nodes exit on any other.
         Assert.Equal(
             ["heartbeat-milliseconds", "election-minimum-milliseconds", "election-maximum-milliseconds", "journal-segment-mebibytes",
                 "snapshot-mebibytes", "quota-mebibytes", "trim-copies", "gossip-probe-interval-milliseconds",

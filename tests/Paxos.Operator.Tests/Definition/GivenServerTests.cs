@@ -14,7 +14,7 @@ public sealed class GivenServerTests : IAsyncLifetime
 
     private static readonly string[] OnlyTry = ["--dry-run=server", "-f"];
 
-    private readonly string space = $"paxos-rules-{Guid.NewGuid().ToString("N")[..8]}";
+    private readonly string @namespace = $"paxos-rules-{Guid.NewGuid().ToString("N")[..8]}";
     private readonly string home = Directory.CreateTempSubdirectory("paxos-rules-").FullName;
     private Tool? kubectl;
 
@@ -26,7 +26,7 @@ public sealed class GivenServerTests : IAsyncLifetime
         {
             File.Copy(Given, Path.Combine(home, "kubeconfig"));
             kubectl = Tool.Find("kubectl", home);
-            await kubectl.RunAsync("create", "namespace", space);
+            await kubectl.RunAsync("create", "namespace", @namespace);
         }
     }
 
@@ -34,7 +34,7 @@ public sealed class GivenServerTests : IAsyncLifetime
     {
         if (kubectl is not null)
         {
-            await kubectl.RunAsync("delete", "namespace", space, "--wait=false");
+            await kubectl.RunAsync("delete", "namespace", @namespace, "--wait=false");
         }
 
         Directory.Delete(home, recursive: true);
@@ -66,12 +66,12 @@ public sealed class GivenServerTests : IAsyncLifetime
         var verb = "create";
         foreach (var old in CelRuleTests.Examples(name, "old"))
         {
-            await kubectl.RunAsync("--namespace", space, "create", "-f", old);
+            await kubectl.RunAsync("--namespace", @namespace, "create", "-f", old);
             if (Path.ChangeExtension(old, "status.json") is var status && File.Exists(status))
             {
                 var patch = $"{{\"status\": {await File.ReadAllTextAsync(status)}}}";
                 await kubectl.RunAsync(
-                    "--namespace", space, "patch", "--subresource=status", "--type=merge", "-f", old, "-p", patch);
+                    "--namespace", @namespace, "patch", "--subresource=status", "--type=merge", "-f", old, "-p", patch);
             }
 
             verb = "replace";
@@ -91,5 +91,5 @@ public sealed class GivenServerTests : IAsyncLifetime
     }
 
     private Task<(int Code, string Text)> InSpaceAsync(params string[] arguments) =>
-        kubectl!.TryAsync(null, ["--namespace", space, .. arguments]);
+        kubectl!.TryAsync(null, ["--namespace", @namespace, .. arguments]);
 }

@@ -36,7 +36,7 @@ public sealed class PodPartTests
     [InlineData("volumes: [{name: data, emptyDir: {}}]", "spec.podTemplate.volumes must not have a name that is the operator's own.")]
     [InlineData("volumeMounts: [{name: a, mountPath: /data/}]", "spec.podTemplate.volumeMounts must not have a mountPath that is the operator's")]
     [InlineData("env: [{name: A}, {name: A}]", "spec.podTemplate.env must have each name once. It has 'A' more than once.")]
-    public void A_slip_is_told_with_its_place_and_what_is_right(string line, string message)
+    public void A_slip_is_reported_with_its_place_and_what_is_right(string line, string message)
     {
         var errors = ClusterReader.Read(Samples.With($"podTemplate:\n  {line}")).Errors;
 

@@ -10,9 +10,10 @@ public sealed class StorageChangeTests
     private const string Size = "storage-grows";
 
     [Fact]
-    public void A_misspelt_class_can_be_mended_until_the_cluster_is_formed()
+    public void A_misspelt_class_can_be_corrected_until_the_cluster_is_formed()
     {
-        var (wrong, right) = (Of("storage: {size: 1Gi, storageClassName: fsat}"), Of("storage: {size: 1Gi, storageClassName: fast}"));
+        var wrong = WithAcceptors("storage: {size: 1Gi, storageClassName: fsat}");
+        var right = WithAcceptors("storage: {size: 1Gi, storageClassName: fast}");
 
         Assert.Empty(TransitionRules.Check(wrong, right));
         Assert.Empty(TransitionRules.Check(With(wrong, new ClusterStatus { Initialized = false }), right));
@@ -31,12 +32,13 @@ public sealed class StorageChangeTests
     {
         var acceptors = new ClusterStatus { Acceptors = new AcceptorsStatus { Claimed = claimed } };
 
-        var findings = TransitionRules.Check(With(Of($"storage: {{size: {before}}}"), acceptors), Of($"storage: {{size: {now}}}"));
+        var findings = TransitionRules.Check(
+            With(WithAcceptors($"storage: {{size: {before}}}"), acceptors), WithAcceptors($"storage: {{size: {now}}}"));
 
         Assert.Equal(isTaken ? [] : [Size], findings.Select(finding => finding.Rule));
     }
 
-    private static PaxosCluster Of(string acceptors) => Samples.Valid(Samples.With($"acceptors: {{{acceptors}}}"));
+    private static PaxosCluster WithAcceptors(string acceptors) => Samples.Valid(Samples.With($"acceptors: {{{acceptors}}}"));
 
     private static PaxosCluster With(PaxosCluster cluster, ClusterStatus status) => cluster with { Status = status };
 }

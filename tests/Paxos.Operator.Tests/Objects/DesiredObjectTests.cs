@@ -6,7 +6,7 @@ using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Tests.Objects;
 
-/// <summary>What holds of the objects of every resource.</summary>
+/// <summary>Invariants of the objects of every resource.</summary>
 public sealed class DesiredObjectTests
 {
     public static TheoryData<string> Names => ResourceCase.Names;

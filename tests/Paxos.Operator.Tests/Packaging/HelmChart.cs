@@ -10,7 +10,7 @@ internal sealed class HelmChart : IDisposable
     public const string Release = "paxos-operator";
 
     /// <summary>Its namespace.</summary>
-    public const string Space = "paxos-system";
+    public const string Namespace = "paxos-system";
 
     private readonly string home = Directory.CreateTempSubdirectory("paxos-chart-").FullName;
 
@@ -27,7 +27,7 @@ internal sealed class HelmChart : IDisposable
     /// <summary>The same, object for object.</summary>
     public async Task<IReadOnlyList<JsonObject>> ObjectsAsync(params string[] arguments) => YamlJson.Read(await TextAsync(arguments));
 
-    /// <summary>What helm says where it may refuse the values.</summary>
+    /// <summary>Runs helm with values that it may reject.</summary>
     public Task<(int Code, string Text)> TryAsync(params string[] arguments) => Helm().TryAsync(null, Template(arguments));
 
     /// <summary>kubectl, for what needs no server.</summary>
@@ -36,7 +36,7 @@ internal sealed class HelmChart : IDisposable
     /// <inheritdoc/>
     public void Dispose() => Directory.Delete(home, recursive: true);
 
-    private static string[] Template(string[] arguments) => ["template", Release, Folder, "--namespace", Space, .. arguments];
+    private static string[] Template(string[] arguments) => ["template", Release, Folder, "--namespace", Namespace, .. arguments];
 
     private Tool Helm() => Tool.Find("helm", home);
 }

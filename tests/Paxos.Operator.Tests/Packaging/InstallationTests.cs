@@ -63,7 +63,7 @@ public sealed partial class InstallationTests : IAsyncLifetime
             .Where(line => !line.StartsWith("Warning:", StringComparison.Ordinal));
         Assert.All(lines, line => Assert.EndsWith(" unchanged", line, StringComparison.Ordinal));
         await installation.Kubectl.RunAsync(
-            "--namespace", HelmChart.Space, "rollout", "status", "deployment/paxos-operator", "--timeout=20s");
+            "--namespace", HelmChart.Namespace, "rollout", "status", "deployment/paxos-operator", "--timeout=20s");
         Assert.Empty(await installation.Kubectl.RunAsync("get", "deploy", "-o", "name"));
     }
 

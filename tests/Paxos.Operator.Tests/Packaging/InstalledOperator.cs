@@ -107,10 +107,10 @@ internal sealed class InstalledOperator : IAsyncDisposable
         return await command.Parse([.. container["args"]!.AsArray().Select(argument => (string)argument!)]).InvokeAsync();
     }
 
-    private Uri Behind(Uri address, string space)
+    private Uri Behind(Uri address, string @namespace)
     {
-        var service = Server.Store.Find(Server.Writer.Catalog.Find("", "v1", "services")!, new(space, address.Host))!["spec"]!;
-        var pod = Server.Store.List(BuiltIns.Pod, space).Objects.Single(candidate => service["selector"]!.AsObject()
+        var service = Server.Store.Find(Server.Writer.Catalog.Find("", "v1", "services")!, new(@namespace, address.Host))!["spec"]!;
+        var pod = Server.Store.List(BuiltIns.Pod, @namespace).Objects.Single(candidate => service["selector"]!.AsObject()
             .All(label => (string?)candidate["metadata"]!["labels"]![label.Key] == (string?)label.Value));
         var port = service["ports"]!.AsArray().Single(one => (int)one!["port"]! == address.Port)!;
         Assert.Contains(

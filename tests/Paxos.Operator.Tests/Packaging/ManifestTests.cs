@@ -16,9 +16,9 @@ public sealed class ManifestTests : IDisposable
     [Fact]
     public async Task Install_yaml_is_the_namespace_and_the_rendered_chart()
     {
-        var space = await File.ReadAllTextAsync(Path.Combine(Manifests, "base", "namespace.yaml"));
+        var @namespace = await File.ReadAllTextAsync(Path.Combine(Manifests, "base", "namespace.yaml"));
 
-        Golden.Check("../manifests/install.yaml", $"{Made}{space}{await chart.TextAsync("--skip-tests")}");
+        Golden.Check("../manifests/install.yaml", $"{Made}{@namespace}{await chart.TextAsync("--skip-tests")}");
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class ManifestTests : IDisposable
     public async Task The_namespaced_overlay_has_the_objects_of_a_chart_that_watches_its_own_namespace()
     {
         var rendered = await chart.ObjectsAsync(
-            "--skip-tests", "--set", $"crds.enabled=false,watchNamespace={HelmChart.Space}");
+            "--skip-tests", "--set", $"crds.enabled=false,watchNamespace={HelmChart.Namespace}");
         var built = YamlJson.Read(await chart.KustomizeAsync(Overlay("namespaced")))
             .Where(one => (string?)one["kind"] is not ("CustomResourceDefinition" or "Namespace"))
             .ToList();
@@ -49,7 +49,7 @@ public sealed class ManifestTests : IDisposable
         var watched = Variable(built, "WATCH_NAMESPACE");
         Assert.Equal("""{"fieldRef":{"fieldPath":"metadata.namespace"}}""", watched["valueFrom"]!.ToJsonString());
         watched.Remove("valueFrom");
-        watched["value"] = HelmChart.Space;
+        watched["value"] = HelmChart.Namespace;
         Assert.Equal(Sorted(rendered), Sorted(built));
     }
 
@@ -65,7 +65,7 @@ public sealed class ManifestTests : IDisposable
             var built = await chart.KustomizeAsync(folder);
 
             // But in the names of what several operators must not share.
-            Assert.DoesNotContain($": {HelmChart.Space}\n", built, StringComparison.Ordinal);
+            Assert.DoesNotContain($": {HelmChart.Namespace}\n", built, StringComparison.Ordinal);
             Assert.Contains("name: elsewhere", built, StringComparison.Ordinal);
         }
         finally

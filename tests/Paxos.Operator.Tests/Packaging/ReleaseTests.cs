@@ -43,12 +43,12 @@ public sealed class ReleaseTests : IAsyncLifetime
     [Fact]
     public async Task One_name_in_two_namespaces_and_two_names_in_one_are_each_an_operator_of_their_own()
     {
-        foreach (var (name, space) in new[] { ("px", "one"), ("px", "two"), ("py", "two") })
+        foreach (var (name, @namespace) in new[] { ("px", "one"), ("px", "two"), ("py", "two") })
         {
             var notes = await installation.Helm.RunAsync(
-                "install", name, HelmChart.Folder, "--namespace", space, "--create-namespace", "--wait", "--timeout", "60s");
+                "install", name, HelmChart.Folder, "--namespace", @namespace, "--create-namespace", "--wait", "--timeout", "60s");
 
-            Assert.Equal(space != "one", notes.Contains(
+            Assert.Equal(@namespace != "one", notes.Contains(
                 "The definition of PaxosCluster belongs to the release px of the namespace one", StringComparison.Ordinal));
         }
 
@@ -58,10 +58,10 @@ public sealed class ReleaseTests : IAsyncLifetime
             (string)one["spec"]!["template"]!["spec"]!["containers"]![0]!["env"]!.AsArray()
                 .Single(variable => (string?)variable!["name"] == "LEASE_NAME")!["value"]!)).ToList();
         Assert.Equal([("one", "px-paxos-operator"), ("two", "px-paxos-operator"), ("two", "py-paxos-operator")], leases.Order());
-        foreach (var (space, lease) in leases)
+        foreach (var (@namespace, lease) in leases)
         {
             Assert.Equal(lease, await installation.Kubectl.RunAsync(
-                "get", "role", $"{lease}-lease", "-n", space, "-o", "jsonpath={.rules[1].resourceNames[0]}"));
+                "get", "role", $"{lease}-lease", "-n", @namespace, "-o", "jsonpath={.rules[1].resourceNames[0]}"));
         }
 
         // The first one is upgraded with its definition, and the others go without taking it with them.
@@ -77,7 +77,7 @@ public sealed class ReleaseTests : IAsyncLifetime
         var objects = await chart.ObjectsAsync("--set", "watchNamespace={prod,test},crds.enabled=false");
 
         var roles = objects.Where(one => (string?)one["kind"] is "RoleBinding"
-            && (string?)one["metadata"]!["name"] == $"{HelmChart.Space}:{HelmChart.Release}");
+            && (string?)one["metadata"]!["name"] == $"{HelmChart.Namespace}:{HelmChart.Release}");
 
         Assert.Equal(["prod", "test"], roles.Select(one => (string?)one["metadata"]!["namespace"]));
         Assert.DoesNotContain(objects, one => (string?)one["kind"] == "ClusterRoleBinding");

@@ -7,7 +7,7 @@ using Paxos.Operator.Planning.Actions;
 namespace Paxos.Operator.Tests.Planning;
 
 /// <summary>
-/// Reviewed plans: Cases/NAME has the resource (cluster.yaml), what is there (observed.txt, one fact a line) and what is planned and told
+/// Reviewed plans: Cases/NAME has the resource (cluster.yaml), what is there (observed.txt, one fact a line) and the plan and the status
 /// (plan.txt). A fact is one of: <c>settled from FILE</c>, <c>nothing</c>, <c>templates applied</c>, <c>NODE STATE</c>,
 /// <c>without KIND/NAME</c>, <c>trimmed SLOT</c>, <c>snapshot NODE SLOT</c>, <c>seconds NUMBER</c>.
 /// </summary>

@@ -66,7 +66,7 @@ public sealed class RandomStateTests
         simulation.BadVersions.Clear();
         foreach (var pod in simulation.Pods.Values.ToList())
         {
-            Mend(simulation, pod);
+            Recover(simulation, pod);
         }
 
         simulation.Edit(spec => spec with { Paused = false });
@@ -131,7 +131,7 @@ public sealed class RandomStateTests
                 pod.Set(states[random.Next(states.Length)], simulation.Now);
                 break;
             case 4 when pod is not null:
-                Mend(simulation, pod);
+                Recover(simulation, pod);
                 break;
             case 5:
                 var workload = simulation.Objects.OfType<V1StatefulSet>().MinBy(set => set.Metadata.Name, StringComparer.Ordinal)!;
@@ -150,7 +150,7 @@ public sealed class RandomStateTests
     }
 
     // As a controller of workloads would: what is stopping is gone, and what stands still goes on.
-    private static void Mend(SimulatedCluster simulation, SimulatedPod pod)
+    private static void Recover(SimulatedCluster simulation, SimulatedPod pod)
     {
         if (pod.State == PodState.Terminating)
         {

@@ -49,7 +49,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void A_disk_that_is_not_there_yet_is_told_before_the_nodes_that_wait_for_its_acceptor()
+    public void A_disk_that_is_not_there_yet_is_reported_before_the_nodes_that_wait_for_its_acceptor()
     {
         var simulation = SimulatedClusters.Settled();
         simulation.Pods["paxos-proposer-1"].Set(PodState.Unready, simulation.Now);

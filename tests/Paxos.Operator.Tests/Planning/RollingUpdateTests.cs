@@ -62,7 +62,7 @@ public sealed class RollingUpdateTests
     }
 
     [Fact]
-    public void A_bad_version_stops_at_its_first_pod_and_going_back_mends_that_one_first()
+    public void A_bad_version_stops_at_its_first_pod_and_going_back_repairs_that_one_first()
     {
         var simulation = SimulatedClusters.Settled();
         simulation.BadVersions.Add("0.2.0");
@@ -148,7 +148,7 @@ public sealed class RollingUpdateTests
     }
 
     [Fact]
-    public void A_single_proposer_is_replaced_without_a_hand_over()
+    public void A_single_proposer_is_replaced_without_a_leadership_transfer()
     {
         var simulation = SimulatedClusters.Settled(spec => spec with { Proposers = spec.Proposers with { Replicas = 1 } });
         simulation.Edit(spec => spec with { Version = "0.2.0" });

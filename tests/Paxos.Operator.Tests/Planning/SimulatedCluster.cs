@@ -60,12 +60,12 @@ internal sealed class SimulatedCluster
         Metadata = cluster.Metadata with { Namespace = "prod", Uid = "uid-of-cluster", Generation = 3 },
     };
 
-    /// <summary>What the planner is shown.</summary>
+    /// <summary>The planner's input.</summary>
     public ObservedState Observe() => new()
     {
         Objects = [.. objects.OrderBy(pair => pair.Key.Item1.Name + pair.Key.Item2, StringComparer.Ordinal).Select(pair => pair.Value)],
         Pods = [.. Pods.Values.Select(pod => pod.ToPod())],
-        Reports = [.. Pods.Values.Where(pod => pod.IsHeard).Select(Report)],
+        Reports = [.. Pods.Values.Where(pod => pod.IsResponding).Select(Report)],
         Repairs = [.. repairs.Values],
     };
 
@@ -106,7 +106,7 @@ internal sealed class SimulatedCluster
                 break;
             case DeletePod delete when Pods.TryGetValue(delete.Pod, out var pod) && pod.Uid == delete.Uid:
                 Pods.Remove(delete.Pod);
-                LeadAnew(delete.Node);
+                ElectLeader(delete.Node);
                 break;
             case RequestLeadershipTransfer hand:
                 Leader = hand.Target;
@@ -123,7 +123,7 @@ internal sealed class SimulatedCluster
         copy.Metadata.Uid = known?.Metadata.Uid ?? NewUid();
         objects[key] = copy switch
         {
-            V1StatefulSet workload => Seen(workload),
+            V1StatefulSet workload => WithObservedGeneration(workload),
             V1PersistentVolumeClaim claim => Bound(claim),
             _ => copy,
         };
@@ -165,7 +165,7 @@ internal sealed class SimulatedCluster
 
         foreach (var name in Pods.Keys.Where(name => !wanted.Contains(name)).ToList())
         {
-            LeadAnew(Pods[name].Node);
+            ElectLeader(Pods[name].Node);
             Pods.Remove(name);
         }
     }
@@ -205,7 +205,7 @@ internal sealed class SimulatedCluster
         }
     }
 
-    private void LeadAnew(string node)
+    private void ElectLeader(string node)
     {
         if (Leader == node)
         {
@@ -234,7 +234,7 @@ internal sealed class SimulatedCluster
             : null,
     };
 
-    private static V1StatefulSet Seen(V1StatefulSet workload)
+    private static V1StatefulSet WithObservedGeneration(V1StatefulSet workload)
     {
         workload.Metadata.Generation = 1;
         workload.Status = new V1StatefulSetStatus { ObservedGeneration = 1, Replicas = workload.Spec.Replicas!.Value };

@@ -19,7 +19,7 @@ internal enum PodState
     /// <summary>It runs for all that Kubernetes knows, and does not answer.</summary>
     Silent,
 
-    /// <summary>It does its work, as Kubernetes knows, and the operator does not hear it.</summary>
+    /// <summary>It is ready according to Kubernetes, but does not respond to the operator.</summary>
     Unheard,
 
     /// <summary>It crashes again and again.</summary>
@@ -68,7 +68,7 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
     public bool IsRunning => State is PodState.Ready or PodState.Unready or PodState.Silent or PodState.Unheard;
 
     /// <summary>Whether it answers.</summary>
-    public bool IsHeard => State is PodState.Ready or PodState.Unready;
+    public bool IsResponding => State is PodState.Ready or PodState.Unready;
 
     /// <summary>Changes how it is.</summary>
     public void Set(PodState state, DateTimeOffset now)

@@ -24,5 +24,5 @@ internal static class CommandLine
     }
 }
 
-/// <summary>What came of a command.</summary>
+/// <summary>The exit code and output of a command.</summary>
 internal sealed record Outcome(int ExitCode, string Output, string Error);

@@ -1,6 +1,6 @@
-namespace Paxos.Operator.EndToEnd.Tests.Sites;
+namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
-/// <summary>The images of nodes that a site has.</summary>
+/// <summary>The images of nodes that a testbed has.</summary>
 /// <param name="Repository">The image without its tag.</param>
 /// <param name="First">The version that clusters begin with.</param>
 /// <param name="Second">Another one, to which they roll.</param>

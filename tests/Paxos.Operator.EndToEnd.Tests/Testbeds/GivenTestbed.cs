@@ -1,13 +1,13 @@
-namespace Paxos.Operator.EndToEnd.Tests.Sites;
+namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
 /// A Kubernetes that somebody else runs; its pods' addresses must be reachable from here. The operator is installed by its chart where an
 /// image is named, and stays; otherwise it is taken to be there.
 /// </summary>
-internal sealed class GivenSite : Site
+internal sealed class GivenTestbed : Testbed
 {
     private const string Release = "paxos-operator";
-    private const string Space = "paxos-system";
+    private const string Namespace = "paxos-system";
     private const string NodeVariable = "PAXOS_TEST_NODE_IMAGE";
     private const string NextVariable = "PAXOS_TEST_NODE_NEXT";
     private const string CrashVariable = "PAXOS_TEST_NODE_CRASHING";
@@ -18,11 +18,11 @@ internal sealed class GivenSite : Site
 
     private readonly string home;
 
-    private GivenSite(string home) => this.home = home;
+    private GivenTestbed(string home) => this.home = home;
 
     /// <summary>Takes it.</summary>
     /// <exception cref="InvalidOperationException">An image is not named.</exception>
-    public static async Task<GivenSite> StartAsync(string kubeconfig)
+    public static async Task<GivenTestbed> StartAsync(string kubeconfig)
     {
         var (repository, first) = Split(Needed(NodeVariable));
         var versions = new NodeVersions(repository, first, Needed(NextVariable), Environment.GetEnvironmentVariable(CrashVariable));
@@ -33,15 +33,15 @@ internal sealed class GivenSite : Site
             await InstallAsync(Tool.Find("helm", home), Split(image));
         }
 
-        return new GivenSite(home) { Kubectl = Tool.Find("kubectl", home), Versions = versions };
+        return new GivenTestbed(home) { Kubectl = Tool.Find("kubectl", home), Versions = versions };
     }
 
     /// <inheritdoc/>
-    public override async Task<string> LogAsync(string space)
+    public override async Task<string> LogAsync(string @namespace)
     {
-        var (_, text) = await Kubectl.TryAsync(null, "logs", "-n", Space, "-l", $"app.kubernetes.io/name={Release}", "--tail=40");
+        var (_, text) = await Kubectl.TryAsync(null, "logs", "-n", Namespace, "-l", $"app.kubernetes.io/name={Release}", "--tail=40");
         var (_, nodes) = await Kubectl.TryAsync(
-            null, "logs", "-n", space, "-l", "app.kubernetes.io/name=paxos-node", "--tail=20", "--prefix", "--max-log-requests=20");
+            null, "logs", "-n", @namespace, "-l", "app.kubernetes.io/name=paxos-node", "--tail=20", "--prefix", "--max-log-requests=20");
         return $"{text}\n{nodes}";
     }
 
@@ -58,7 +58,7 @@ internal sealed class GivenSite : Site
         try
         {
             await helm.RunAsync(
-                "upgrade", "--install", Release, Path.Combine(Repository.Root, "charts", "paxos-operator"), "--namespace", Space,
+                "upgrade", "--install", Release, Path.Combine(Repository.Root, "charts", "paxos-operator"), "--namespace", Namespace,
                 "--create-namespace", "--set-string", $"image.repository={image.Name},image.tag={image.Tag}", "--wait", "--timeout", "2m");
         }
         finally

@@ -1,7 +1,7 @@
 using Paxos.ApiServer.Processes;
 using Paxos.Chaos.Machine;
 
-namespace Paxos.Operator.EndToEnd.Tests.Sites;
+namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
 /// The node's program, copied to where the pods' user may read it: a checkout in somebody's home is closed to others, and what lies in /tmp

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Paxos.Chaos.Machine;
 
-namespace Paxos.Operator.EndToEnd.Tests.Sites;
+namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>The operator's program, as a process of its own.</summary>
 internal sealed class OperatorProcess : IAsyncDisposable
@@ -10,7 +10,7 @@ internal sealed class OperatorProcess : IAsyncDisposable
     /// <summary>How it ends after the loss of its lease.</summary>
     public const int LostExitCode = 1;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
 
     private readonly Process process;
     private readonly FileStream log;
@@ -24,7 +24,7 @@ internal sealed class OperatorProcess : IAsyncDisposable
         Ended = EndAsync();
     }
 
-    /// <summary>Who it is among those of one lease.</summary>
+    /// <summary>Its identity in the lease.</summary>
     public string Identity { get; }
 
     /// <summary>Starts one.</summary>
@@ -38,7 +38,7 @@ internal sealed class OperatorProcess : IAsyncDisposable
         var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment["DOTNET_ROOT"] = Path.GetDirectoryName(Environment.ProcessPath)!;
 
-        // Without a buffer: whoever reads it wants the last line.
+        // Unbuffered, so that a failing test sees the last line.
         var log = new FileStream(LogOf(folder, identity), FileMode.Append, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
         return new OperatorProcess(identity, Process.Start(start)!, log);
     }
@@ -60,7 +60,7 @@ internal sealed class OperatorProcess : IAsyncDisposable
     public async Task<int> TerminateAsync()
     {
         await Shell.RunAsync("kill", "-TERM", process.Id.ToString(CultureInfo.InvariantCulture));
-        return await Ended.WaitAsync(Patience);
+        return await Ended.WaitAsync(WaitMax);
     }
 
     /// <inheritdoc/>

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Paxos.Operator.EndToEnd.Tests.Sites;
+namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
 /// Whether the operator asked for nothing that the chart's roles do not allow. The API server of these tests allows everything, so this is
@@ -12,15 +12,15 @@ internal static class Rights
     private const string Operator = "paxos-operator";
 
     /// <summary>Checks all requests so far.</summary>
-    public static async Task CheckAsync(Site site)
+    public static async Task CheckAsync(Testbed testbed)
     {
-        if (site is not LocalSite local)
+        if (testbed is not LocalTestbed local)
         {
             return;
         }
 
         var allowed = new HashSet<(string Verb, string Resource)>();
-        var roles = JsonNode.Parse(await site.Kubectl.RunAsync(
+        var roles = JsonNode.Parse(await testbed.Kubectl.RunAsync(
             "get", "clusterroles,roles", "-l", "app.kubernetes.io/name=paxos-operator", "-o", "json"))!["items"]!.AsArray();
         foreach (var role in roles.Where(role => IsOperators((string)role!["metadata"]!["name"]!)))
         {
@@ -46,7 +46,7 @@ internal static class Rights
     private static bool IsOperators(string role) =>
         role.EndsWith(":paxos-operator", StringComparison.Ordinal) || role == "paxos-operator-lease";
 
-    // What is applied and is not there is created.
+    // Server-side apply creates a missing object.
     private static string[] VerbsOf(string verb, string resource) => verb switch
     {
         "apply" when resource.Contains('/', StringComparison.Ordinal) => ["patch"],

@@ -1,14 +1,14 @@
-namespace Paxos.Operator.EndToEnd.Tests.Sites;
+namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
 /// A Kubernetes in which the operator works. By default it is the API server of these tests with nodes as processes; PAXOS_TEST_KUBECONFIG
 /// names any other.
 /// </summary>
-internal abstract class Site : IAsyncDisposable
+internal abstract class Testbed : IAsyncDisposable
 {
     private const string KubeconfigVariable = "PAXOS_TEST_KUBECONFIG";
 
-    /// <summary>kubectl, with the site's configuration.</summary>
+    /// <summary>kubectl, with the testbed's configuration.</summary>
     public required Tool Kubectl { get; init; }
 
     /// <summary>The images of nodes that it has.</summary>
@@ -20,12 +20,12 @@ internal abstract class Site : IAsyncDisposable
     /// <summary>Starts one, or takes the one that is given.</summary>
     /// <param name="podsMax">How many names of pods there may be.</param>
     /// <returns>Null where neither is possible, which is said.</returns>
-    public static async Task<Site?> StartAsync(int podsMax) => IsGiven
-        ? await GivenSite.StartAsync(Environment.GetEnvironmentVariable(KubeconfigVariable)!)
-        : await LocalSite.StartAsync(podsMax);
+    public static async Task<Testbed?> StartAsync(int podsMax) => IsGiven
+        ? await GivenTestbed.StartAsync(Environment.GetEnvironmentVariable(KubeconfigVariable)!)
+        : await LocalTestbed.StartAsync(podsMax);
 
     /// <summary>What else may explain a failure: the ends of the logs of the operator and of a namespace's pods.</summary>
-    public abstract Task<string> LogAsync(string space);
+    public abstract Task<string> LogAsync(string @namespace);
 
     /// <inheritdoc/>
     public abstract ValueTask DisposeAsync();

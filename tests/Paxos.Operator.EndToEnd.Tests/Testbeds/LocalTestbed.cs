@@ -3,13 +3,13 @@ using Paxos.ApiServer.Processes;
 using Paxos.Chaos;
 using Paxos.Chaos.Machine;
 
-namespace Paxos.Operator.EndToEnd.Tests.Sites;
+namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
 /// The API server of these tests, the chart's objects in it, the operator's program beside it, and pods that are real nodes in networks of
 /// their own.
 /// </summary>
-internal sealed class LocalSite : Site
+internal sealed class LocalTestbed : Testbed
 {
     // Outside of /tmp, which every pod has for itself.
     private const string Root = "/var/tmp";
@@ -26,7 +26,7 @@ internal sealed class LocalSite : Site
     private Task keeping = Task.CompletedTask;
     private bool isEnding;
 
-    private LocalSite(string folder, string program, LoopbackApiServer server) =>
+    private LocalTestbed(string folder, string program, LoopbackApiServer server) =>
         (this.folder, this.program, Server) = (folder, program, server);
 
     /// <summary>The API server.</summary>
@@ -34,7 +34,7 @@ internal sealed class LocalSite : Site
 
     /// <summary>Starts it, with one operator.</summary>
     /// <returns>Null where this machine allows no networks, as in the chaos runs.</returns>
-    public static new async Task<LocalSite?> StartAsync(int podsMax)
+    public static new async Task<LocalTestbed?> StartAsync(int podsMax)
     {
         if (await Networks.ObstacleAsync() is { } obstacle)
         {
@@ -43,20 +43,20 @@ internal sealed class LocalSite : Site
         }
 
         var program = await Programs.OperatorAsync();
-        var folder = Path.Combine(Root, $"paxos-site-{Guid.NewGuid():N}");
+        var folder = Path.Combine(Root, $"paxos-testbed-{Guid.NewGuid():N}");
         Directory.CreateDirectory(folder);
         var node = await NodeFiles.MakeAsync(Path.Combine(folder, "image"));
         var crash = new PodImage("/", ["/bin/sh", "-c", "echo This program ends at once.; exit 3"]);
         var pods = await ProcessPods.StartAsync(Find, Path.Combine(folder, "pods"), podsMax, new Progress(Console.Out));
         var server = await LoopbackApiServer.StartAsync(new ServerSettings { Pods = pods });
         await server.WriteKubeconfigAsync(Path.Combine(folder, "kubeconfig"));
-        var site = new LocalSite(folder, program, server) { Kubectl = Tool.Find("kubectl", folder), Versions = Images };
+        var testbed = new LocalTestbed(folder, program, server) { Kubectl = Tool.Find("kubectl", folder), Versions = Images };
 
         // Definition and rights come from the chart; the program itself runs beside the server, where this network namespace has both.
         await Tool.Find("helm", folder).RunAsync(
             "install", "paxos-operator", Path.Combine(Repository.Root, "charts", "paxos-operator"), "--set", "replicas=0");
-        site.keeping = site.KeepAsync();
-        return site;
+        testbed.keeping = testbed.KeepAsync();
+        return testbed;
 
         PodImage? Find(string image) => image switch
         {
@@ -81,15 +81,15 @@ internal sealed class LocalSite : Site
     }
 
     /// <summary>Starts one more operator.</summary>
-    /// <exception cref="InvalidOperationException">The site ends.</exception>
+    /// <exception cref="InvalidOperationException">The testbed ends.</exception>
     public OperatorProcess StartOperator(string identity) =>
-        TryStart(identity) ?? throw new InvalidOperationException("The site ends.");
+        TryStart(identity) ?? throw new InvalidOperationException("The testbed ends.");
 
     /// <inheritdoc/>
-    public override async Task<string> LogAsync(string space)
+    public override async Task<string> LogAsync(string @namespace)
     {
         var files = Operators.Select(one => one.Identity).Distinct().Select(identity => OperatorProcess.LogOf(folder, identity))
-            .Concat(Directory.EnumerateFiles(Path.Combine(folder, "pods"), $"{space}.*.log"));
+            .Concat(Directory.EnumerateFiles(Path.Combine(folder, "pods"), $"{@namespace}.*.log"));
         var tails = await Task.WhenAll(files.Select(TailAsync));
         return string.Join('\n', tails);
     }

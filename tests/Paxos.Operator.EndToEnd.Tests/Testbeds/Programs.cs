@@ -1,4 +1,4 @@
-namespace Paxos.Operator.EndToEnd.Tests.Sites;
+namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>The programs that are tested, as they are shipped; they are built where their sources have changed.</summary>
 internal static class Programs
