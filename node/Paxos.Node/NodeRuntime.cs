@@ -17,7 +17,7 @@ namespace Paxos.Node;
 /// Starts and stops the parts of the process in their order: disks, the node's thread, links. Only this class knows both the disk and the
 /// network.
 /// </summary>
-internal sealed partial class NodeRuntime : IAsyncDisposable
+internal sealed partial class NodeRuntime : IDisposable
 {
     /// <summary>How long requests under way may take when the process stops.</summary>
     private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(2);
@@ -125,11 +125,7 @@ internal sealed partial class NodeRuntime : IAsyncDisposable
         LogStopped(options.Name);
     }
 
-    public ValueTask DisposeAsync()
-    {
-        stopping.Dispose();
-        return ValueTask.CompletedTask;
-    }
+    public void Dispose() => stopping.Dispose();
 
     private void Run() => Guard(() =>
     {

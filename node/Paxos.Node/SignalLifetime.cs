@@ -23,13 +23,7 @@ internal sealed class SignalLifetime : IHostLifetime, IDisposable
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public void Dispose()
-    {
-        foreach (var registration in registrations)
-        {
-            registration.Dispose();
-        }
-    }
+    public void Dispose() => registrations.ForEach(registration => registration.Dispose());
 
     private void OnSignal(PosixSignalContext context) => context.Cancel = requested.TrySetResult();
 }

@@ -22,14 +22,7 @@ public static class Invariant
 /// A rule of <see cref="Invariant.Check"/> is broken. The process must end, because its state can no longer be trusted, so nothing but
 /// the top of the process may catch this exception.
 /// </summary>
-public sealed class InvariantException : Exception
-{
-    /// <summary>Creates the exception with a message that names the rule and the values.</summary>
-    public InvariantException(string message)
-        : base(message)
-    {
-    }
-}
+public sealed class InvariantException(string message) : Exception(message);
 
 /// <summary>An interpolated string that is not formatted while the rule holds, so that checks allocate nothing.</summary>
 [InterpolatedStringHandler]

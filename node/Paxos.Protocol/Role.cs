@@ -22,8 +22,6 @@ public enum Role
 /// <param name="Bits">Bit r−1 stands for the role with the number r.</param>
 public readonly record struct RoleSet(byte Bits)
 {
-    private const Role Last = Role.Client;
-
     /// <summary>The empty set.</summary>
     public static RoleSet None => default;
 
@@ -49,19 +47,7 @@ public readonly record struct RoleSet(byte Bits)
     public bool Has(Role role) => (Bits & Bit(role)) != 0;
 
     /// <summary>The roles in the order of their numbers.</summary>
-    public IReadOnlyList<Role> ToList()
-    {
-        var roles = new List<Role>(Count);
-        for (var role = Role.Proposer; role <= Last; role++)
-        {
-            if (Has(role))
-            {
-                roles.Add(role);
-            }
-        }
-
-        return roles;
-    }
+    public IReadOnlyList<Role> ToList() => [.. Enum.GetValues<Role>().Where(Has)];
 
     /// <summary>The names of the roles, separated by commas, for example <c>Proposer,Acceptor</c>.</summary>
     public override string ToString() => string.Join(',', ToList());

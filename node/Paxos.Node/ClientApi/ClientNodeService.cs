@@ -8,12 +8,8 @@ namespace Paxos.Node.ClientApi;
 /// <summary>The service ClientNode of client.proto: what a client node reports about itself and its cluster.</summary>
 internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog responses, AdminRelay relay) : ClientNode.ClientNodeBase
 {
-    public override Task<ResponsesResponse> Responses(ResponsesRequest request, ServerCallContext context)
-    {
-        var response = new ResponsesResponse();
-        response.Responses.AddRange(responses.Read().Select(ToWire));
-        return Task.FromResult(response);
-    }
+    public override Task<ResponsesResponse> Responses(ResponsesRequest request, ServerCallContext context) =>
+        Task.FromResult(new ResponsesResponse { Responses = { responses.Read().Select(ToWire) } });
 
     public override Task<StatusResponse> Status(StatusRequest request, ServerCallContext context)
     {
@@ -36,9 +32,7 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
     public override Task<NodesResponse> Nodes(NodesRequest request, ServerCallContext context)
     {
         var current = status.Current;
-        var response = new NodesResponse { Service = ToWire(current.Service) };
-        response.Nodes.AddRange(current.Members.Select(ToWire));
-        return Task.FromResult(response);
+        return Task.FromResult(new NodesResponse { Service = ToWire(current.Service), Nodes = { current.Members.Select(ToWire) } });
     }
 
     public override async Task<MemberStatusResponse> MemberStatus(MemberStatusRequest request, ServerCallContext context)
@@ -83,23 +77,19 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
         LatencyMilliseconds = response.Duration.TotalMilliseconds,
     };
 
-    private static NodeRecord ToWire(ClusterMember member)
+    private static NodeRecord ToWire(ClusterMember member) => new()
     {
-        var record = new NodeRecord
-        {
-            Name = member.Name,
-            Status = member.State,
-            Leader = member.Leader,
-            Applied = member.Applied,
-            AgeMilliseconds = member.AgeMilliseconds,
-            AwayMilliseconds = member.AwayMilliseconds,
-            BehindMilliseconds = member.BehindMilliseconds,
-            PeerAddress = member.PeerAddress,
-            WebAddress = member.WebAddress,
-            ClientAddress = member.ClientAddress,
-            Version = member.Version,
-        };
-        record.Roles.AddRange(member.Roles);
-        return record;
-    }
+        Name = member.Name,
+        Status = member.State,
+        Leader = member.Leader,
+        Applied = member.Applied,
+        AgeMilliseconds = member.AgeMilliseconds,
+        AwayMilliseconds = member.AwayMilliseconds,
+        BehindMilliseconds = member.BehindMilliseconds,
+        PeerAddress = member.PeerAddress,
+        WebAddress = member.WebAddress,
+        ClientAddress = member.ClientAddress,
+        Version = member.Version,
+        Roles = { member.Roles },
+    };
 }

@@ -10,10 +10,6 @@ internal sealed class HostHeaderEncoding : Encoding
 {
     private static readonly HostHeaderEncoding Instance = new();
 
-    private HostHeaderEncoding()
-    {
-    }
-
     /// <summary>The encoding of a header for Kestrel; null for its default.</summary>
     public static Encoding? ForHeader(string header) => header == ":authority" ? Instance : null;
 

@@ -3,20 +3,9 @@ namespace Paxos.Node.Disk;
 /// <summary>
 /// The data folder cannot be this node's. A person must change the folder or the settings; the disk is not at fault.
 /// </summary>
-internal sealed class DataFolderException : Exception
+/// <param name="message">Names the folder and the rule.</param>
+internal sealed class DataFolderException(string message, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>With a message that names the folder and the rule.</summary>
-    public DataFolderException(string message)
-        : base(message)
-    {
-    }
-
-    /// <summary>As above, with the exception that was the cause.</summary>
-    public DataFolderException(string message, Exception inner)
-        : base(message, inner)
-    {
-    }
-
     /// <summary>Whether a person can repair what has failed at a start: there is no room, or something is wrong with the folder.</summary>
     public static bool AppliesTo(DiskException failure) => failure.Cause is DiskErrorCause.Space or DiskErrorCause.Folder;
 

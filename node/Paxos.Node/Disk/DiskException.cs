@@ -5,26 +5,16 @@ namespace Paxos.Node.Disk;
 /// and marked it as clean, so that a retry can "succeed" with data lost: the process must end. Only a call that <see cref="IsRetryable"/>
 /// has changed nothing.
 /// </summary>
-internal sealed class DiskException : Exception
+/// <param name="operation">The system call, for example <c>fdatasync</c>.</param>
+/// <param name="text">The error in words, as <c>strerror(3)</c> gives it.</param>
+internal sealed class DiskException(string operation, string path, Errno errno, string text)
+    : Exception($"{operation} of {path} failed: {NameOf(errno)} ({text}).")
 {
-    /// <summary>With the call, the path it was about, and the kernel's error.</summary>
-    /// <param name="operation">The system call, for example <c>fdatasync</c>.</param>
-    /// <param name="path">The file or folder.</param>
-    /// <param name="errno">The error number.</param>
-    /// <param name="text">The error in words, as <c>strerror(3)</c> gives it.</param>
-    public DiskException(string operation, string path, Errno errno, string text)
-        : base($"{operation} of {path} failed: {NameOf(errno)} ({text}).")
-    {
-        Operation = operation;
-        Path = path;
-        Errno = errno;
-    }
+    public string Operation { get; } = operation;
 
-    public string Operation { get; }
+    public string Path { get; } = path;
 
-    public string Path { get; }
-
-    public Errno Errno { get; }
+    public Errno Errno { get; } = errno;
 
     /// <summary>What is at fault.</summary>
     public DiskErrorCause Cause => Errno switch

@@ -57,9 +57,22 @@ internal interface IDiskFile : IDisposable
     public void Allocate(long length);
 }
 
-/// <summary>Deletes files that are no longer needed.</summary>
+/// <summary>Calls to the disk whose failure need not end the process.</summary>
 internal static class DiskExtensions
 {
+    /// <summary>Fills <paramref name="bytes"/>; false when the file ends before, or a sector cannot be read.</summary>
+    public static bool TryRead(this IDiskFile file, long offset, Span<byte> bytes)
+    {
+        try
+        {
+            return file.Read(offset, bytes) == bytes.Length;
+        }
+        catch (DiskException failure) when (failure.Errno == Errno.EIO)
+        {
+            return false; // This is damage, as a wrong checksum is: the caller does without these bytes, and the node goes on.
+        }
+    }
+
     /// <summary>
     /// Deletes a file if it exists and the disk can do so now. Otherwise it stays, and is deleted or overwritten later: the handling of one
     /// error must not fail with another. (File systems that copy on write need space for a deletion, too.)

@@ -11,34 +11,23 @@ internal readonly record struct LogBatch(long Missed, IReadOnlyList<LogLine> Lin
 /// One live reader of the <see cref="LogRing"/>. Lines wait for it in a bounded channel; when that is full, the oldest are dropped, because
 /// a tail is read for what is new and logging must never wait for a browser. Not thread-safe on the reader's side.
 /// </summary>
-internal sealed class LogSubscription : IDisposable
+/// <param name="earlierLines">The lines that precede the live ones. Only the ring knows them, so only it creates subscriptions.</param>
+/// <param name="first">The sequence that the reader should see first.</param>
+internal sealed class LogSubscription(LogRing ring, IReadOnlyList<LogLine> earlierLines, long first, int linesMax) : IDisposable
 {
     /// <summary>Lines of one batch: what a page can show at once without a noticeable pause.</summary>
     private const int BatchLinesMax = 256;
 
-    private readonly LogRing ring;
-    private readonly Queue<LogLine> backlog;
-    private readonly Channel<LogLine> channel;
-    private long expected;
-    private LogLine? beyondGap;
-
-    /// <summary>Only the ring creates subscriptions, because it knows the lines that precede the live ones.</summary>
-    /// <param name="ring">The ring to unsubscribe from.</param>
-    /// <param name="backlog">The lines that precede the live ones.</param>
-    /// <param name="expected">The sequence that the reader should see first.</param>
-    /// <param name="linesMax">Lines that may wait.</param>
-    internal LogSubscription(LogRing ring, IReadOnlyList<LogLine> backlog, long expected, int linesMax)
+    private readonly Queue<LogLine> backlog = new(earlierLines);
+    private readonly Channel<LogLine> channel = Channel.CreateBounded<LogLine>(new BoundedChannelOptions(linesMax)
     {
-        this.ring = ring;
-        this.backlog = new Queue<LogLine>(backlog);
-        this.expected = expected;
-        channel = Channel.CreateBounded<LogLine>(new BoundedChannelOptions(linesMax)
-        {
-            FullMode = BoundedChannelFullMode.DropOldest,
-            SingleReader = true,
-            SingleWriter = true,
-        });
-    }
+        FullMode = BoundedChannelFullMode.DropOldest,
+        SingleReader = true,
+        SingleWriter = true,
+    });
+
+    private long expected = first;
+    private LogLine? beyondGap;
 
     /// <summary>Waits until there is something to read; false when logging has ended and no line will follow.</summary>
     public ValueTask<bool> WaitAsync(CancellationToken cancellationToken) =>

@@ -42,10 +42,6 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
 {
     private readonly ConcurrentDictionary<string, Lazy<PeerLink>> links = new(StringComparer.Ordinal);
     private ImmutableArray<PeerLink> opened = [];
-    private long unaddressed;
-
-    /// <summary>Messages to other processes that were lost on this side.</summary>
-    public long Losses => Interlocked.Read(ref unaddressed) + opened.Sum(link => link.Queue.Losses);
 
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
     {
@@ -58,7 +54,6 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
         // Only names with an address get a link. The address book is bounded, so the links are, too.
         if (context.Addresses.Find(envelope.To.Name) is null)
         {
-            Interlocked.Increment(ref unaddressed);
             return;
         }
 

@@ -7,26 +7,19 @@ namespace Paxos.Protocol.Encoding;
 public delegate TItem ItemReader<out TItem>(ref ByteReader reader);
 
 /// <summary>Reads what <see cref="ByteWriter"/> wrote. Every read is checked: bytes from a disk or a network are not trusted.</summary>
-public ref struct ByteReader
+/// <remarks>Every read throws <see cref="EncodingException"/> when the source ends too early.</remarks>
+/// <param name="source">Byte strings that are read are slices of it, not copies.</param>
+public ref struct ByteReader(ReadOnlyMemory<byte> source)
 {
     // An array for a longer list is only allocated as its items are read, so that a false count costs no more than the bytes received.
     private const int ListCapacityMax = 1_024;
 
-    private readonly ReadOnlyMemory<byte> source;
     private int position;
-
-    /// <summary>Reads from the start of <paramref name="source"/>; byte strings read are slices of it, not copies.</summary>
-    public ByteReader(ReadOnlyMemory<byte> source)
-    {
-        this.source = source;
-        position = 0;
-    }
 
     /// <summary>The number of bytes not yet read.</summary>
     public readonly int Remaining => source.Length - position;
 
     /// <summary>Reads one byte.</summary>
-    /// <exception cref="EncodingException">The source ends before it.</exception>
     public byte Byte() => Take(1)[0];
 
     /// <summary>Reads a byte that is 0 or 1.</summary>
@@ -39,11 +32,9 @@ public ref struct ByteReader
     };
 
     /// <summary>Reads four bytes.</summary>
-    /// <exception cref="EncodingException">The source ends before them.</exception>
     public uint Fixed32() => BinaryPrimitives.ReadUInt32LittleEndian(Take(4));
 
     /// <summary>Reads eight bytes.</summary>
-    /// <exception cref="EncodingException">The source ends before them.</exception>
     public ulong Fixed64() => BinaryPrimitives.ReadUInt64LittleEndian(Take(8));
 
     /// <summary>Reads a variable-length number.</summary>
@@ -90,7 +81,6 @@ public ref struct ByteReader
     }
 
     /// <summary>Reads a byte string with its length in front.</summary>
-    /// <exception cref="EncodingException">The source ends before it.</exception>
     public ReadOnlyMemory<byte> Bytes()
     {
         var length = Count();
@@ -100,7 +90,6 @@ public ref struct ByteReader
     }
 
     /// <summary>Reads UTF-8 text with its length in front.</summary>
-    /// <exception cref="EncodingException">The source ends before it.</exception>
     public string Text() => System.Text.Encoding.UTF8.GetString(Bytes().Span);
 
     /// <summary>Reads the number of items, and then each item with <paramref name="read"/>.</summary>

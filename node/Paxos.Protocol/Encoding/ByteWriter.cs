@@ -8,16 +8,11 @@ namespace Paxos.Protocol.Encoding;
 /// in front. The same value always gives the same bytes, so that hashes of encodings can be compared between nodes. Every method
 /// that writes returns the writer, so that the fields of a message can be written as one expression.
 /// </summary>
-public sealed class ByteWriter
+/// <param name="capacity">Bytes that fit before the writer grows.</param>
+public sealed class ByteWriter(int capacity = 256)
 {
-    private byte[] buffer;
+    private byte[] buffer = ArrayPool<byte>.Shared.Rent(capacity);
     private int length;
-
-    /// <summary>An empty writer with room for <paramref name="capacity"/> bytes before it grows.</summary>
-    public ByteWriter(int capacity = 256)
-    {
-        buffer = ArrayPool<byte>.Shared.Rent(capacity);
-    }
 
     /// <summary>The number of bytes written so far.</summary>
     public int Length => length;

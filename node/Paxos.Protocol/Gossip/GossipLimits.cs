@@ -51,23 +51,8 @@ internal static class TextLimit
     /// <summary>
     /// Whether <paramref name="text"/> has at most <paramref name="most"/> characters, none of them a control one.
     /// </summary>
-    public static bool Allows(string text, int most)
-    {
-        if (text.Length > most)
-        {
-            return false;
-        }
-
-        foreach (var character in text)
-        {
-            if (char.IsControl(character))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    public static bool Allows(string text, int most) =>
+        text.Length <= most && !text.ContainsAnyInRange('\0', '\u001f') && !text.ContainsAnyInRange('\u007f', '\u009f');
 
     /// <summary>Checks a text of this process's own.</summary>
     /// <exception cref="ArgumentException">The rule does not hold.</exception>

@@ -18,7 +18,7 @@ internal sealed class WatchIndex(int countMax)
     private readonly SortedDictionary<(NodeId Client, ulong RequestId), Watch> all = [];
     private readonly SortedSet<(Instant Deadline, NodeId Client, ulong RequestId)> byDeadline = [];
     private readonly SortedDictionary<ReadOnlyMemory<byte>, Group> byKey = new(KeyComparer.Instance);
-    private readonly SortedDictionary<KeyRange, Group> byRange = new(RangeOrder.Instance);
+    private readonly SortedDictionary<KeyRange, Group> byRange = new(Comparer<KeyRange>.Create(Compare));
 
     public int Count => all.Count;
 
@@ -112,19 +112,14 @@ internal sealed class WatchIndex(int countMax)
     private bool TryFind(KeyRange range, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out Group? group) =>
         range.IsSingle ? byKey.TryGetValue(range.From, out group) : byRange.TryGetValue(range, out group);
 
+    private static int Compare(KeyRange left, KeyRange right)
+    {
+        var order = left.From.Span.SequenceCompareTo(right.From.Span);
+        return order != 0 ? order : left.RangeEnd.Span.SequenceCompareTo(right.RangeEnd.Span);
+    }
+
     private sealed record Group(KeyRange Range)
     {
         public SortedDictionary<(NodeId Client, ulong RequestId), Watch> Watches { get; } = [];
-    }
-
-    private sealed class RangeOrder : IComparer<KeyRange>
-    {
-        public static readonly RangeOrder Instance = new();
-
-        public int Compare(KeyRange x, KeyRange y)
-        {
-            var order = x.From.Span.SequenceCompareTo(y.From.Span);
-            return order != 0 ? order : x.RangeEnd.Span.SequenceCompareTo(y.RangeEnd.Span);
-        }
     }
 }

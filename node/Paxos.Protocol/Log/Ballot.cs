@@ -16,17 +16,7 @@ public readonly record struct Ballot(uint Epoch, ulong Round, ulong Owner) : ICo
     public static Ballot Zero => default;
 
     /// <inheritdoc/>
-    public int CompareTo(Ballot other)
-    {
-        var byEpoch = Epoch.CompareTo(other.Epoch);
-        if (byEpoch != 0)
-        {
-            return byEpoch;
-        }
-
-        var byRound = Round.CompareTo(other.Round);
-        return byRound != 0 ? byRound : Owner.CompareTo(other.Owner);
-    }
+    public int CompareTo(Ballot other) => (Epoch, Round, Owner).CompareTo((other.Epoch, other.Round, other.Owner));
 
     /// <summary>The higher of the two.</summary>
     public static Ballot Max(Ballot left, Ballot right) => left > right ? left : right;

@@ -12,11 +12,7 @@ public readonly record struct DiskId(ulong High, ulong Low) : IComparable<DiskId
     public static DiskId None => default;
 
     /// <inheritdoc/>
-    public int CompareTo(DiskId other)
-    {
-        var byHigh = High.CompareTo(other.High);
-        return byHigh != 0 ? byHigh : Low.CompareTo(other.Low);
-    }
+    public int CompareTo(DiskId other) => (High, Low).CompareTo((other.High, other.Low));
 
     /// <summary>32 hexadecimal digits.</summary>
     public override string ToString() => $"{High:x16}{Low:x16}";

@@ -7,16 +7,11 @@ namespace Paxos.Protocol.Nodes;
 /// A role that does not form the cluster but joins it: it asks the initial acceptors for their identities and adopts the configuration that
 /// a majority of them is active in.
 /// </summary>
-public abstract class AdoptingNode : BaseNode
+public abstract class AdoptingNode(Role role, NodeContext context, Prng random, bool carriesGossip)
+    : BaseNode(role, context, random, carriesGossip)
 {
     private readonly SortedDictionary<string, IdentityResponse> identities = new(StringComparer.Ordinal);
     private Instant nextIdentityRequest;
-
-    /// <summary>A role of the process described by <paramref name="context"/>.</summary>
-    protected AdoptingNode(Role role, NodeContext context, Prng random, bool carriesGossip)
-        : base(role, context, random, carriesGossip)
-    {
-    }
 
     /// <summary>Why this node must not join the cluster that it found; empty if it may, or has found none yet.</summary>
     protected string WrongClusterReason { get; private set; } = string.Empty;

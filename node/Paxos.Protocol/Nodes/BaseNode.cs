@@ -11,29 +11,16 @@ namespace Paxos.Protocol.Nodes;
 /// single-threaded, without a clock, disk, network or thread of its own: the same object runs in production and in the simulator. The parts
 /// of a role take this class to send, persist and report.
 /// </summary>
-public abstract class BaseNode
+/// <param name="carriesGossip">True for exactly one role of a process: the one that carries its gossip.</param>
+public abstract class BaseNode(Role role, NodeContext context, Prng random, bool carriesGossip)
 {
     private readonly List<DurableRecord> records = [];
     private readonly List<Envelope> afterDurable = [];
     private readonly List<Envelope> atOnce = [];
     private readonly List<Event> events = [];
-    private readonly bool carriesGossip;
-
-    /// <summary>A role of the process described by <paramref name="context"/>.</summary>
-    /// <param name="role">Which role it is.</param>
-    /// <param name="context">The process it runs in.</param>
-    /// <param name="random">This role's own randomness.</param>
-    /// <param name="carriesGossip">True for exactly one role of a process: the one that carries its gossip.</param>
-    protected BaseNode(Role role, NodeContext context, Prng random, bool carriesGossip)
-    {
-        Id = new NodeId(context.Name, role);
-        Context = context;
-        Random = random;
-        this.carriesGossip = carriesGossip;
-    }
 
     /// <summary>This role's address.</summary>
-    public NodeId Id { get; }
+    public NodeId Id { get; } = new(context.Name, role);
 
     /// <summary>The configuration that this role acts in; null until it has formed or adopted one.</summary>
     public Configuration? Configuration { get; protected internal set; }
@@ -42,7 +29,7 @@ public abstract class BaseNode
     public abstract string NotReadyReason { get; }
 
     /// <summary>The process this role runs in.</summary>
-    protected internal NodeContext Context { get; }
+    protected internal NodeContext Context { get; } = context;
 
     /// <summary>Durations and bounds.</summary>
     protected internal ProtocolOptions Options => Context.Options;
@@ -51,7 +38,7 @@ public abstract class BaseNode
     protected internal Membership Membership => Context.Membership;
 
     /// <summary>This role's own randomness.</summary>
-    protected internal Prng Random { get; }
+    protected internal Prng Random { get; } = random;
 
     /// <summary>The time of the newest <see cref="Tick"/>.</summary>
     protected internal Instant Now { get; private set; }

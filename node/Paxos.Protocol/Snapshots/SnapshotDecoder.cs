@@ -5,6 +5,7 @@ using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
+using static Paxos.Protocol.Store.Engine.ImportRules;
 
 namespace Paxos.Protocol.Snapshots;
 
@@ -62,7 +63,7 @@ internal sealed class SnapshotDecoder
     {
         manifest.Check(NextIndex, chunk.Span);
         NextIndex++;
-        var bytes = Join(pending, chunk);
+        var bytes = pending.IsEmpty ? chunk : (byte[])[.. pending.Span, .. chunk.Span];
         while (bytes.Length >= sizeof(uint))
         {
             var size = BinaryPrimitives.ReadUInt32LittleEndian(bytes.Span);
@@ -95,19 +96,6 @@ internal sealed class SnapshotDecoder
 
         var machine = new StateMachine(sessionTimeToLiveMilliseconds, store!.Finish(), sessions);
         return new RestoredState(manifest, configuration!, growth, machine);
-    }
-
-    private static ReadOnlyMemory<byte> Join(ReadOnlyMemory<byte> rest, ReadOnlyMemory<byte> chunk)
-    {
-        if (rest.IsEmpty)
-        {
-            return chunk;
-        }
-
-        var joined = new byte[rest.Length + chunk.Length];
-        rest.Span.CopyTo(joined);
-        chunk.Span.CopyTo(joined.AsSpan(rest.Length));
-        return joined;
     }
 
     private void Take(ReadOnlyMemory<byte> item)
@@ -193,14 +181,5 @@ internal sealed class SnapshotDecoder
             $"A snapshot says {sessionsStated} sessions, {leasesStated} leases and {versionsStated} versions. "
             + $"It holds {sessions.Count}, {leases} and {versions}.");
         isEnded = true;
-    }
-
-    private static void Require(
-        bool holds, [System.Runtime.CompilerServices.InterpolatedStringHandlerArgument(nameof(holds))] InvariantMessage rule)
-    {
-        if (!holds)
-        {
-            throw new EncodingException(rule.ToString());
-        }
     }
 }

@@ -22,11 +22,7 @@ public readonly record struct SnapshotHash(ulong High, ulong Low) : IComparable<
     }
 
     /// <inheritdoc/>
-    public int CompareTo(SnapshotHash other)
-    {
-        var byHigh = High.CompareTo(other.High);
-        return byHigh != 0 ? byHigh : Low.CompareTo(other.Low);
-    }
+    public int CompareTo(SnapshotHash other) => (High, Low).CompareTo((other.High, other.Low));
 
     /// <summary>32 hexadecimal digits.</summary>
     public override string ToString() => $"{High:x16}{Low:x16}";

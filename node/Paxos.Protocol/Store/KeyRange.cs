@@ -28,10 +28,6 @@ public readonly record struct KeyRange(ReadOnlyMemory<byte> From, ReadOnlyMemory
 /// <summary>Orders keys by their bytes, which is the order of the store.</summary>
 internal sealed class KeyComparer : IComparer<byte[]>, IComparer<ReadOnlyMemory<byte>>
 {
-    private KeyComparer()
-    {
-    }
-
     /// <summary>The only instance.</summary>
     public static KeyComparer Instance { get; } = new();
 

@@ -37,19 +37,11 @@ internal static class EtcdResponses
         PrevKv = result.Previous is { } previous ? ToKeyValue(previous) : null,
     };
 
-    public static DeleteRangeResponse ToResponse(DeletedResult result, ResponseHeader header)
-    {
-        var response = new DeleteRangeResponse { Header = header, Deleted = result.Deleted };
-        response.PrevKvs.AddRange(result.Previous.Select(ToKeyValue));
-        return response;
-    }
+    public static DeleteRangeResponse ToResponse(DeletedResult result, ResponseHeader header) =>
+        new() { Header = header, Deleted = result.Deleted, PrevKvs = { result.Previous.Select(ToKeyValue) } };
 
-    public static TxnResponse ToResponse(TransactionResult result, ResponseHeader header)
-    {
-        var response = new TxnResponse { Header = header, Succeeded = result.Succeeded };
-        response.Responses.AddRange(result.Results.Select(ToResponseOp));
-        return response;
-    }
+    public static TxnResponse ToResponse(TransactionResult result, ResponseHeader header) =>
+        new() { Header = header, Succeeded = result.Succeeded, Responses = { result.Results.Select(ToResponseOp) } };
 
     // Inside a transaction etcd's headers have only the revision, and the header of a nested transaction is empty.
     private static ResponseOp ToResponseOp(OperationResult result) => result switch

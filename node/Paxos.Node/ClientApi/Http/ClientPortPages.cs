@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Etcd.Services;
@@ -9,6 +10,7 @@ using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Monitoring.Pages;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
+using static Paxos.Node.Monitoring.Pages.WebEndpoints;
 
 namespace Paxos.Node.ClientApi.Http;
 
@@ -19,7 +21,6 @@ namespace Paxos.Node.ClientApi.Http;
 internal sealed class ClientPortPages(EtcdStore store, INodeStatusSource status)
 {
     private const string Json = "application/json";
-    private const string PlainText = "text/plain; charset=utf-8";
     private const string SerializableRead = "serializable_read";
     private const string LinearizableRead = "linearizable_read";
     private const string DataCorruption = "data_corruption";
@@ -44,12 +45,12 @@ internal sealed class ClientPortPages(EtcdStore store, INodeStatusSource status)
             WriteAsync(http, PrometheusText.ContentType, MetricsPage.Write(status.Current, logs, events))));
     }
 
-    private static string Versions() => JsonText.Object(writer =>
+    private static string Versions() => new JsonObject
     {
-        writer.WriteString("etcdserver", MaintenanceService.Version);
-        writer.WriteString("etcdcluster", MaintenanceService.Version);
-        writer.WriteString("storage", MaintenanceService.StorageVersion);
-    });
+        ["etcdserver"] = MaintenanceService.Version,
+        ["etcdcluster"] = MaintenanceService.Version,
+        ["storage"] = MaintenanceService.StorageVersion,
+    }.ToJsonString();
 
     private async Task WriteHealthAsync(HttpContext http)
     {
@@ -59,11 +60,8 @@ internal sealed class ClientPortPages(EtcdStore store, INodeStatusSource status)
             ? "RAFT NO LEADER"
             : await ReadAsync(isSerializable, [.. query["exclude"].OfType<string>()], http.RequestAborted);
         http.Response.StatusCode = reason.Length == 0 ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable;
-        await WriteAsync(http, Json, JsonText.Object(writer =>
-        {
-            writer.WriteString("health", reason.Length == 0 ? "true" : "false");
-            writer.WriteString("reason", reason);
-        }));
+        var health = new JsonObject { ["health"] = reason.Length == 0 ? "true" : "false", ["reason"] = reason };
+        await WriteAsync(http, Json, health.ToJsonString());
     }
 
     // As in Kubernetes, there is a path for each check, ?verbose lists all checks, and ?exclude leaves some out.
@@ -116,11 +114,5 @@ internal sealed class ClientPortPages(EtcdStore store, INodeStatusSource status)
         {
             return $"RANGE ERROR:{failure.Status.Detail}";
         }
-    }
-
-    private static Task WriteAsync(HttpContext http, string contentType, string text)
-    {
-        http.Response.ContentType = contentType;
-        return http.Response.WriteAsync(text, http.RequestAborted);
     }
 }

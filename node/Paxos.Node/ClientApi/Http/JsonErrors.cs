@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Grpc.Core;
 
 namespace Paxos.Node.ClientApi.Http;
@@ -13,21 +13,14 @@ internal static class JsonErrors
     private const int ClientClosedRequest = 499;
 
     /// <summary>The response to a call that failed.</summary>
-    public static string ForResponse(Status status) => JsonText.Object(writer =>
-    {
-        writer.WriteString("error", status.Detail);
-        WriteStatus(writer, status);
-    });
+    public static string ForResponse(Status status) => WithStatus(new JsonObject { ["error"] = status.Detail }, status).ToJsonString();
 
     /// <summary>The last line of a stream that failed.</summary>
-    public static string ForStream(Status status) => JsonText.Object(writer =>
+    public static string ForStream(Status status)
     {
-        writer.WriteStartObject("error");
-        writer.WriteNumber("grpc_code", (int)status.StatusCode);
-        writer.WriteNumber("http_code", HttpCode(status.StatusCode));
-        WriteStatus(writer, status);
-        writer.WriteEndObject();
-    }) + "\n";
+        var codes = new JsonObject { ["grpc_code"] = (int)status.StatusCode, ["http_code"] = HttpCode(status.StatusCode) };
+        return new JsonObject { ["error"] = WithStatus(codes, status) }.ToJsonString() + "\n";
+    }
 
     /// <summary>The HTTP status for a gRPC status, as in etcd's gateway.</summary>
     public static int HttpCode(StatusCode code) => code switch
@@ -46,11 +39,11 @@ internal static class JsonErrors
         _ => StatusCodes.Status500InternalServerError,
     };
 
-    private static void WriteStatus(Utf8JsonWriter writer, Status status)
+    private static JsonObject WithStatus(JsonObject error, Status status)
     {
-        writer.WriteNumber("code", (int)status.StatusCode);
-        writer.WriteString("message", status.Detail);
-        writer.WriteStartArray("details");
-        writer.WriteEndArray();
+        error["code"] = (int)status.StatusCode;
+        error["message"] = status.Detail;
+        error["details"] = new JsonArray();
+        return error;
     }
 }

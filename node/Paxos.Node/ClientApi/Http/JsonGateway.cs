@@ -14,7 +14,7 @@ namespace Paxos.Node.ClientApi.Http;
 /// etcd's API by HTTP with JSON, for clients without gRPC. The code that gRPC generates for a service passes each of its methods to
 /// <c>AddMethod</c>, which maps it to the paths of etcd's gateway.
 /// </summary>
-internal sealed class JsonGateway : ServiceBinderBase
+internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescriptor service) : ServiceBinderBase
 {
     /// <summary>Bytes of a body: the largest request of gRPC with its keys and values in base64.</summary>
     public const int BodyBytesMax = NodePorts.RequestBytesMax / 3 * 4;
@@ -75,15 +75,6 @@ internal sealed class JsonGateway : ServiceBinderBase
         [nameof(ElectionService.Observe)] = ["/election/observe"],
         [nameof(ElectionService.Resign)] = ["/election/resign"],
     };
-
-    private readonly IEndpointRouteBuilder routes;
-    private readonly ServiceDescriptor service;
-
-    private JsonGateway(IEndpointRouteBuilder routes, ServiceDescriptor service)
-    {
-        this.routes = routes;
-        this.service = service;
-    }
 
     /// <summary>Serves every path on the client ports.</summary>
     public static void Map(IEndpointRouteBuilder endpoints, ServedPorts clientPorts)

@@ -81,6 +81,12 @@ internal static partial class LibC
         return new DiskException(operation, path, (Errno)number, Marshal.GetPInvokeErrorMessage(number));
     }
 
-    /// <summary>Whether a signal interrupted the call that just failed on this thread before it did anything.</summary>
-    public static bool WasInterrupted() => Marshal.GetLastPInvokeError() == (int)Errno.EINTR;
+    /// <summary>Throws for the call that just failed on this thread, unless a signal interrupted it before it did anything.</summary>
+    public static void ThrowUnlessInterrupted(string operation, string path)
+    {
+        if (Marshal.GetLastPInvokeError() != (int)Errno.EINTR)
+        {
+            throw Failure(operation, path);
+        }
+    }
 }

@@ -39,7 +39,7 @@ internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null) : ID
     {
         while (LibC.Rename(FullPath(from), FullPath(to)) != 0)
         {
-            ThrowUnlessInterrupted("rename", FullPath(from));
+            LibC.ThrowUnlessInterrupted("rename", FullPath(from));
         }
     }
 
@@ -47,7 +47,7 @@ internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null) : ID
     {
         while (LibC.Unlink(FullPath(name)) != 0)
         {
-            ThrowUnlessInterrupted("unlink", FullPath(name));
+            LibC.ThrowUnlessInterrupted("unlink", FullPath(name));
         }
     }
 
@@ -98,15 +98,7 @@ internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null) : ID
                 return new SafeFileHandle(descriptor, ownsHandle: true);
             }
 
-            ThrowUnlessInterrupted("open", file);
-        }
-    }
-
-    private static void ThrowUnlessInterrupted(string operation, string file)
-    {
-        if (!LibC.WasInterrupted())
-        {
-            throw LibC.Failure(operation, file);
+            LibC.ThrowUnlessInterrupted("open", file);
         }
     }
 

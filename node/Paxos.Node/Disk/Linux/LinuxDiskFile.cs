@@ -35,7 +35,7 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
 
             if (count < 0)
             {
-                ThrowUnlessInterrupted("pread");
+                LibC.ThrowUnlessInterrupted("pread", path);
                 continue;
             }
 
@@ -54,7 +54,7 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
             var count = LibC.Write(handle, ref MemoryMarshal.GetReference(rest), (nuint)rest.Length, offset + done);
             if (count < 0)
             {
-                ThrowUnlessInterrupted("pwrite");
+                LibC.ThrowUnlessInterrupted("pwrite", path);
                 continue;
             }
 
@@ -117,12 +117,4 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
     }
 
     public void Dispose() => handle.Dispose();
-
-    private void ThrowUnlessInterrupted(string operation)
-    {
-        if (!LibC.WasInterrupted())
-        {
-            throw LibC.Failure(operation, path);
-        }
-    }
 }

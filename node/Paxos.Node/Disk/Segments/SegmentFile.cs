@@ -48,7 +48,7 @@ internal sealed class SegmentFile : IDisposable
     /// <summary>The intact group header at <paramref name="offset"/> whose group fits in the file, or null.</summary>
     public GroupHeader? HeaderAt(long offset)
     {
-        if (offset + Blocks.Size > Length || !TryRead(offset, block))
+        if (offset + Blocks.Size > Length || !file.TryRead(offset, block))
         {
             return null;
         }
@@ -62,7 +62,7 @@ internal sealed class SegmentFile : IDisposable
     public IReadOnlyList<ReadOnlyMemory<byte>>? RecordsAt(long offset, GroupHeader header)
     {
         var body = new byte[header.BodyLength];
-        return TryRead(offset + GroupHeader.Size, body) && XxHash128.HashToUInt128(body) == header.BodyHash
+        return file.TryRead(offset + GroupHeader.Size, body) && XxHash128.HashToUInt128(body) == header.BodyHash
             ? GroupBody.Split(body, header.RecordCount)
             : null;
     }
@@ -108,7 +108,7 @@ internal sealed class SegmentFile : IDisposable
         for (var offset = start; offset < end; offset += buffer.Length)
         {
             var chunk = buffer.AsMemory(0, (int)Math.Min(buffer.Length, end - offset));
-            if (!TryRead(offset, chunk.Span))
+            if (!file.TryRead(offset, chunk.Span))
             {
                 ReadBlockByBlock(offset, chunk.Span);
             }
@@ -126,7 +126,7 @@ internal sealed class SegmentFile : IDisposable
     {
         for (var copy = 0; copy < SegmentHeader.Copies; copy++)
         {
-            if (TryRead(copy * Blocks.Size, block) && SegmentHeader.Decode(block) is { } header)
+            if (file.TryRead(copy * Blocks.Size, block) && SegmentHeader.Decode(block) is { } header)
             {
                 return header;
             }
@@ -140,22 +140,10 @@ internal sealed class SegmentFile : IDisposable
         for (var done = 0; done < chunk.Length; done += Blocks.Size)
         {
             var part = chunk.Slice(done, Math.Min(Blocks.Size, chunk.Length - done));
-            if (!TryRead(offset + done, part))
+            if (!file.TryRead(offset + done, part))
             {
                 part.Clear();
             }
-        }
-    }
-
-    private bool TryRead(long offset, Span<byte> bytes)
-    {
-        try
-        {
-            return file.Read(offset, bytes) == bytes.Length;
-        }
-        catch (DiskException failure) when (failure.Errno == Errno.EIO)
-        {
-            return false; // A sector that cannot be read is damage: the caller marks the group as faulty, and the node goes on.
         }
     }
 }

@@ -51,7 +51,7 @@ internal sealed class SnapshotFile : IDisposable
         {
             var trailer = new byte[TrailerBytes];
             var length = file.Length;
-            var isWhole = length >= TrailerBytes && TryRead(file, length - TrailerBytes, trailer)
+            var isWhole = length >= TrailerBytes && file.TryRead(length - TrailerBytes, trailer)
                 && BinaryPrimitives.ReadUInt64LittleEndian(trailer) == Magic
                 && BinaryPrimitives.ReadInt64LittleEndian(trailer.AsSpan(16)) == length;
             var manifestBytes = isWhole ? BinaryPrimitives.ReadInt64LittleEndian(trailer.AsSpan(8)) : 0;
@@ -61,7 +61,7 @@ internal sealed class SnapshotFile : IDisposable
             }
 
             var manifest = new byte[manifestBytes];
-            if (!TryRead(file, length - TrailerBytes - manifestBytes, manifest))
+            if (!file.TryRead(length - TrailerBytes - manifestBytes, manifest))
             {
                 throw new EncodingException($"The manifest of {name} cannot be read.");
             }
@@ -81,7 +81,7 @@ internal sealed class SnapshotFile : IDisposable
     public byte[] ReadChunk(int index)
     {
         var chunk = new byte[index >= 0 && index < Manifest.Chunks.Count ? Manifest.ChunkLength(index) : 0];
-        if (!TryRead(file, (long)index * Manifest.ChunkBytes, chunk))
+        if (chunk.Length > 0 && !file.TryRead((long)index * Manifest.ChunkBytes, chunk))
         {
             throw new EncodingException($"Chunk {index} of the snapshot {Manifest.Id} cannot be read from {file.Path}.");
         }
@@ -91,16 +91,4 @@ internal sealed class SnapshotFile : IDisposable
     }
 
     public void Dispose() => file.Dispose();
-
-    private static bool TryRead(IDiskFile file, long offset, Span<byte> bytes)
-    {
-        try
-        {
-            return bytes.Length == 0 || file.Read(offset, bytes) == bytes.Length;
-        }
-        catch (DiskException failure) when (failure.Errno == Errno.EIO)
-        {
-            return false; // A sector that cannot be read is damage; another snapshot is used.
-        }
-    }
 }

@@ -186,16 +186,9 @@ internal sealed class SuperblockFile(IDisk disk)
     private static Copy? ReadCopy(IDiskFile file, int number)
     {
         var bytes = new byte[CopyBytes];
-        try
+        if (!file.TryRead((long)number * CopyBytes, bytes))
         {
-            if (file.Read((long)number * CopyBytes, bytes) != CopyBytes)
-            {
-                return null;
-            }
-        }
-        catch (DiskException failure) when (failure.Errno == Errno.EIO)
-        {
-            return null; // A sector that cannot be read is a damaged copy; the others can replace it.
+            return null; // The other copies can replace a damaged one.
         }
 
         var prefix = bytes.AsSpan(0, PrefixBytes);

@@ -13,8 +13,7 @@ internal sealed class EventCounters
     public const string OtherName = "Other";
 
     private readonly Lock gate = new();
-    private readonly SortedDictionary<(string Name, LogLevel Level), long> counts = new(
-        Comparer<(string Name, LogLevel Level)>.Create(Compare));
+    private readonly Dictionary<(string Name, LogLevel Level), long> counts = [];
 
     /// <summary>Counts one event by its type name, such as <c>LeadershipWon</c>, and the level at which it is logged.</summary>
     public void Count(string name, LogLevel level)
@@ -36,13 +35,8 @@ internal sealed class EventCounters
     {
         lock (gate)
         {
-            return [.. counts.Select(pair => new EventCount(pair.Key.Name, pair.Key.Level, pair.Value))];
+            var all = counts.Select(pair => new EventCount(pair.Key.Name, pair.Key.Level, pair.Value));
+            return [.. all.OrderBy(count => count.Name, StringComparer.Ordinal).ThenBy(count => count.Level)];
         }
-    }
-
-    private static int Compare((string Name, LogLevel Level) left, (string Name, LogLevel Level) right)
-    {
-        var byName = string.CompareOrdinal(left.Name, right.Name);
-        return byName != 0 ? byName : left.Level.CompareTo(right.Level);
     }
 }

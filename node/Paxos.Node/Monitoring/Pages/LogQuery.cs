@@ -71,17 +71,8 @@ internal sealed record LogQuery(long? After, string? Instance, LogLevel Level)
 
     private static string? ParseLevel(string value, out LogLevel level)
     {
-        foreach (var known in Levels)
-        {
-            if (string.Equals(value, known.ToString(), StringComparison.OrdinalIgnoreCase))
-            {
-                level = known;
-                return null;
-            }
-        }
-
-        level = LogLevel.None;
-        return $"level must be one of {string.Join(", ", Levels)}. It is \"{Truncate(value)}\".";
+        level = Levels.FirstOrDefault(known => value.Equals(known.ToString(), StringComparison.OrdinalIgnoreCase), LogLevel.None);
+        return level != LogLevel.None ? null : $"level must be one of {string.Join(", ", Levels)}. It is \"{Truncate(value)}\".";
     }
 
     private static string Truncate(string value) =>

@@ -32,18 +32,10 @@ internal static class MetricsPage
             ("version", status.Version),
             ("cluster_id", status.ClusterId));
         text.Gauge("paxos_ready", "1 when the node can do its role's work.", Flag(status.Ready));
-        text.Gauge("paxos_condition", "1 for the condition that the node is in, 0 for all others.");
-        foreach (var condition in Enum.GetValues<NodeCondition>())
-        {
-            text.Sample(Flag(condition == status.Condition), ("condition", condition.ToString()));
-        }
-
-        text.Gauge("paxos_service_state", "1 for how the whole cluster serves, as this node judges, 0 for the others.");
-        foreach (var state in Enum.GetValues<ClusterHealthState>())
-        {
-            text.Sample(Flag(state == status.Service.State), ("state", state.ToString()));
-        }
-
+        text.Gauge("paxos_condition", "1 for the condition that the node is in, 0 for all others.")
+            .StateSet("condition", Enum.GetValues<NodeCondition>(), status.Condition);
+        text.Gauge("paxos_service_state", "1 for how the whole cluster serves, as this node judges, 0 for the others.")
+            .StateSet("state", Enum.GetValues<ClusterHealthState>(), status.Service.State);
         text.Gauge("paxos_service_may_fail", "How many nodes of any kind may fail at once.", status.Service.MayFail);
         text.Gauge("paxos_alarm", "1 for an alarm of the store, until a person ends it.");
         foreach (var alarm in Enum.GetValues<AlarmKind>().Select(NodeStatus.NameOf))
@@ -76,12 +68,8 @@ internal static class MetricsPage
             return;
         }
 
-        text.Gauge("paxos_proposer_state", "1 for the state that the proposer is in, 0 for the others.");
-        foreach (var state in ProposerStates)
-        {
-            text.Sample(Flag(state == proposer.State), ("state", state));
-        }
-
+        text.Gauge("paxos_proposer_state", "1 for the state that the proposer is in, 0 for the others.")
+            .StateSet("state", ProposerStates, proposer.State);
         text.Gauge("paxos_proposer_in_flight_slots", "Slots proposed and not yet known to be chosen.", proposer.InFlightSlots);
         text.Gauge("paxos_proposer_queued_commands", "Commands that wait for a slot.", proposer.QueuedCommands);
         text.Gauge("paxos_proposer_next_slot", "The slot of the next batch; 0 unless it leads.", proposer.NextSlot);

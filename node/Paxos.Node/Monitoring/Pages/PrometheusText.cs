@@ -33,12 +33,20 @@ internal sealed class PrometheusText
         for (var index = 0; index < labels.Length; index++)
         {
             text.Append(index == 0 ? '{' : ',').Append(labels[index].Name).Append("=\"");
-            AppendEscaped(labels[index].Value, escapeQuotes: true);
-            text.Append('"');
+            text.Append(Escape(labels[index].Value).Replace("\"", "\\\"")).Append('"');
         }
 
         text.Append(labels.Length == 0 ? " " : "} ").Append(Format(value)).Append('\n');
         return this;
+    }
+
+    /// <summary>Adds a sample for each state: 1 for the current one, 0 for the others.</summary>
+    public void StateSet<TState>(string label, IEnumerable<TState> states, TState current)
+    {
+        foreach (var state in states)
+        {
+            Sample(Equals(state, current) ? 1 : 0, (label, $"{state}"));
+        }
     }
 
     public override string ToString() => text.ToString();
@@ -54,23 +62,10 @@ internal sealed class PrometheusText
     private PrometheusText Family(string name, string type, string help)
     {
         family = name;
-        text.Append("# HELP ").Append(name).Append(' ');
-        AppendEscaped(help, escapeQuotes: false);
+        text.Append("# HELP ").Append(name).Append(' ').Append(Escape(help));
         text.Append("\n# TYPE ").Append(name).Append(' ').Append(type).Append('\n');
         return this;
     }
 
-    private void AppendEscaped(string value, bool escapeQuotes)
-    {
-        foreach (var character in value)
-        {
-            _ = character switch
-            {
-                '\\' => text.Append("\\\\"),
-                '\n' => text.Append("\\n"),
-                '"' when escapeQuotes => text.Append("\\\""),
-                _ => text.Append(character),
-            };
-        }
-    }
+    private static string Escape(string value) => value.Replace("\\", "\\\\").Replace("\n", "\\n");
 }

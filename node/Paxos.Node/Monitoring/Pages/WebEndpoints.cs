@@ -24,7 +24,7 @@ internal sealed record NodeWebOptions
 /// </summary>
 internal sealed class WebEndpoints
 {
-    private const string PlainText = "text/plain; charset=utf-8";
+    public const string PlainText = "text/plain; charset=utf-8";
 
     private readonly INodeStatusSource status;
     private readonly LogRing logs;
@@ -69,6 +69,12 @@ internal sealed class WebEndpoints
         group.Map("/", context => RespondAsync(context, RedirectAsync));
         group.MapFallback("/{**path}", pages.WriteUnknownPathAsync);
         return group;
+    }
+
+    public static Task WriteAsync(HttpContext context, string contentType, string text)
+    {
+        context.Response.ContentType = contentType;
+        return context.Response.WriteAsync(text, context.RequestAborted);
     }
 
     private static async Task RespondAsync(HttpContext context, RequestDelegate handler)
@@ -184,11 +190,5 @@ internal sealed class WebEndpoints
     {
         context.Response.StatusCode = statusCode;
         return WriteAsync(context, PlainText, $"{text}\n");
-    }
-
-    private static Task WriteAsync(HttpContext context, string contentType, string text)
-    {
-        context.Response.ContentType = contentType;
-        return context.Response.WriteAsync(text, context.RequestAborted);
     }
 }

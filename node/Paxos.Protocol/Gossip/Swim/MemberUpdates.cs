@@ -183,7 +183,7 @@ internal sealed class MemberUpdates
     {
         var before = peer.State;
         var wasLiving = peer.IsLiving;
-        var isOtherLife = claim.IncarnationId != peer.Details.IncarnationId;
+        var isRestarted = claim.IncarnationId != peer.Details.IncarnationId;
         peer.Adopt(claim, accuser, now);
         peer.Suspicion = null;
         table.Recount();
@@ -208,7 +208,7 @@ internal sealed class MemberUpdates
             case MemberState.Alive when !wasLiving:
                 events.Add(new MemberReturned(peer.Name, peer.IncarnationNumber));
                 break;
-            case MemberState.Alive when isOtherLife:
+            case MemberState.Alive when isRestarted:
                 events.Add(new MemberRestarted(peer.Name, peer.Details.IncarnationId));
                 break;
             case MemberState.Alive when before == MemberState.Suspect:

@@ -189,16 +189,8 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
         }
     }
 
-    private sealed class Probe(string target, ulong sequence, Instant helpersAt, Instant endsAt)
+    private sealed record Probe(string Target, ulong Sequence, Instant HelpersAt, Instant EndsAt)
     {
-        public string Target { get; } = target;
-
-        public ulong Sequence { get; } = sequence;
-
-        public Instant HelpersAt { get; } = helpersAt;
-
-        public Instant EndsAt { get; } = endsAt;
-
         public bool HelpersAsked { get; set; }
 
         public int Helpers { get; set; }

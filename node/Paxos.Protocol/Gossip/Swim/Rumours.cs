@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Gossip.Swim;
 public sealed class Rumours
 {
     private readonly SortedDictionary<string, Entry> entries = new(StringComparer.Ordinal);
-    private readonly SortedSet<Entry> order = new(new FewestTransmitsFirst());
+    private readonly SortedSet<Entry> order = new(Comparer<Entry>.Create(FewestTransmitsFirst));
     private ulong added;
 
     /// <summary>The number of members with a rumour.</summary>
@@ -38,20 +38,7 @@ public sealed class Rumours
     /// <param name="transmitsMax">See <see cref="TransmitsMax"/>.</param>
     public IReadOnlyList<string> Take(int most, string except, int transmitsMax)
     {
-        var taken = new List<Entry>();
-        foreach (var entry in order)
-        {
-            if (taken.Count >= most)
-            {
-                break;
-            }
-
-            if (!string.Equals(entry.Name, except, StringComparison.Ordinal))
-            {
-                taken.Add(entry);
-            }
-        }
-
+        var taken = order.Where(entry => entry.Name != except).Take(most).ToList();
         foreach (var entry in taken)
         {
             Remove(entry.Name);
@@ -71,6 +58,9 @@ public sealed class Rumours
     public static int TransmitsMax(int multiplier, int members) =>
         multiplier * (int)Math.Ceiling(Math.Log10(members + 1));
 
+    private static int FewestTransmitsFirst(Entry left, Entry right) =>
+        left.Transmits != right.Transmits ? left.Transmits.CompareTo(right.Transmits) : right.Added.CompareTo(left.Added);
+
     private void Insert(Entry entry)
     {
         entries.Add(entry.Name, entry);
@@ -78,13 +68,4 @@ public sealed class Rumours
     }
 
     private sealed record Entry(string Name, int Transmits, ulong Added);
-
-    private sealed class FewestTransmitsFirst : IComparer<Entry>
-    {
-        public int Compare(Entry? left, Entry? right)
-        {
-            var byTransmits = left!.Transmits.CompareTo(right!.Transmits);
-            return byTransmits != 0 ? byTransmits : right.Added.CompareTo(left.Added);
-        }
-    }
 }

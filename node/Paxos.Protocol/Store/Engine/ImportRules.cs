@@ -74,7 +74,8 @@ internal sealed class ImportRules
         return order == 0;
     }
 
-    private static void Require(bool holds, [InterpolatedStringHandlerArgument(nameof(holds))] InvariantMessage rule)
+    /// <summary>Throws <see cref="EncodingException"/> unless a rule on imported data holds.</summary>
+    public static void Require(bool holds, [InterpolatedStringHandlerArgument(nameof(holds))] InvariantMessage rule)
     {
         if (!holds)
         {

@@ -20,24 +20,7 @@ internal sealed class LeaseTable
     public long First => byEnd.Min.Id;
 
     /// <summary>Their ids, those that expire first in front, as many as fit into a result.</summary>
-    public IReadOnlyList<long> Ids
-    {
-        get
-        {
-            var ids = new List<long>();
-            foreach (var (_, id) in byEnd)
-            {
-                if (ids.Count == StoreLimits.LeasesListedMax)
-                {
-                    break;
-                }
-
-                ids.Add(id);
-            }
-
-            return ids;
-        }
-    }
+    public IReadOnlyList<long> Ids => [.. byEnd.Take(StoreLimits.LeasesListedMax).Select(lease => lease.Id)];
 
     public bool Contains(long id) => Leases.ContainsKey(id);
 

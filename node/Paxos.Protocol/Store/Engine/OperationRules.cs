@@ -29,26 +29,13 @@ public static class OperationRules
     public static bool IsReadOnly(Operation operation) => operation switch
     {
         RangeOperation or LeasesOperation or ChangesOperation or HashOperation or FiguresOperation => true,
-        TransactionOperation transaction => AreReadOnly(transaction.Then) && AreReadOnly(transaction.Else),
+        TransactionOperation transaction => transaction.Then.All(IsReadOnly) && transaction.Else.All(IsReadOnly),
         _ => false,
     };
 
     /// <summary>Checks the key and the end of a range.</summary>
     internal static FailedResult? CheckRange(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd) =>
         CheckNotEmpty(key) ?? CheckBounds(key, rangeEnd);
-
-    private static bool AreReadOnly(IReadOnlyList<Operation> operations)
-    {
-        for (var index = 0; index < operations.Count; index++)
-        {
-            if (!IsReadOnly(operations[index]))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
 
     private static FailedResult? CheckPut(PutOperation put)
     {

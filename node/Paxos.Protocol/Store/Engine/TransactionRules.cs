@@ -106,13 +106,8 @@ internal static class TransactionRules
                 }
             }
 
-            return all.Count < 2 ? TryTakeOnly(all, out writes) : TryJoin(all, out writes);
-        }
-
-        private static bool TryTakeOnly(List<Writes> all, out Writes writes)
-        {
-            writes = all.Count == 0 ? None : all[0];
-            return true;
+            writes = all.Count == 1 ? all[0] : None;
+            return all.Count < 2 || TryJoin(all, out writes);
         }
 
         private static bool TryJoin(List<Writes> all, out Writes writes)

@@ -48,19 +48,5 @@ internal sealed class RevisionTimes
     }
 
     /// <summary>The newest revision that is known to have existed at a time; 0 for none.</summary>
-    public long RevisionAt(TimeSpan time)
-    {
-        var found = 0L;
-        foreach (var (at, revision) in samples)
-        {
-            if (at > time)
-            {
-                break;
-            }
-
-            found = revision;
-        }
-
-        return found;
-    }
+    public long RevisionAt(TimeSpan time) => samples.LastOrDefault(sample => sample.At <= time).Revision;
 }

@@ -17,9 +17,7 @@ internal sealed class ClusterService(EtcdStore store) : Cluster.ClusterBase
         }
 
         var cluster = store.Cluster;
-        var response = new MemberListResponse { Header = cluster.HeaderAt(revision: 0) };
-        response.Members.AddRange(cluster.Members);
-        return response;
+        return new MemberListResponse { Header = cluster.HeaderAt(revision: 0), Members = { cluster.Members } };
     }
 
     public override Task<MemberAddResponse> MemberAdd(MemberAddRequest request, ServerCallContext context) =>

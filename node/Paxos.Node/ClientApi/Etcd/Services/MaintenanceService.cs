@@ -146,11 +146,9 @@ internal sealed class MaintenanceService(
     private Task<HashResult> ReadHashAsync(long revision, ServerCallContext context) =>
         store.RunAsync<HashResult>(new HashOperation(revision), RequestKind.SerializableRead, "hash", context);
 
-    private AlarmResponse ToWire(long revision, IEnumerable<Alarm> alarms)
+    private AlarmResponse ToWire(long revision, IEnumerable<Alarm> alarms) => new()
     {
-        var response = new AlarmResponse { Header = store.HeaderAt(revision) };
-        response.Alarms.AddRange(alarms.Select(
-            alarm => new AlarmMember { MemberID = alarm.Member, Alarm = (AlarmType)alarm.Kind }));
-        return response;
-    }
+        Header = store.HeaderAt(revision),
+        Alarms = { alarms.Select(alarm => new AlarmMember { MemberID = alarm.Member, Alarm = (AlarmType)alarm.Kind }) },
+    };
 }

@@ -59,10 +59,6 @@ internal sealed class WatchResponses(EtcdStore store)
     };
 
     /// <summary>The events of whole revisions.</summary>
-    public WatchResponse Changed(long id, IReadOnlyList<Event> events)
-    {
-        var response = new WatchResponse { Header = store.HeaderAt(events[^1].Kv.ModRevision), WatchId = id };
-        response.Events.AddRange(events);
-        return response;
-    }
+    public WatchResponse Changed(long id, IReadOnlyList<Event> events) =>
+        new() { Header = store.HeaderAt(events[^1].Kv.ModRevision), WatchId = id, Events = { events } };
 }
