@@ -1,6 +1,7 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
+using Paxos.Simulator.Checkers;
 
 namespace Paxos.Protocol.Tests;
 
@@ -251,7 +252,7 @@ public class SessionsTests
             Assert.Equal(Digest(sessions), Digest(imported));
             if (step % 100 == 0)
             {
-                imported = SessionTable.Import(sessions.Export());
+                imported = Imports.ToSessions(sessions.Export());
             }
         }
 
@@ -276,7 +277,7 @@ public class SessionsTests
             ackedBelow,
             [.. sequences.Select(sequence => new CachedResponse(sequence, Response(sequence)))]);
 
-        Assert.Throws<EncodingException>(() => SessionTable.Import([entry]));
+        Assert.Throws<EncodingException>(() => Imports.ToSessions([entry]));
     }
 
     [Fact]
@@ -303,7 +304,7 @@ public class SessionsTests
     {
         var entry = new SessionSnapshot(One, Nonce: 1, LastActive: 0, AckedBelow: 1, Responses: []);
 
-        Assert.Throws<EncodingException>(() => SessionTable.Import([entry, entry]));
+        Assert.Throws<EncodingException>(() => Imports.ToSessions([entry, entry]));
     }
 
     private static void Step(SessionTable table, SessionId id, ulong sequence, ulong ackedBelow, long clusterTime)

@@ -64,21 +64,6 @@ public sealed class SessionTable
     /// <summary>The number of sessions.</summary>
     public int Count => sessions.Count;
 
-    /// <summary>
-    /// Builds the table from an export. The entries come from a disk or another node and are checked.
-    /// </summary>
-    /// <exception cref="EncodingException">No table could have been exported like this.</exception>
-    public static SessionTable Import(IEnumerable<SessionSnapshot> entries)
-    {
-        var imported = new SessionTable();
-        foreach (var entry in entries)
-        {
-            imported.Import(entry);
-        }
-
-        return imported;
-    }
-
     /// <summary>Adds one session of an export, which comes from a disk or another node and is checked.</summary>
     /// <exception cref="EncodingException">
     /// The session exists already, there are too many, or its responses are out of its window.
@@ -221,25 +206,6 @@ public sealed class SessionTable
     {
         generation++;
         return sessions.Values.ToArray().Select(session => session.Export());
-    }
-
-    /// <summary>Adds the whole table to a hash.</summary>
-    public void AddTo(StateDigest digest)
-    {
-        digest.Add((long)sessions.Count);
-        foreach (var session in Export())
-        {
-            digest.Add(session.Id.Number);
-            digest.Add(session.Nonce);
-            digest.Add(session.LastActive);
-            digest.Add(session.AckedBelow);
-            digest.Add((long)session.Responses.Count);
-            foreach (var kept in session.Responses)
-            {
-                digest.Add(kept.Sequence);
-                digest.Add(kept.Response.Span);
-            }
-        }
     }
 
     private static CommandAdmission Classify(Session session, ulong sequence, ulong ackedBelow, out ReadOnlyMemory<byte> response)

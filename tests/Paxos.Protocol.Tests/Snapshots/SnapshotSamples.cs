@@ -1,7 +1,7 @@
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Snapshots;
+using Paxos.Simulator.Checkers;
 using static Paxos.Protocol.Tests.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Snapshots;

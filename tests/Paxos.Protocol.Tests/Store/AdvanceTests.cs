@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Simulator.Checkers;
 using static Paxos.Protocol.Tests.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
@@ -67,7 +68,7 @@ public class AdvanceTests
         store.Apply(Put("b", "2"));
         var view = store.Snapshot();
 
-        var other = KeyValueStore.Import(view.Metadata, view.Leases, view.ExportAll());
+        var other = Imports.ToStore(view.Metadata, view.Leases, view.ExportAll());
 
         Assert.Equal((store.Revision, store.Digest()), (other.Revision, other.Digest()));
     }

@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Simulator.Checkers;
 using static Paxos.Protocol.Tests.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
@@ -42,7 +43,7 @@ public class CompactionTests
         store.Apply(new CompactOperation(store.Revision));
         store.Sweep();
         var view = store.Snapshot();
-        var other = KeyValueStore.Import(view.Metadata, view.Leases, view.ExportAll());
+        var other = Imports.ToStore(view.Metadata, view.Leases, view.ExportAll());
 
         for (var slice = 0; slice < 8; slice++)
         {

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Engine;
+using Paxos.Simulator.Checkers;
 using static Paxos.Protocol.Tests.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
@@ -63,7 +64,7 @@ public class KeyValueStoreModelTests
         Assert.Equal(model.Kept(), view.Export().Select(Line));
         Assert.Equal(model.Leases, view.Leases.Select(lease => lease.Id));
 
-        var imported = KeyValueStore.Import(view.Metadata, view.Leases, view.ExportAll());
+        var imported = Imports.ToStore(view.Metadata, view.Leases, view.ExportAll());
         imported.CheckShape();
         Assert.Equal(store.Digest(), imported.Digest());
         Assert.Equal(store.Bytes, imported.Bytes);

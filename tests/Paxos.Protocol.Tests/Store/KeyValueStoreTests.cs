@@ -2,6 +2,7 @@ using System.Globalization;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Simulator.Checkers;
 using static Paxos.Protocol.Tests.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
@@ -252,9 +253,9 @@ public class KeyValueStoreTests
 
         ulong[] digests =
         [
-            KeyValueStore.Import(new StoreMetadata(2, 0), [], entries).Digest(),
-            KeyValueStore.Import(new StoreMetadata(3, 0), [], entries).Digest(),
-            KeyValueStore.Import(new StoreMetadata(3, 1), [], entries).Digest(),
+            Imports.ToStore(new StoreMetadata(2, 0), [], entries).Digest(),
+            Imports.ToStore(new StoreMetadata(3, 0), [], entries).Digest(),
+            Imports.ToStore(new StoreMetadata(3, 1), [], entries).Digest(),
         ];
 
         Assert.Equal(store.Digest(), digests[0]);
@@ -294,7 +295,7 @@ public class KeyValueStoreTests
     {
         var parsed = entries.Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(Parse).ToList();
 
-        Assert.Throws<EncodingException>(() => KeyValueStore.Import(new StoreMetadata(revision, compactRevision), [], parsed));
+        Assert.Throws<EncodingException>(() => Imports.ToStore(new StoreMetadata(revision, compactRevision), [], parsed));
     }
 
     private static KeyValue Parse(string entry)

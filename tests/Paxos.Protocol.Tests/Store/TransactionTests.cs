@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Simulator.Checkers;
 using static Paxos.Protocol.Tests.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;

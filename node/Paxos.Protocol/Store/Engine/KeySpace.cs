@@ -164,9 +164,6 @@ internal sealed class KeySpace(LeaseTable leases)
             : null;
     }
 
-    /// <summary>Checks the index's structure; for tests and the simulator.</summary>
-    public void CheckShape() => Keys.CheckShape();
-
     private static long BytesOf(ReadOnlyMemory<byte> key) => key.Length + KeyOverheadBytes;
 
     private static long BytesOf(KeyVersion version) => version.Value.Length + VersionOverheadBytes;

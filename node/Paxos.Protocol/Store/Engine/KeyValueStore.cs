@@ -61,29 +61,6 @@ public sealed class KeyValueStore
         2 * (1 + (int)Math.Min(StoreLimits.CompactionSlices, bytes / KeySpace.KeyOverheadBytes / StoreLimits.CompactionSliceKeys));
 
     /// <summary>
-    /// Builds the store from an export. The entries come from a disk or another node; they are checked and copied.
-    /// </summary>
-    /// <param name="metadata">From <see cref="StoreView.Metadata"/>.</param>
-    /// <param name="leases">From <see cref="StoreView.Leases"/>.</param>
-    /// <param name="entries">From <see cref="StoreView.ExportAll"/> or <see cref="StoreView.Export"/>, in its order.</param>
-    /// <exception cref="Encoding.EncodingException">No store could have been exported like this.</exception>
-    public static KeyValueStore Import(StoreMetadata metadata, IEnumerable<Lease> leases, IEnumerable<KeyValue> entries)
-    {
-        var importer = new StoreImporter(metadata);
-        foreach (var lease in leases)
-        {
-            importer.Add(lease);
-        }
-
-        foreach (var entry in entries)
-        {
-            importer.Add(entry);
-        }
-
-        return importer.Finish();
-    }
-
-    /// <summary>
     /// Moves cluster time forward, never back. Leases that are due expire, each at a revision of its own (rule M3).
     /// </summary>
     /// <param name="to">The new cluster time, in milliseconds.</param>
@@ -155,12 +132,8 @@ public sealed class KeyValueStore
     /// </summary>
     public StoreView Snapshot() => new(keys.Freeze(), ToMetadata(), leases.Leases);
 
-    /// <summary>A hash of the whole store, to compare learners; see <see cref="StoreView.Digest"/>.</summary>
-    public ulong Digest() => Current().Digest();
-
-    /// <summary>Checks the index's structure; for tests and the simulator.</summary>
-    /// <exception cref="InvariantException">The structure is broken.</exception>
-    public void CheckShape() => keys.CheckShape();
+    /// <summary>The present state, for the writer's own reads; invalid after the next change.</summary>
+    internal StoreView Current() => new(keys.Keys, ToMetadata(), leases.Leases);
 
     /// <summary>Sets the metadata of an export.</summary>
     internal void Restore(StoreMetadata metadata)
@@ -191,8 +164,6 @@ public sealed class KeyValueStore
         Alarms = alarms.Active,
         Sweep = keys.Sweep,
     };
-
-    private StoreView Current() => new(keys.Keys, ToMetadata(), leases.Leases);
 
     private WrittenResult Append(AppendOperation append)
     {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store.Tree;
 
 namespace Paxos.Protocol.Store.Engine;
@@ -34,6 +33,8 @@ public sealed class StoreView
 
     /// <summary>The leases, by id.</summary>
     public IEnumerable<Lease> Leases => leases.Values;
+
+    internal KeyTree Keys => keys;
 
     /// <summary>
     /// Reads a range with etcd's rules: the result has the current revision even if an old one is read, the count ignores limit and
@@ -80,44 +81,6 @@ public sealed class StoreView
                 yield return ToExportedKeyValue(held, held[index]);
             }
         }
-    }
-
-    /// <summary>Adds the whole store to a digest.</summary>
-    public void AddTo(StateDigest digest)
-    {
-        digest.Add(Revision);
-        digest.Add(CompactRevision);
-        foreach (var kept in Export())
-        {
-            digest.Add(kept.Key.Span);
-            digest.Add(kept.CreateRevision);
-            digest.Add(kept.ModRevision);
-            digest.Add(kept.Order);
-            digest.Add(kept.Version);
-            digest.Add(kept.Lease);
-            digest.Add(kept.Value.Span);
-        }
-
-        foreach (var lease in Leases)
-        {
-            digest.Add(lease.Id);
-            digest.Add(lease.TimeToLiveSeconds);
-            digest.Add(lease.EndsAt);
-        }
-
-        foreach (var alarm in Metadata.Alarms)
-        {
-            digest.Add(alarm.Member);
-            digest.Add((long)alarm.Kind);
-        }
-    }
-
-    /// <summary>A hash of the whole store, equal for stores that executed the same operations.</summary>
-    public ulong Digest()
-    {
-        using var digest = new StateDigest();
-        AddTo(digest);
-        return digest.Take();
     }
 
     /// <summary>

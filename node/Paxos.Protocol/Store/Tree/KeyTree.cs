@@ -6,20 +6,20 @@ namespace Paxos.Protocol.Store.Tree;
 /// </summary>
 public sealed class KeyTree
 {
-    private readonly TreeNode root;
-
     internal KeyTree(TreeNode root)
     {
-        this.root = root;
+        Root = root;
     }
 
     /// <summary>The number of keys that exist at present.</summary>
-    public int LiveKeys => root.LiveKeys;
+    public int LiveKeys => Root.LiveKeys;
+
+    internal TreeNode Root { get; }
 
     /// <summary>The history of <paramref name="key"/>, or null.</summary>
     public KeyHistory? Find(ReadOnlySpan<byte> key)
     {
-        var node = root;
+        var node = Root;
         while (node is InnerNode inner)
         {
             node = inner.Items[inner.ChildIndex(key)];
@@ -61,23 +61,16 @@ public sealed class KeyTree
         }
 
         var below = CountLiveBelow(range.From.Span);
-        var until = range.IsUnbounded ? root.LiveKeys : CountLiveBelow(range.RangeEnd.Span);
+        var until = range.IsUnbounded ? Root.LiveKeys : CountLiveBelow(range.RangeEnd.Span);
         return Math.Max(until - below, 0);
     }
-
-    /// <summary>
-    /// Checks the tree's structure, for tests and the simulator: all leaves have the same depth, keys are ascending, no node is too full
-    /// or too empty, and every count is correct.
-    /// </summary>
-    /// <exception cref="InvariantException">The structure is broken.</exception>
-    public void CheckShape() => TreeShape.Check(root);
 
     // The path holds the inner nodes above the current leaf, each with the index of its next child.
     private IEnumerable<KeyHistory> Walk(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd)
     {
         var range = new KeyRange(key, rangeEnd);
         var path = new Stack<(InnerNode Node, int Next)>();
-        var leaf = Descend(root, key, path);
+        var leaf = Descend(Root, key, path);
         var found = leaf.Search(key.Span);
         var index = found >= 0 ? found : ~found;
         while (true)
@@ -125,7 +118,7 @@ public sealed class KeyTree
     private long CountLiveBelow(ReadOnlySpan<byte> key)
     {
         var count = 0L;
-        var node = root;
+        var node = Root;
         while (node is InnerNode inner)
         {
             var child = inner.ChildIndex(key);

@@ -1,11 +1,17 @@
-namespace Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Tree;
 
-/// <summary>Checks the structure of the index.</summary>
+namespace Paxos.Protocol.Tests;
+
+/// <summary>Checks the index: leaves at one depth, ascending keys, no node too full or too empty, correct counts.</summary>
 internal static class TreeShape
 {
+    public static void CheckShape(this KeyValueStore store) => store.Current().Keys.CheckShape();
+
     /// <exception cref="InvariantException">A rule is broken.</exception>
-    public static void Check(TreeNode root)
+    public static void CheckShape(this KeyTree tree)
     {
+        var root = tree.Root;
         Invariant.Check(
             root is LeafNode || root.Count >= 2,
             $"the index's root is an inner node of {root.Count} entries");
