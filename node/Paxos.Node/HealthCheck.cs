@@ -35,7 +35,6 @@ internal static class HealthCheck
     /// <summary>Sends the request and prints the response.</summary>
     /// <param name="path">From <see cref="PathFor"/>.</param>
     /// <param name="arguments">The command line, with the same settings as the node's.</param>
-    /// <param name="environment">The environment.</param>
     /// <param name="output">Takes a good response.</param>
     /// <param name="error">Takes a bad one, or the reason why there is none.</param>
     /// <returns>The process's exit code.</returns>

@@ -25,7 +25,6 @@ internal sealed class RoleFactory
     private readonly ulong incarnation = RandomSeeds.Next() & 0xFFFF_FFFF_FFFF;
 
     /// <summary>A factory for one start of the process.</summary>
-    /// <param name="options">The settings.</param>
     /// <param name="timeProvider">The clock of the journals.</param>
     /// <param name="throttle">Bounds the log lines about slow disks.</param>
     /// <param name="diskLogger">Gets the lines about slow disks.</param>

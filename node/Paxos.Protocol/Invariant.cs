@@ -6,7 +6,6 @@ namespace Paxos.Protocol;
 public static class Invariant
 {
     /// <summary>Throws if <paramref name="holds"/> is false. The message is only formatted then.</summary>
-    /// <param name="holds">The rule.</param>
     /// <param name="message">Rule number, rule and values, for example <c>A1: promise 0.3.1 would fall to 0.2.9</c>.</param>
     /// <exception cref="InvariantException">The rule does not hold.</exception>
     public static void Check(bool holds, [InterpolatedStringHandlerArgument(nameof(holds))] InvariantMessage message)

@@ -2,7 +2,6 @@ namespace Paxos.Protocol;
 
 /// <summary>The address of one role in one process: the process's name and the role in it.</summary>
 /// <param name="Name">The process's name, unique in the cluster, such as <c>acceptor2</c>; at most 63 characters.</param>
-/// <param name="Role">The role.</param>
 public readonly record struct NodeId(string Name, Role Role) : IComparable<NodeId>
 {
     /// <summary>

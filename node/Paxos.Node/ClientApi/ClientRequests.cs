@@ -45,8 +45,6 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     }
 
     /// <summary>Sends an encoded operation of the store to the client role.</summary>
-    /// <param name="operation">The operation.</param>
-    /// <param name="kind">Its kind.</param>
     /// <param name="deadline">How long the role may try.</param>
     /// <param name="cancellationToken">Ends the wait; the operation may still happen.</param>
     public async Task<ClientResponse> SendAsync(

@@ -6,7 +6,6 @@ namespace Paxos.Node.ClientApi;
 /// What is kept of a request for people: a verb and a key, without any value. It becomes text only when it is displayed, because a node
 /// handles thousands of requests a second.
 /// </summary>
-/// <param name="Verb">The request's name.</param>
 /// <param name="Key">The key, or the first of a range; empty where there is none.</param>
 internal readonly record struct RequestSummary(string Verb, ReadOnlyMemory<byte> Key = default)
 {
@@ -32,11 +31,8 @@ internal readonly record struct RequestSummary(string Verb, ReadOnlyMemory<byte>
 }
 
 /// <summary>A request that was answered.</summary>
-/// <param name="Request">The request.</param>
-/// <param name="Outcome">How it ended.</param>
 /// <param name="Revision">The revision of the response; 0 where it has none.</param>
 /// <param name="At">When, in UTC.</param>
-/// <param name="Duration">How long it took.</param>
 internal readonly record struct LoggedResponse(RequestSummary Request, string Outcome, long Revision, DateTimeOffset At, TimeSpan Duration);
 
 /// <summary>The newest responses of this client node, in memory and without values. May be used from any thread.</summary>

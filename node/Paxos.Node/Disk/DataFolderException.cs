@@ -10,8 +10,6 @@ internal sealed class DataFolderException(string message, Exception? inner = nul
     public static bool AppliesTo(DiskException failure) => failure.Cause is DiskErrorCause.Space or DiskErrorCause.Folder;
 
     /// <summary>With a message that says what is wrong with the folder, and what to do.</summary>
-    /// <param name="folder">The data folder.</param>
-    /// <param name="failure">The call that failed.</param>
     public static DataFolderException FromDiskException(string folder, DiskException failure) => new(
         failure.Errno switch
         {

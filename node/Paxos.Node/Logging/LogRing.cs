@@ -5,7 +5,6 @@ namespace Paxos.Node.Logging;
 /// <summary>One line of the log, as the ring keeps it and the page shows it.</summary>
 /// <param name="Sequence">From 1, without gaps, in the order in which the lines were logged.</param>
 /// <param name="Time">In UTC.</param>
-/// <param name="Level">The level at which it was logged.</param>
 /// <param name="Category">The type that logged it.</param>
 /// <param name="EventId">The number of the message's kind; 0 where it has none.</param>
 /// <param name="Message">The text, followed by the exception's where there was one.</param>

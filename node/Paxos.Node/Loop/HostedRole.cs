@@ -7,13 +7,11 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Node.Loop;
 
 /// <summary>A role of this process, and its disk.</summary>
-/// <param name="Role">The role.</param>
 /// <param name="Barrier">Holds the role's messages back until the records that they rest on are durable.</param>
 /// <param name="Disk">The open disk; null for a role without one, and for one whose disk cannot be trusted.</param>
 internal sealed record HostedRole(BaseNode Role, IDurabilityBarrier Barrier, RoleDisk? Disk);
 
 /// <summary>The barrier of a role without a disk: its messages rest on no records and leave at once.</summary>
-/// <param name="deliver">Takes the messages.</param>
 internal sealed class NoDiskBarrier(Action<IReadOnlyList<Envelope>> deliver) : IDurabilityBarrier
 {
     public bool HasRoom => true;

@@ -34,7 +34,6 @@ internal sealed class Inbox(int envelopesMax, long bytesMax)
     public Action? OnArrival { get; set; }
 
     /// <summary>Adds one message; the writer calls <see cref="Announce"/> when it has no more.</summary>
-    /// <param name="envelope">The message.</param>
     /// <param name="size">Bytes that were allocated for it.</param>
     /// <returns>Whether there was room.</returns>
     public bool TryPost(Envelope envelope, int size)

@@ -6,7 +6,6 @@ namespace Paxos.Node.Loop;
 /// <summary>Asks this process's proposer to transfer the leadership, and waits for the result. Any thread may use it.</summary>
 /// <param name="inbox">Brings the requests to the proposer.</param>
 /// <param name="proposer">Its address; null where this process holds no proposer.</param>
-/// <param name="timeProvider">The clock.</param>
 internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProvider timeProvider)
 {
     /// <summary>The proposer chooses its successor in its next step; only a node that is too busy takes longer.</summary>
@@ -44,7 +43,6 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
 
     /// <summary>Asks the proposer to transfer the leadership.</summary>
     /// <param name="target">The next leader; empty: the proposer chooses.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>Who was asked to take over; empty when nobody can, null when the proposer did not answer in time.</returns>
     public async Task<string?> TransferAsync(string target, CancellationToken cancellationToken)
     {
@@ -62,7 +60,6 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
 
     /// <summary>Tells the proposer that the process stops, and waits until it no longer leads or has found no successor.</summary>
     /// <param name="timeout">How long to wait at most.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     public async Task StepDownAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
         if (proposer is not { } address)

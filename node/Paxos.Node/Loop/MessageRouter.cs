@@ -7,7 +7,6 @@ namespace Paxos.Node.Loop;
 /// Delivers the messages of this process's roles: to other processes, to other roles of this one (without encoding them), or to the process
 /// itself. Any thread may call it.
 /// </summary>
-/// <param name="ownName">This process's name.</param>
 /// <param name="inbox">Takes messages between this process's roles.</param>
 /// <param name="peers">Takes messages to other processes.</param>
 /// <param name="onResponse">Takes the responses to applications' requests.</param>

@@ -11,7 +11,6 @@ namespace Paxos.Node.Loop;
 /// reason is critical, so that it has been written before the end (<see cref="ConsoleLog"/>).
 /// </summary>
 /// <param name="console">Disposed at the end, so that all lines are written.</param>
-/// <param name="logger">Takes the reason.</param>
 internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailure> logger)
 {
     /// <summary>Ends the process because a call to the disk has failed, on the thread that made the call.</summary>

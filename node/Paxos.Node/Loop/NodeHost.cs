@@ -14,11 +14,8 @@ namespace Paxos.Node.Loop;
 /// over.
 /// </remarks>
 /// <param name="roles">The recovered roles; the first one handles gossip.</param>
-/// <param name="inbox">The roles' messages.</param>
 /// <param name="router">Delivers what the roles send.</param>
-/// <param name="onEvent">Takes the roles' events.</param>
 /// <param name="heartbeat">The shortest interval that the roles must keep; at least two ticks come in it.</param>
-/// <param name="timeProvider">The clock.</param>
 internal sealed class NodeHost(
     IReadOnlyList<HostedRole> roles,
     Inbox inbox,

@@ -65,7 +65,6 @@ internal sealed record NodeStatus
     /// <summary>The process's roles, as in its settings: <c>proposer</c>, <c>acceptor</c>, <c>learner</c>, <c>client</c>.</summary>
     public required IReadOnlyList<string> Roles { get; init; }
 
-    /// <summary>The program's version.</summary>
     public required string Version { get; init; }
 
     /// <summary>16 hexadecimal digits; zeros while the cluster is unknown.</summary>
@@ -138,7 +137,6 @@ internal sealed record NodeStatus
 /// <summary>What a node knows about a member of its cluster, by gossip.</summary>
 internal sealed record ClusterMember
 {
-    /// <summary>The member's name.</summary>
     public required string Name { get; init; }
 
     /// <summary>Its roles, as in <see cref="NodeStatus.Roles"/>.</summary>
@@ -167,7 +165,6 @@ internal sealed record ClusterMember
     /// <summary>The slot that it applied up to (learners), voted in (acceptors) or chose (the leader).</summary>
     public required ulong Applied { get; init; }
 
-    /// <summary>Its program's version.</summary>
     public required string Version { get; init; }
 
     /// <summary>Milliseconds since its process started, as it reports.</summary>

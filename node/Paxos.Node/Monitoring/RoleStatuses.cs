@@ -83,7 +83,6 @@ internal sealed record LearnerStatus
     /// <summary>The last slot that it knows to be chosen, with all before it.</summary>
     public required ulong ChosenTo { get; init; }
 
-    /// <summary>The store's revision.</summary>
     public required long Revision { get; init; }
 
     /// <summary>The revision up to which old versions are gone; 0 before the first compaction.</summary>

@@ -4,7 +4,6 @@ using Paxos.Node.Settings;
 namespace Paxos.Node.Peers;
 
 /// <summary>This process, as its peers know it.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="PeerAddress">The address where it receives frames, as host:port.</param>
 internal sealed record NodeIdentity(string Name, string PeerAddress);
 
@@ -22,7 +21,6 @@ internal enum AddressSource
 /// The addresses where the processes receive frames. The settings give the first ones; later each process's frames and gossip report its
 /// address, and the report that changed last counts. May be used from any thread.
 /// </summary>
-/// <param name="settings">The addresses from the settings.</param>
 internal sealed class AddressBook(IEnumerable<NamedEndpoint> settings)
 {
     /// <summary>The number of names: as many as gossip knows members. Further processes cannot be answered.</summary>

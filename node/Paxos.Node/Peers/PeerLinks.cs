@@ -7,14 +7,10 @@ using Paxos.Protocol;
 namespace Paxos.Node.Peers;
 
 /// <summary>What all links of a process share.</summary>
-/// <param name="Self">This process.</param>
-/// <param name="Addresses">The addresses of the others.</param>
 /// <param name="OnLost">Called with a process's name when an open stream to it breaks.</param>
 /// <param name="OnDuplicateName">Called with the address of another process that has this one's name, when a peer reports it.</param>
 /// <param name="OnBug">Called with an unexpected exception; ends the process, because a link that is silently dead would be worse.</param>
-/// <param name="TimeProvider">The clock.</param>
 /// <param name="Throttle">Keeps a link that is rejected again and again from filling the log.</param>
-/// <param name="Logger">The log.</param>
 internal sealed record LinkContext(
     NodeIdentity Self,
     AddressBook Addresses,

@@ -67,8 +67,6 @@ internal static class WireMapping
     }
 
     /// <summary>Reads one message of a frame whose head was checked.</summary>
-    /// <param name="frame">The frame.</param>
-    /// <param name="parcel">One of its messages.</param>
     /// <param name="receiver">The name of this process.</param>
     /// <exception cref="FrameException">A rule is broken.</exception>
     public static Envelope ToEnvelope(Frame frame, Parcel parcel, string receiver)

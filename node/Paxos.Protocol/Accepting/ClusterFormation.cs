@@ -7,7 +7,6 @@ namespace Paxos.Protocol.Accepting;
 /// How the disks of the initial acceptors form exactly one cluster. A disk is Blank, then has Recorded a configuration, then is Active in
 /// it. It never goes back, and only a reconfiguration may change what it recorded (rules F1 to F3).
 /// </summary>
-/// <param name="name">This acceptor's name.</param>
 /// <param name="initialNames">The names that the cluster is to be formed of, this one among them.</param>
 /// <param name="pinnedClusterId">The only cluster id to record, or 0.</param>
 internal sealed class ClusterFormation(string name, IReadOnlyList<string> initialNames, ulong pinnedClusterId)

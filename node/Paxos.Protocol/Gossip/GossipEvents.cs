@@ -1,42 +1,32 @@
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>A new member was found.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Roles">Its roles.</param>
-/// <param name="PeerAddress">Its peer address.</param>
 public sealed record MemberJoined(string Name, RoleSet Roles, string PeerAddress) : Event;
 
 /// <summary>A member did not respond to a probe.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Accuser">The member whose probe failed.</param>
 public sealed record MemberSuspected(string Name, string Accuser) : Event;
 
 /// <summary>A suspected member refuted the suspicion.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="IncarnationNumber">The incarnation that it refuted with.</param>
 public sealed record MemberCleared(string Name, ulong IncarnationNumber) : Event;
 
 /// <summary>A suspected member did not refute in time.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Accuser">The member that declared it dead.</param>
 public sealed record MemberDied(string Name, string Accuser) : Event;
 
 /// <summary>A member that was dead or had left is alive.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="IncarnationNumber">The incarnation that it returned with.</param>
 public sealed record MemberReturned(string Name, ulong IncarnationNumber) : Event;
 
 /// <summary>A member was restarted between two probes.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="IncarnationId">The new incarnation of the process.</param>
 public sealed record MemberRestarted(string Name, ulong IncarnationId) : Event;
 
 /// <summary>A member announced that it leaves.</summary>
-/// <param name="Name">Its name.</param>
 public sealed record MemberLeft(string Name) : Event;
 
 /// <summary>A member that was dead or had left for long was removed from the list.</summary>
-/// <param name="Name">Its name.</param>
 public sealed record MemberForgotten(string Name) : Event;
 
 /// <summary>Another member believed this process to be suspect, dead or gone, and this process refuted it.</summary>
@@ -49,9 +39,7 @@ public sealed record SelfRefuted(string Accuser, MemberState ClaimedState, ulong
 /// Two running processes have the same name. Both report it, and so does every member that receives messages from both. An operator must
 /// rename one of them.
 /// </summary>
-/// <param name="Name">The name.</param>
 /// <param name="Older">The process that has been running for longer.</param>
-/// <param name="Newer">The other process.</param>
 public sealed record NameConflict(string Name, NameHolder Older, NameHolder Newer) : Event;
 
 /// <summary>A process that uses a name.</summary>

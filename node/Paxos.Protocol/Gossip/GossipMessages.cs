@@ -23,21 +23,18 @@ public sealed record Rumour(Member Member, string Accuser);
 
 /// <summary>Probes a member, which responds with an <see cref="Ack"/> of the same sequence.</summary>
 /// <param name="Sequence">Chosen by the sender; another one for each probe.</param>
-/// <param name="Sender">The sender, as it reports itself.</param>
 /// <param name="Rumours">At most 32.</param>
 public sealed record Ping(ulong Sequence, Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
 /// <summary>Asks a member to ping another one that did not respond in time (SWIM's ping-req).</summary>
 /// <param name="Sequence">The sequence of the sender's own <see cref="Ping"/>, which the response repeats.</param>
 /// <param name="Target">The name of the member to ping.</param>
-/// <param name="Sender">The sender, as it reports itself.</param>
 /// <param name="Rumours">At most 32.</param>
 public sealed record PingRequest(ulong Sequence, string Target, Member Sender, IReadOnlyList<Rumour> Rumours)
     : GossipMessage(Sender);
 
 /// <summary>The response to a <see cref="Ping"/>, or to a <see cref="PingRequest"/> whose target responded.</summary>
 /// <param name="Sequence">That of the <see cref="Ping"/> or <see cref="PingRequest"/>.</param>
-/// <param name="Sender">The sender, as it reports itself.</param>
 /// <param name="Rumours">At most 32.</param>
 public sealed record Ack(ulong Sequence, Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
@@ -46,21 +43,17 @@ public sealed record Ack(ulong Sequence, Member Sender, IReadOnlyList<Rumour> Ru
 /// (Lifeguard's nack).
 /// </summary>
 /// <param name="Sequence">That of the <see cref="PingRequest"/>.</param>
-/// <param name="Sender">The sender, as it reports itself.</param>
 /// <param name="Rumours">At most 32.</param>
 public sealed record ProbeNack(ulong Sequence, Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
 /// <summary>All members that the sender knows. The response is an <see cref="ExchangeResponse"/>.</summary>
-/// <param name="Sender">The sender, as it reports itself.</param>
 /// <param name="Rumours">All others that it knows, at most 1,024.</param>
 public sealed record Exchange(Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
 /// <summary>All members that the receiver of an <see cref="Exchange"/> knows.</summary>
-/// <param name="Sender">The sender, as it reports itself.</param>
 /// <param name="Rumours">All others that it knows, at most 1,024.</param>
 public sealed record ExchangeResponse(Member Sender, IReadOnlyList<Rumour> Rumours) : GossipMessage(Sender);
 
 /// <summary>A message and the process that it is for.</summary>
 /// <param name="To">The name of the receiving process.</param>
-/// <param name="Message">The message.</param>
 public sealed record GossipEnvelope(string To, GossipMessage Message);

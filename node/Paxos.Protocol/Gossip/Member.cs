@@ -15,7 +15,6 @@ namespace Paxos.Protocol.Gossip;
 /// <param name="AgeMilliseconds">Milliseconds that the process has been running, as it reported itself.</param>
 /// <param name="StateMilliseconds">Milliseconds since the state changed, as the sender reports.</param>
 /// <param name="HintsVersion">Counts the changes of <paramref name="Hints"/> in this incarnation of the process.</param>
-/// <param name="Hints">Its changing hints.</param>
 public sealed record Member(
     string Name,
     MemberDetails Details,
@@ -46,7 +45,6 @@ public sealed record Member(
 }
 
 /// <summary>What a process reports of itself when it starts.</summary>
-/// <param name="Roles">The roles that it holds.</param>
 /// <param name="PeerAddress">
 /// host:port of its peer port, at most 260 characters; may be empty.
 /// </param>

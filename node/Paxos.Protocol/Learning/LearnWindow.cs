@@ -5,7 +5,6 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>A batch that a learner holds for a slot above its applied ones.</summary>
 /// <param name="Ballot">The ballot whose leader proposed it.</param>
-/// <param name="Batch">The batch.</param>
 /// <param name="IsChosen">Whether it is certainly chosen: another learner has applied it, or the votes of acceptors show it.</param>
 internal sealed record HeldBatch(Ballot Ballot, Batch Batch, bool IsChosen);
 

@@ -8,14 +8,12 @@ public abstract record Command;
 public sealed record OpenSession(ulong Nonce) : Command;
 
 /// <summary>Executes a store operation once, however often the command is chosen.</summary>
-/// <param name="Session">The session.</param>
 /// <param name="Sequence">Its number within the session, from 1.</param>
 /// <param name="AckedBelow">The client node has the responses of all sequences below this one, so they need not be kept.</param>
 /// <param name="Operation">The operation, encoded by the store's codec.</param>
 public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow, ReadOnlyMemory<byte> Operation) : Command;
 
 /// <summary>Keeps an idle session from expiring.</summary>
-/// <param name="Session">The session.</param>
 public sealed record KeepAlive(SessionId Session) : Command;
 
 /// <summary>
@@ -25,6 +23,5 @@ public sealed record KeepAlive(SessionId Session) : Command;
 public sealed record PassTime : Command;
 
 /// <summary>Names one command of one session.</summary>
-/// <param name="Session">The session.</param>
 /// <param name="Sequence">Its number within the session.</param>
 public readonly record struct CommandKey(SessionId Session, ulong Sequence);

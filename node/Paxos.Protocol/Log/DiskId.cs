@@ -4,8 +4,6 @@ namespace Paxos.Protocol.Log;
 /// The identity of an acceptor's or learner's disk: 128 random bits, made durable before any message contains them. Quorums are counted by
 /// it, never by a name or an address, so a replaced disk is a new acceptor.
 /// </summary>
-/// <param name="High">The upper 64 bits.</param>
-/// <param name="Low">The lower 64 bits.</param>
 public readonly record struct DiskId(ulong High, ulong Low) : IComparable<DiskId>
 {
     /// <summary>No disk.</summary>
@@ -35,7 +33,6 @@ public enum DiskState
 /// How far an acceptor's journal was durable in one incarnation of its process. A later incarnation begins at or above every position
 /// that an earlier one reported, unless the disk was restored to an older state (rule K2).
 /// </summary>
-/// <param name="Disk">The disk.</param>
 /// <param name="IncarnationId">The incarnation that reported it.</param>
 /// <param name="GroupAtStart">The newest group when this incarnation started.</param>
 /// <param name="NewestGroup">The newest durable group, never below <paramref name="GroupAtStart"/>.</param>

@@ -1,7 +1,6 @@
 namespace Paxos.Protocol.Log;
 
 /// <summary>A position in the replicated log, from 1. <see cref="None"/>, 0, stands for "no slot yet".</summary>
-/// <param name="Number">The position.</param>
 public readonly record struct Slot(ulong Number) : IComparable<Slot>
 {
     /// <summary>Before the first slot.</summary>

@@ -1,9 +1,7 @@
 namespace Paxos.Protocol.Log;
 
 /// <summary>An acceptor's vote, as it is sent in a promise or to a learner.</summary>
-/// <param name="Slot">The slot.</param>
 /// <param name="Ballot">The highest ballot at which the acceptor voted in the slot.</param>
-/// <param name="Batch">The batch voted for.</param>
 /// <param name="IsChosen">Whether the batch is known to be chosen, which outweighs every other vote.</param>
 public sealed record Vote(Slot Slot, Ballot Ballot, Batch Batch, bool IsChosen);
 

@@ -62,13 +62,11 @@ public enum ClientResponseKind
 
 /// <summary>The response to a <see cref="ClientRequest"/>, from the client role to the host.</summary>
 /// <param name="RequestId">That of the request.</param>
-/// <param name="Kind">How the request ended.</param>
 /// <param name="Result">The store's encoded result; empty unless done.</param>
 /// <param name="Reason">For users: why the request failed; empty if it did not.</param>
 public sealed record ClientResponse(ulong RequestId, ClientResponseKind Kind, ReadOnlyMemory<byte> Result, string Reason) : Message;
 
 /// <summary>The connection to a process was closed or reset. Mere silence is not reported.</summary>
-/// <param name="Name">The process.</param>
 public sealed record LinkLost(string Name) : Message;
 
 /// <summary>Tells an acceptor whether its disk has room for votes; sent when that changes.</summary>
@@ -96,8 +94,6 @@ public sealed record Stopping : Message;
 public sealed record BeginSnapshotFile(ulong Attempt, Slot Slot, int ChunkBytes) : Message;
 
 /// <summary>Writes one chunk at its position; the response is <see cref="SnapshotChunkWritten"/>.</summary>
-/// <param name="Attempt">The attempt.</param>
-/// <param name="Index">The chunk's index.</param>
 /// <param name="Chunk">The chunk. Its memory may be reused after the response.</param>
 public sealed record WriteSnapshotChunk(ulong Attempt, int Index, ReadOnlyMemory<byte> Chunk) : Message;
 
@@ -105,31 +101,23 @@ public sealed record WriteSnapshotChunk(ulong Attempt, int Index, ReadOnlyMemory
 /// Makes the complete file durable, gives it its name, and makes the name durable. Then all but the last
 /// <see cref="ProtocolOptions.SnapshotsKept"/> snapshots may be deleted. The response is <see cref="SnapshotWritten"/>.
 /// </summary>
-/// <param name="Attempt">The attempt.</param>
 /// <param name="Manifest">The manifest, which is written behind the chunks.</param>
 public sealed record SealSnapshotFile(ulong Attempt, SnapshotManifest Manifest) : Message;
 
 /// <summary>Gives up an attempt.</summary>
-/// <param name="Attempt">The attempt.</param>
 public sealed record DropSnapshotFile(ulong Attempt) : Message;
 
 /// <summary>Reads one chunk for another learner; the response is <see cref="SnapshotChunkRead"/>.</summary>
 /// <param name="Requester">The other learner.</param>
-/// <param name="Snapshot">The snapshot.</param>
-/// <param name="Index">The chunk's index.</param>
 public sealed record ReadSnapshotChunk(NodeId Requester, SnapshotId Snapshot, int Index) : Message;
 
 /// <summary>A chunk was written, but is not durable yet.</summary>
-/// <param name="Attempt">The attempt.</param>
-/// <param name="Index">The chunk's index.</param>
 public sealed record SnapshotChunkWritten(ulong Attempt, int Index) : Message;
 
 /// <summary>The snapshot is durable under its name.</summary>
-/// <param name="Attempt">The attempt.</param>
 public sealed record SnapshotWritten(ulong Attempt) : Message;
 
 /// <summary>The disk is full. The incomplete file was deleted, and earlier snapshots are kept.</summary>
-/// <param name="Attempt">The attempt.</param>
 /// <param name="Reason">For users.</param>
 public sealed record SnapshotWriteFailed(ulong Attempt, string Reason) : Message;
 

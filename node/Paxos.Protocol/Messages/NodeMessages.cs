@@ -68,7 +68,6 @@ public sealed record PreElectionRequest(ulong Nonce, ulong Owner) : Message;
 
 /// <summary>The response to a <see cref="PreElectionRequest"/>. A rejection also names the ballot to exceed.</summary>
 /// <param name="Nonce">That of the request.</param>
-/// <param name="Acceptor">The responding acceptor.</param>
 /// <param name="Granted">False while the acceptor is in contact with a leader.</param>
 /// <param name="Promised">The highest ballot that it promised.</param>
 public sealed record PreElectionResponse(ulong Nonce, DiskId Acceptor, bool Granted, Ballot Promised) : Message;
@@ -92,7 +91,6 @@ public sealed record Prepare(Ballot Ballot, Slot From) : Message;
 /// Phase 1b, in chunks. It is complete when the chunks of one acceptor at one ballot cover every slot from <see cref="Prepare.From"/> on.
 /// </summary>
 /// <param name="Ballot">The promised ballot.</param>
-/// <param name="Acceptor">The promising acceptor.</param>
 /// <param name="TrimmedTo">Slots up to here are chosen, and their votes trimmed.</param>
 /// <param name="ChosenTo">Slots up to here are chosen; only votes above are listed.</param>
 /// <param name="Covers">The slots that this chunk covers completely; the last chunk ends at <see cref="ulong.MaxValue"/>.</param>
@@ -109,13 +107,10 @@ public sealed record Promise(
 
 /// <summary>Rejects a message whose ballot is below the promise.</summary>
 /// <param name="Rejected">The message's ballot.</param>
-/// <param name="Promised">The promised ballot.</param>
-/// <param name="Acceptor">The rejecting acceptor.</param>
 public sealed record Nack(Ballot Rejected, Ballot Promised, DiskId Acceptor) : Message;
 
 /// <summary>Phase 2a for consecutive slots.</summary>
 /// <param name="Ballot">The leader's ballot.</param>
-/// <param name="First">The first slot.</param>
 /// <param name="Batches">One batch for each slot, at least one.</param>
 /// <param name="ChosenTo">The leader's watermark.</param>
 /// <param name="TrimTo">Votes up to here may be trimmed; see <see cref="Trim"/>.</param>
@@ -125,7 +120,6 @@ public sealed record Accept(
 
 /// <summary>Phase 2b.</summary>
 /// <param name="Ballot">The ballot of the votes.</param>
-/// <param name="Acceptor">The voting acceptor.</param>
 /// <param name="Slots">The slots of the votes.</param>
 /// <param name="Counter">The highest counter at this ballot that the acceptor had processed before this response.</param>
 public sealed record Accepted(Ballot Ballot, DiskId Acceptor, SlotRange Slots, ulong Counter) : Message;
@@ -135,7 +129,6 @@ public sealed record Accepted(Ballot Ballot, DiskId Acceptor, SlotRange Slots, u
 /// and this message confirms the leader as <see cref="Confirmed"/> does.
 /// </summary>
 /// <param name="Ballot">The leader's ballot.</param>
-/// <param name="Acceptor">The acceptor without space.</param>
 /// <param name="Counter">As in <see cref="Accepted"/>.</param>
 public sealed record NoSpace(Ballot Ballot, DiskId Acceptor, ulong Counter) : Message;
 
@@ -149,7 +142,6 @@ public sealed record Confirm(Ballot Ballot, ulong Counter, Slot ChosenTo) : Mess
 
 /// <summary>The acceptor has promised no higher ballot.</summary>
 /// <param name="Ballot">The leader's ballot.</param>
-/// <param name="Acceptor">The confirming acceptor.</param>
 /// <param name="Counter">That of the request.</param>
 public sealed record Confirmed(Ballot Ballot, DiskId Acceptor, ulong Counter) : Message;
 
@@ -164,7 +156,6 @@ public sealed record Trim(Ballot Ballot, Slot ChosenTo, Slot TrimTo) : Message;
 /// where it never counts as a vote.
 /// </summary>
 /// <param name="Ballot">The ballot of the request.</param>
-/// <param name="Acceptor">The responding acceptor.</param>
 /// <param name="TrimmedTo">Slots up to here are chosen, and their votes trimmed.</param>
 public sealed record Trimmed(Ballot Ballot, DiskId Acceptor, Slot TrimmedTo) : Message;
 
@@ -192,7 +183,6 @@ public sealed record Learn(
     Ballot Ballot, Slot First, IReadOnlyList<Batch> Batches, Slot Base, Slot ChosenTo, ChainHash Hash) : Message;
 
 /// <summary>Asks another learner for batches of its log.</summary>
-/// <param name="Slots">The slots wanted.</param>
 /// <param name="ResponsesMax">The maximum number of responses, at least 1. What does not fit into them is requested again.</param>
 public sealed record FetchRequest(SlotRange Slots, byte ResponsesMax) : Message;
 
@@ -204,13 +194,11 @@ public sealed record FetchResponse(Slot First, IReadOnlyList<Batch> Batches, boo
 
 /// <summary>Asks an acceptor for its votes in slots that are known to be chosen.</summary>
 /// <param name="Nonce">Distinguishes the attempts of a learner.</param>
-/// <param name="Slots">The slots wanted.</param>
 /// <param name="ResponsesMax">As in <see cref="FetchRequest"/>.</param>
 public sealed record VotesRequest(ulong Nonce, SlotRange Slots, byte ResponsesMax) : Message;
 
 /// <summary>The response to a <see cref="VotesRequest"/>. It is sent once every vote in it is durable.</summary>
 /// <param name="Nonce">That of the request.</param>
-/// <param name="Acceptor">The responding acceptor.</param>
 /// <param name="TrimmedTo">The votes up to here are trimmed.</param>
 /// <param name="Covers">The slots that it covers completely; fewer than requested if it would grow too long.</param>
 /// <param name="Votes">The votes in those slots, ordered by slot.</param>
@@ -238,7 +226,6 @@ public enum RejectionReason
 }
 
 /// <summary>A proposer rejected commands; it proposed none of them.</summary>
-/// <param name="Reason">The reason.</param>
 /// <param name="Leader">The name of the proposer that it believes to lead; empty if it knows none.</param>
 /// <param name="Commands">Session and sequence of each rejected <see cref="Execute"/>.</param>
 public sealed record Rejected(RejectionReason Reason, string Leader, IReadOnlyList<CommandKey> Commands) : Message;
@@ -250,11 +237,9 @@ public sealed record Rejected(RejectionReason Reason, string Leader, IReadOnlyLi
 /// <param name="IncarnationId">
 /// 48 bits of the client node's incarnation, by which its <see cref="OpenSession"/> commands are recognised.
 /// </param>
-/// <param name="Sessions">The client node's sessions.</param>
 public sealed record SubscribeRequest(ulong Generation, ulong IncarnationId, IReadOnlyList<SubscribedSession> Sessions) : Message;
 
 /// <summary>A session of a <see cref="SubscribeRequest"/>.</summary>
-/// <param name="Session">The session.</param>
 /// <param name="AckedBelow">The client node has the responses of all sequences below this one.</param>
 public readonly record struct SubscribedSession(SessionId Session, ulong AckedBelow);
 
@@ -270,7 +255,6 @@ public sealed record CommandResponses(IReadOnlyList<CommandResponse> Responses) 
 
 /// <summary>A session was opened.</summary>
 /// <param name="Nonce">That of the <see cref="OpenSession"/> command.</param>
-/// <param name="Session">Its id.</param>
 public sealed record SessionOpened(ulong Nonce, SessionId Session) : Message;
 
 /// <summary>A read from a client node.</summary>

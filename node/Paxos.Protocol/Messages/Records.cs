@@ -20,15 +20,10 @@ public sealed record IdentityRecord(DiskState State, DiskId Disk, Configuration?
 public sealed record PromiseRecord(Ballot Ballot) : DurableRecord;
 
 /// <summary>An acceptor's vote, which is also a promise of the same ballot.</summary>
-/// <param name="Ballot">The ballot.</param>
-/// <param name="Slot">The slot.</param>
-/// <param name="Batch">The batch voted for.</param>
 /// <param name="ChosenTo">The highest watermark that the acceptor had received. It is correct, but may be old.</param>
 public sealed record VoteRecord(Ballot Ballot, Slot Slot, Batch Batch, Slot ChosenTo) : DurableRecord;
 
 /// <summary>A batch known to be chosen: an entry of a learner's log, or the repair of an acceptor's damaged vote.</summary>
-/// <param name="Slot">The slot.</param>
-/// <param name="Batch">The chosen batch.</param>
 public sealed record ChosenRecord(Slot Slot, Batch Batch) : DurableRecord;
 
 /// <summary>
@@ -67,11 +62,9 @@ public sealed record QuarantineRecord(string Reason) : DurableRecord;
 public sealed record NewestGroupRecord(ulong NewestGroup) : DurableRecord;
 
 /// <summary>Only recovered: a durable snapshot. Its chunks follow in order, and then the log.</summary>
-/// <param name="Manifest">The snapshot's manifest.</param>
 public sealed record SnapshotRecord(SnapshotManifest Manifest) : DurableRecord;
 
 /// <summary>Only recovered: the next chunk of the preceding <see cref="SnapshotRecord"/>.</summary>
-/// <param name="Chunk">The chunk.</param>
 public sealed record SnapshotChunkRecord(ReadOnlyMemory<byte> Chunk) : DurableRecord;
 
 /// <summary>Only recovered: a snapshot that was found, but could not be used.</summary>

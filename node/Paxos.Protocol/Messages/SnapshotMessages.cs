@@ -35,7 +35,6 @@ public sealed record OfferRequest(Slot Above) : Message;
 public sealed record OfferResponse(ReadOnlyMemory<byte> Manifest) : Message;
 
 /// <summary>Asks for one chunk of a snapshot.</summary>
-/// <param name="Snapshot">The snapshot.</param>
 /// <param name="Index">The chunk's index, from 0.</param>
 public sealed record ChunkRequest(SnapshotId Snapshot, int Index) : Message;
 

@@ -4,13 +4,11 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>What the roles of one process share from its start on.</summary>
-/// <param name="Name">The process's name.</param>
 /// <param name="IncarnationId">48 random bits of this process start.</param>
 /// <param name="FreshDisk">128 random bits of this process start: the identity for a disk that has none yet.</param>
 /// <param name="InitialAcceptors">The names that the cluster is formed of; later only the nodes to ask for its configuration.</param>
 /// <param name="PinnedClusterId">The only cluster that the process may belong to; 0 if these acceptors decide.</param>
 /// <param name="Membership">The process's gossip.</param>
-/// <param name="Options">Durations and bounds.</param>
 public sealed record NodeContext(
     string Name,
     ulong IncarnationId,

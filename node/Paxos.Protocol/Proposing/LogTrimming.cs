@@ -49,7 +49,6 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, LearnerContacts 
     }
 
     /// <summary>An acceptor has trimmed.</summary>
-    /// <param name="trimmed">How far.</param>
     /// <param name="knownTo">
     /// The last slot whose chosen batch this leader knows. What an acceptor trimmed at a ballot that is not above this one was chosen below
     /// it, so phase 1 has found it (rule T2).

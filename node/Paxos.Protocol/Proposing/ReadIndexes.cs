@@ -8,7 +8,6 @@ namespace Paxos.Protocol.Proposing;
 /// captures the watermark when it arrives. It is released when a phase-2 quorum of acceptors has answered a frame that was sent after the
 /// capture, because then no higher ballot had finished phase 1 before it (rule R1).
 /// </summary>
-/// <param name="acceptors">How many acceptors there are.</param>
 /// <param name="quorum">How many must confirm.</param>
 /// <param name="countMax">Reads that wait at most. One more is dropped, and its learner repeats the request.</param>
 /// <param name="recoveredTo">The last slot that phase 1 found.</param>

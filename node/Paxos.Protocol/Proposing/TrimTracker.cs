@@ -57,7 +57,6 @@ internal sealed class TrimTracker(ProtocolOptions options)
     public void Forget(string name) => copies.RemoveAll(copy => copy.Learner.Name == name);
 
     /// <summary>Counts the copies that there are now.</summary>
-    /// <param name="now">The time.</param>
     /// <param name="chosenTo">The leader's watermark: nothing above it is ever trimmed.</param>
     /// <param name="known">The learners that gossip knows, dead ones too; only to name who is missing.</param>
     /// <returns>Whether <see cref="WaitsFor"/> changed.</returns>

@@ -3,7 +3,6 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Routing;
 
 /// <summary>A request of an application, until it is answered.</summary>
-/// <param name="request">The request.</param>
 /// <param name="deadline">When it is answered even without a result.</param>
 internal sealed class PendingRequest(ClientRequest request, Instant deadline)
 {

@@ -16,7 +16,6 @@ public enum CommandResponseKind
 }
 
 /// <summary>The response to one command.</summary>
-/// <param name="Key">The command.</param>
 /// <param name="Kind">Whether it was executed.</param>
 /// <param name="Result">The store's encoded result; empty unless executed.</param>
 public sealed record CommandResponse(CommandKey Key, CommandResponseKind Kind, ReadOnlyMemory<byte> Result);

@@ -23,7 +23,6 @@ internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
         (Lowest, end) = (other.Lowest, other.end);
     }
 
-    /// <summary>The number of values.</summary>
     public int Count => values.Count;
 
     /// <summary>The lowest number with a value; undefined while there is none.</summary>
@@ -63,7 +62,6 @@ internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
         return true;
     }
 
-    /// <inheritdoc/>
     public IEnumerator<KeyValuePair<ulong, T>> GetEnumerator()
     {
         for (var (sequence, left) = (Lowest, values.Count); left > 0 && sequence < end; sequence++)
@@ -76,6 +74,5 @@ internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
         }
     }
 
-    /// <inheritdoc/>
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 }

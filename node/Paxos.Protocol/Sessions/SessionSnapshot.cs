@@ -3,7 +3,6 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Sessions;
 
 /// <summary>The whole replicated state of one session.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Nonce">The nonce of the command that opened it.</param>
 /// <param name="LastActive">The cluster time of its last command or keep-alive, in milliseconds.</param>
 /// <param name="AckedBelow">The client node has the responses of all sequences below this one.</param>
@@ -17,5 +16,4 @@ public sealed record SessionSnapshot(
 
 /// <summary>The response to an executed command, kept until the client node acknowledges it.</summary>
 /// <param name="Sequence">The command's sequence in its session.</param>
-/// <param name="Response">The response's bytes.</param>
 public readonly record struct CachedResponse(ulong Sequence, ReadOnlyMemory<byte> Response);

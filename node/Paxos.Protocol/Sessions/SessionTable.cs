@@ -129,7 +129,6 @@ public sealed class SessionTable
     /// Decides what to do with a command. A command to execute or a duplicate keeps the session alive and acknowledges responses; other
     /// commands change nothing.
     /// </summary>
-    /// <param name="id">The command's session.</param>
     /// <param name="sequence">The command's number in the session.</param>
     /// <param name="ackedBelow">
     /// The client node has the responses of all sequences below this one. A lower value than before is ignored.
@@ -159,9 +158,7 @@ public sealed class SessionTable
     /// <summary>
     /// Keeps the response of an executed command. The bytes are not copied.
     /// </summary>
-    /// <param name="id">The command's session.</param>
     /// <param name="sequence">The command's number in the session.</param>
-    /// <param name="response">The response.</param>
     /// <param name="forgotten">The response to keep instead if this one exceeds <see cref="ResponseBytesMax"/>.</param>
     public void Record(SessionId id, ulong sequence, ReadOnlyMemory<byte> response, ReadOnlyMemory<byte> forgotten)
     {

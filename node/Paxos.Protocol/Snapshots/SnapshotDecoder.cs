@@ -10,7 +10,6 @@ using static Paxos.Protocol.Store.Engine.ImportRules;
 namespace Paxos.Protocol.Snapshots;
 
 /// <summary>The state restored from a snapshot.</summary>
-/// <param name="Manifest">The snapshot's manifest.</param>
 /// <param name="Configuration">The configuration in force after its slot.</param>
 /// <param name="Growth">As in <see cref="SnapshotSchedule.Growth"/>, up to its slot.</param>
 /// <param name="Machine">Store, sessions and cluster time.</param>
@@ -40,7 +39,6 @@ internal sealed class SnapshotDecoder
     private bool isEnded;
 
     /// <summary>Starts before the first chunk.</summary>
-    /// <param name="manifest">The snapshot's manifest.</param>
     /// <param name="clusterId">The cluster that it must belong to.</param>
     /// <param name="sessionTimeToLiveMilliseconds">For the state machine that is built.</param>
     /// <exception cref="EncodingException">It belongs to another cluster.</exception>

@@ -21,7 +21,6 @@ internal sealed class SnapshotEncoder
     private bool isExhausted;
 
     /// <summary>Starts at the first byte.</summary>
-    /// <param name="source">The state to encode.</param>
     /// <param name="chunkBytes">The size of a chunk, 1 to <see cref="SnapshotManifest.ChunkBytesMax"/>.</param>
     public SnapshotEncoder(SnapshotSource source, int chunkBytes)
     {

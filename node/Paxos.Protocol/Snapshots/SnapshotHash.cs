@@ -6,8 +6,6 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Snapshots;
 
 /// <summary>The first 128 bits of the SHA-256 hash of a chunk or a manifest.</summary>
-/// <param name="High">The upper 64 bits.</param>
-/// <param name="Low">The lower 64 bits.</param>
 public readonly record struct SnapshotHash(ulong High, ulong Low) : IComparable<SnapshotHash>
 {
     /// <summary>The encoded size in bytes.</summary>

@@ -25,13 +25,7 @@ public sealed class SnapshotManifest
     private readonly byte[] bytes;
 
     /// <summary>Creates the manifest of encoded chunks.</summary>
-    /// <param name="clusterId">The cluster that it belongs to.</param>
-    /// <param name="epoch">The epoch of the configuration after <paramref name="slot"/>.</param>
-    /// <param name="slot">The last slot included.</param>
-    /// <param name="chainHash">The hash of all batches up to there.</param>
-    /// <param name="length">The size of all chunks together.</param>
     /// <param name="chunkBytes">The size of every chunk but the last, 1 to <see cref="ChunkBytesMax"/>.</param>
-    /// <param name="chunks">The hash of each chunk, in order.</param>
     public SnapshotManifest(
         ulong clusterId,
         uint epoch,

@@ -4,8 +4,6 @@ namespace Paxos.Protocol.Store;
 /// A range of keys, given as in etcd by a key and a range end. With an empty end it is the one key, with a single zero byte every key
 /// from the key on, otherwise the keys in [key, end).
 /// </summary>
-/// <param name="From">The first key.</param>
-/// <param name="RangeEnd">The range end.</param>
 public readonly record struct KeyRange(ReadOnlyMemory<byte> From, ReadOnlyMemory<byte> RangeEnd)
 {
     /// <summary>The range end of a range without an upper bound.</summary>

@@ -126,15 +126,12 @@ public sealed record TransactionOperation(
 public sealed record GrantLeaseOperation(long Lease, long TimeToLiveSeconds) : Operation;
 
 /// <summary>Renews a lease for its whole time to live.</summary>
-/// <param name="Lease">Its id.</param>
 public sealed record RenewLeaseOperation(long Lease) : Operation;
 
 /// <summary>Ends a lease, and deletes its keys.</summary>
-/// <param name="Lease">Its id.</param>
 public sealed record RevokeLeaseOperation(long Lease) : Operation;
 
 /// <summary>Reads the remaining time of a lease. It goes through the log, because cluster time moves only with batches.</summary>
-/// <param name="Lease">Its id.</param>
 /// <param name="HasKeys">Whether the result contains the lease's keys.</param>
 public sealed record TimeToLiveOperation(long Lease, bool HasKeys) : Operation;
 
@@ -143,8 +140,6 @@ public sealed record LeasesOperation : Operation;
 
 /// <summary>Raises or clears an alarm. While it is active, the store rejects certain operations.</summary>
 /// <param name="Member">The member whose alarm it is; 0 to clear the alarms of all members.</param>
-/// <param name="Kind">The kind of alarm.</param>
-/// <param name="IsRaised">Whether the alarm is raised.</param>
 public sealed record AlarmOperation(ulong Member, AlarmKind Kind, bool IsRaised) : Operation;
 
 /// <summary>

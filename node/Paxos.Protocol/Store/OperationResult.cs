@@ -43,7 +43,6 @@ public sealed record CompareAndSetResult(bool Succeeded, long Revision, KeyValue
 public sealed record CompactedResult(long Revision) : OperationResult;
 
 /// <summary>The keys of a range.</summary>
-/// <param name="Revision">The current revision.</param>
 /// <param name="KeyValues">As many of the requested keys as the limit and the result's size allow.</param>
 /// <param name="More">Whether keys were omitted because of the limit or the result's size.</param>
 /// <param name="Count">The number of keys in the range at the revision read, regardless of limit and filters.</param>
@@ -65,7 +64,6 @@ public sealed record TransactionResult(bool Succeeded, long Revision, IReadOnlyL
 
 /// <summary>A lease was granted or renewed, or does not exist.</summary>
 /// <param name="Revision">The current revision, which leases do not raise.</param>
-/// <param name="Lease">Its id.</param>
 /// <param name="TimeToLiveSeconds">The time after which it expires; 0 if there is no such lease.</param>
 public sealed record LeaseResult(long Revision, long Lease, long TimeToLiveSeconds) : OperationResult;
 
@@ -74,8 +72,6 @@ public sealed record LeaseResult(long Revision, long Lease, long TimeToLiveSecon
 public sealed record RevokedResult(long Revision) : OperationResult;
 
 /// <summary>The remaining time of a lease.</summary>
-/// <param name="Revision">The current revision.</param>
-/// <param name="Lease">Its id.</param>
 /// <param name="RemainingSeconds">The whole seconds that remain, rounded down; -1 if there is no such lease.</param>
 /// <param name="GrantedSeconds">Its time to live; 0 if there is no such lease.</param>
 /// <param name="Keys">
@@ -85,17 +81,14 @@ public sealed record TimeToLiveResult(
     long Revision, long Lease, long RemainingSeconds, long GrantedSeconds, IReadOnlyList<ReadOnlyMemory<byte>> Keys) : OperationResult;
 
 /// <summary>The existing leases.</summary>
-/// <param name="Revision">The current revision.</param>
 /// <param name="Leases">Their ids, those that expire first in front; at most <see cref="StoreLimits.LeasesListedMax"/>.</param>
 public sealed record LeasesResult(long Revision, IReadOnlyList<long> Leases) : OperationResult;
 
 /// <summary>Alarms were raised or cleared.</summary>
-/// <param name="Revision">The current revision.</param>
 /// <param name="Alarms">The alarms that were raised or cleared.</param>
 public sealed record AlarmResult(long Revision, IReadOnlyList<Alarm> Alarms) : OperationResult;
 
 /// <summary>The changes to a range, up to a revision.</summary>
-/// <param name="Revision">The current revision.</param>
 /// <param name="Next">
 /// The revision to continue from. If it is above <paramref name="Revision"/>, there are no more changes at present; otherwise there may
 /// be some, even if this result has none.
@@ -113,14 +106,11 @@ public sealed record ChangesResult(long Revision, long Next, IReadOnlyList<Chang
 }
 
 /// <summary>A hash of the keys.</summary>
-/// <param name="Revision">The current revision.</param>
 /// <param name="HashRevision">The revision that was hashed.</param>
 /// <param name="CompactRevision">The last compacted revision. Only hashes with the same one can be compared.</param>
-/// <param name="Hash">The hash.</param>
 public sealed record HashResult(long Revision, long HashRevision, long CompactRevision, uint Hash) : OperationResult;
 
 /// <summary>The size of the store.</summary>
-/// <param name="Revision">The current revision.</param>
 /// <param name="CompactRevision">The oldest readable revision; 0 before the first compaction.</param>
 /// <param name="Keys">The number of keys.</param>
 /// <param name="Bytes">The approximate memory of all versions.</param>
@@ -129,6 +119,5 @@ public sealed record FiguresResult(long Revision, long CompactRevision, long Key
     : OperationResult;
 
 /// <summary>The operation was rejected and changed nothing.</summary>
-/// <param name="Error">The reason.</param>
 /// <param name="Message">A sentence with the rule and the value, but without any stored bytes.</param>
 public sealed record FailedResult(StoreError Error, string Message) : OperationResult;

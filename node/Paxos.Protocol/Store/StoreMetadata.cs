@@ -32,7 +32,6 @@ public enum AlarmKind
 
 /// <summary>An alarm, which stays active until it is cleared.</summary>
 /// <param name="Member">The member that raised it.</param>
-/// <param name="Kind">Its kind.</param>
 public readonly record struct Alarm(ulong Member, AlarmKind Kind);
 
 /// <summary>A lease. The keys attached to it are deleted when it expires.</summary>

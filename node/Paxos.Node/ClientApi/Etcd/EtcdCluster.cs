@@ -7,7 +7,6 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Node.ClientApi.Etcd;
 
 /// <summary>The cluster in etcd's terms. Its members are the client nodes, because etcd's clients connect to members.</summary>
-/// <param name="Id">The cluster's id.</param>
 /// <param name="Self">This node's id.</param>
 /// <param name="Term">The round of the highest ballot known.</param>
 /// <param name="Leader">

@@ -65,7 +65,6 @@ internal sealed class Journal : IDisposable
     /// <param name="disk">
     /// The folder; the files <c>segment-*</c>, <c>prepared-*</c>, <c>preparing</c> and <c>rewriting</c> in it.
     /// </param>
-    /// <param name="options">The journal's options.</param>
     /// <exception cref="DataFolderException">A later version of this program has written a segment.</exception>
     /// <exception cref="DiskException">The disk fails, or a new journal finds no room.</exception>
     public static JournalOpenResult Open(IDisk disk, JournalOptions options)

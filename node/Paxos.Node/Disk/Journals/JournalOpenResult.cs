@@ -10,7 +10,6 @@ internal abstract record JournalOpenResult
     }
 
     /// <summary>The journal can be written.</summary>
-    /// <param name="Journal">The open journal.</param>
     /// <param name="Groups">What it holds, in order: intact groups, seals included, and those that can no longer be read.</param>
     /// <param name="TornBytes">Bytes that were cut off behind the last complete group.</param>
     public sealed record Opened(Journal Journal, IReadOnlyList<RecoveredGroup> Groups, long TornBytes) : JournalOpenResult;
@@ -26,8 +25,6 @@ internal abstract record JournalOpenResult
 internal abstract record RecoveredGroup(ulong Sequence, GroupSummary Summary)
 {
     /// <summary>An intact group.</summary>
-    /// <param name="Sequence">Its number.</param>
-    /// <param name="Summary">What it holds.</param>
     /// <param name="Records">Its records in order; the memory is this group's own and may be kept.</param>
     public sealed record Intact(ulong Sequence, GroupSummary Summary, IReadOnlyList<ReadOnlyMemory<byte>> Records)
         : RecoveredGroup(Sequence, Summary);
@@ -36,7 +33,6 @@ internal abstract record RecoveredGroup(ulong Sequence, GroupSummary Summary)
     /// A group that was acknowledged and can no longer be read. Its slots must be called faulty until they are
     /// repaired from others, never "no vote", and its ballot counts as promised.
     /// </summary>
-    /// <param name="Sequence">Its number.</param>
     /// <param name="Summary">What it held, according to an intact header.</param>
     public sealed record Faulty(ulong Sequence, GroupSummary Summary) : RecoveredGroup(Sequence, Summary);
 }

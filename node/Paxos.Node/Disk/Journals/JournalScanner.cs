@@ -6,8 +6,6 @@ namespace Paxos.Node.Disk.Journals;
 /// Follows a journal's groups by number and hash, and tells a write that a crash cut short from damage (after Alagappan et al.,
 /// "Protocol-Aware Recovery for Consensus-Based Storage", 2018). The rules are in docs/disk-format.md. It changes nothing on disk.
 /// </summary>
-/// <param name="disk">The folder.</param>
-/// <param name="options">The journal's options.</param>
 internal sealed class JournalScanner(IDisk disk, JournalOptions options)
 {
     private readonly List<RecoveredGroup> groups = [];

@@ -17,8 +17,6 @@ namespace Paxos.Node.Disk.Journals;
 /// <param name="writeSuperblockRecord">Makes a record durable that is kept in the superblock. The writing thread calls it.</param>
 /// <param name="deliver">Takes messages that may leave. Either thread calls it.</param>
 /// <param name="onReleased">The writing thread calls it when it has delivered messages.</param>
-/// <param name="options">Bounds and times.</param>
-/// <param name="timeProvider">The clock.</param>
 internal sealed class JournalWriter(
     Journal journal,
     Action<DurableRecord> writeSuperblockRecord,

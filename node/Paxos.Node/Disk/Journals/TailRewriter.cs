@@ -6,7 +6,6 @@ namespace Paxos.Node.Disk.Journals;
 /// Writes the last segment anew before the journal is used. An fdatasync of an earlier incarnation may have failed after the kernel had
 /// marked the pages as clean. What this start has read may then exist in the page cache only, and votes must not rest on it.
 /// </summary>
-/// <param name="disk">The folder.</param>
 /// <param name="preparer">Its spare segment becomes the new file, so that a node can start on a full disk.</param>
 internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
 {

@@ -11,10 +11,7 @@ namespace Paxos.Node.Disk.Segments;
 /// <param name="Salt">The salt of the segment.</param>
 /// <param name="Sequence">The group's number, from 1, without gaps through all segments.</param>
 /// <param name="PreviousHash">The <see cref="Hash"/> of the group before; 0 for the first group.</param>
-/// <param name="PreviousSummary">The summary of the group before.</param>
-/// <param name="Summary">The summary of this group.</param>
 /// <param name="BodyLength">Bytes of records after the header, without the padding.</param>
-/// <param name="RecordCount">Records in the body.</param>
 /// <param name="BodyHash">XxHash128 of the body.</param>
 internal sealed record GroupHeader(
     bool IsSeal,
@@ -128,6 +125,5 @@ internal readonly record struct GroupSummary(SlotRange? Slots, Ballot HighestBal
 /// <summary>The last group of a journal, as far as the next group's header repeats it.</summary>
 /// <param name="Sequence">Its number; one below the first group's when there is none.</param>
 /// <param name="Hash">Its header's hash; 0 when there is none.</param>
-/// <param name="Summary">What it holds.</param>
 /// <param name="IsSealed">Whether later damage in it would be recognised: it is a seal, faulty already, or there is none.</param>
 internal readonly record struct ChainEnd(ulong Sequence, UInt128 Hash, GroupSummary Summary, bool IsSealed);

@@ -3,8 +3,6 @@ using System.IO.Hashing;
 namespace Paxos.Node.Disk.Segments;
 
 /// <summary>The end of a journal, where groups are added: the last segment, and the last group in it.</summary>
-/// <param name="disk">The folder.</param>
-/// <param name="options">The journal's options.</param>
 /// <param name="preparer">Has the next segment.</param>
 /// <param name="segments">Learns what each segment holds.</param>
 internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPreparer preparer, SegmentList segments) : IDisposable

@@ -12,7 +12,6 @@ namespace Paxos.Node.Disk.Segments;
 /// <param name="Salt">The salt of this segment's groups.</param>
 /// <param name="FirstSequence">The number of the segment's first group.</param>
 /// <param name="PreviousHash">The hash of the group before; 0 when there was none.</param>
-/// <param name="PreviousSummary">The summary of the group before.</param>
 internal sealed record SegmentHeader(
     uint FormatVersion,
     ulong FolderSalt,

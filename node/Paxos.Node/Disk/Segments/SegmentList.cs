@@ -3,7 +3,6 @@ using Paxos.Protocol.Log;
 namespace Paxos.Node.Disk.Segments;
 
 /// <summary>The segments in use, the oldest first, and which of them may be deleted.</summary>
-/// <param name="disk">The folder.</param>
 internal sealed class SegmentList(IDisk disk)
 {
     private readonly List<SegmentContent> segments = [];
@@ -62,7 +61,6 @@ internal sealed class SegmentList(IDisk disk)
 /// <summary>What a segment holds; this decides when it may be deleted.</summary>
 /// <param name="Name">Its file.</param>
 /// <param name="FirstSequence">The number of its first group.</param>
-/// <param name="Bytes">Bytes of the file.</param>
 /// <param name="Summary">Every slot and the highest ballot in its groups.</param>
 internal sealed record SegmentContent(string Name, ulong FirstSequence, long Bytes, GroupSummary Summary);
 

@@ -26,7 +26,6 @@ internal sealed class RoleStorage
     public Journal Journal { get; }
 
     /// <summary>Finds or creates the superblock, opens the journal, and reads what an earlier incarnation has left.</summary>
-    /// <param name="disk">The folder.</param>
     /// <param name="owner">Whose folder it must be.</param>
     /// <param name="options">The journal's options; salt and oldest group are taken from the superblock.</param>
     /// <exception cref="DataFolderException">

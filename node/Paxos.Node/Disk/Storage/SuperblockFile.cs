@@ -10,7 +10,6 @@ namespace Paxos.Node.Disk.Storage;
 /// them, and after an fdatasync to the other two, so that one intact pair exists at every moment. The layout is in
 /// docs/disk-format.md.
 /// </summary>
-/// <param name="disk">The data folder.</param>
 internal sealed class SuperblockFile(IDisk disk)
 {
     public const string Name = "superblock";
@@ -252,6 +251,5 @@ internal abstract record SuperblockReadResult
     public sealed record Quarantined(string Reason) : SuperblockReadResult;
 
     /// <summary>A later version of this program wrote it.</summary>
-    /// <param name="FormatVersion">The version found.</param>
     public sealed record NewerFormat(uint FormatVersion) : SuperblockReadResult;
 }

@@ -12,7 +12,6 @@ internal sealed class JournalThread : IDisposable
     private readonly Thread thread;
 
     /// <summary>A thread that does not run yet.</summary>
-    /// <param name="writer">What it runs.</param>
     /// <param name="onFailure">
     /// Called on the thread when the disk has failed, and expected to end the process: what waits will never be durable.
     /// </param>

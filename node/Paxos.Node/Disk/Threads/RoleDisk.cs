@@ -64,15 +64,12 @@ internal sealed class RoleDisk : IDisposable
     };
 
     /// <summary>Opens a role's folder and reads what an earlier incarnation has left in it.</summary>
-    /// <param name="path">The folder.</param>
     /// <param name="owner">Whose folder it must be.</param>
     /// <param name="options">The journal's options; not synced for a log that can be fetched again from others.</param>
     /// <param name="newMonitor">Makes the monitor of one thread's calls to a folder.</param>
-    /// <param name="timeProvider">The clock.</param>
     /// <param name="deliver">Takes messages that may leave; called on any thread.</param>
     /// <param name="onReleased">Called on the journal's thread when it has delivered messages.</param>
     /// <param name="onFailure">Called when the disk fails; ends the process.</param>
-    /// <param name="recovered">What was found.</param>
     /// <returns>The open disk; null when it cannot be trusted.</returns>
     /// <exception cref="DataFolderException">The folder is another's, open elsewhere, or of a later version.</exception>
     public static RoleDisk? Open(

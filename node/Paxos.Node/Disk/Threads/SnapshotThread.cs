@@ -20,7 +20,6 @@ internal sealed class SnapshotThread : IDisposable
     private bool isStopping;
 
     /// <summary>A thread that does not run yet.</summary>
-    /// <param name="folder">The snapshots.</param>
     /// <param name="report">Takes the results for the learner; called on this thread.</param>
     /// <param name="onFailure">Called when the disk fails; ends the process.</param>
     public SnapshotThread(SnapshotFolder folder, Action<Message> report, Action<DiskException> onFailure)

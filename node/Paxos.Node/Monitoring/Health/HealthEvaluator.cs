@@ -10,7 +10,6 @@ namespace Paxos.Node.Monitoring.Health;
 /// <param name="Members">All members, the observer included, with the conditions that they report.</param>
 /// <param name="Acceptors">The configuration's acceptors; before there is one, those that are to form it.</param>
 /// <param name="Quorum">How many of them must vote.</param>
-/// <param name="HasLeader">Whether there is a leader.</param>
 /// <param name="Alarms">The store's alarms, where the observer holds the store; other nodes learn of them by gossip.</param>
 internal sealed record ClusterFacts(
     string Observer,

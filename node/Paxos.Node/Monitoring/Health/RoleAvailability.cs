@@ -5,7 +5,6 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Node.Monitoring.Health;
 
 /// <summary>A node that does not do a role's work.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Condition">The condition that it reports; with an empty name when it does not answer.</param>
 internal readonly record struct MissingNode(string Name, ReportedCondition Condition);
 

@@ -1,13 +1,11 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>All members by name, including this process. Bounded by <see cref="GossipLimits.MembersMax"/>.</summary>
-/// <param name="self">This process.</param>
 /// <param name="seeds">Names that are never forgotten.</param>
 internal sealed class MemberTable(Peer self, SortedSet<string> seeds)
 {
     private readonly SortedDictionary<string, Peer> peers = new(StringComparer.Ordinal) { [self.Name] = self };
 
-    /// <summary>This process.</summary>
     public Peer Self { get; } = self;
 
     /// <summary>The number of living members, including this process: the n of every formula.</summary>

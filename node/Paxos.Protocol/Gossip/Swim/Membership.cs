@@ -44,7 +44,6 @@ public sealed class Membership
     /// <param name="seeds">
     /// Names to join through, which the shell can resolve. Its own name among them is ignored.
     /// </param>
-    /// <param name="options">The settings.</param>
     /// <param name="prng">A source of randomness of its own.</param>
     /// <exception cref="ArgumentException">A name, a text or a setting is outside its range.</exception>
     public Membership(string name, MemberDetails self, IReadOnlyList<string> seeds, GossipOptions options, Prng prng)

@@ -20,13 +20,11 @@ internal sealed class Peer
         SetState(claim, now);
     }
 
-    /// <summary>Its name.</summary>
     public string Name { get; }
 
     /// <summary>What it reported of itself when it started.</summary>
     public MemberDetails Details { get; private set; }
 
-    /// <summary>Its incarnation.</summary>
     public ulong IncarnationNumber { get; private set; }
 
     /// <summary>What is believed of it.</summary>
@@ -38,10 +36,8 @@ internal sealed class Peer
     /// <summary>The member that suspects it or declared it dead; empty otherwise.</summary>
     public string Accuser { get; set; }
 
-    /// <summary>The version of its hints.</summary>
     public ulong HintsVersion { get; private set; }
 
-    /// <summary>Its hints.</summary>
     public MemberHints Hints { get; private set; }
 
     /// <summary>The latest address of its peer port, from itself or from a rumour of a new incarnation.</summary>

@@ -35,7 +35,6 @@ public sealed class Rumours
     /// </summary>
     /// <param name="most">The maximum number of names.</param>
     /// <param name="except">The receiver, which needs no rumour of itself.</param>
-    /// <param name="transmitsMax">See <see cref="TransmitsMax"/>.</param>
     public IReadOnlyList<string> Take(int most, string except, int transmitsMax)
     {
         var taken = order.Where(entry => entry.Name != except).Take(most).ToList();

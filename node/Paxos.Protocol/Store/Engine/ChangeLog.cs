@@ -18,7 +18,6 @@ internal sealed class ChangeLog
     // The number of deleted entries in the first segment.
     private int start;
 
-    /// <summary>The number of changes.</summary>
     public int Count { get; private set; }
 
     /// <summary>The change at <paramref name="index"/>, from 0, the oldest.</summary>

@@ -4,8 +4,6 @@ namespace Paxos.Protocol.Store.Engine;
 /// Reads the changes to a range from a revision on: as many whole revisions as fit into a result (rule M4). Only a revision that does not
 /// fit into one result is returned in parts.
 /// </summary>
-/// <param name="keys">The keys.</param>
-/// <param name="request">The request.</param>
 internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
 {
     private readonly KeyRange range = new(request.Key, request.RangeEnd);

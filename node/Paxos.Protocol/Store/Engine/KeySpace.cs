@@ -66,7 +66,6 @@ internal sealed class KeySpace(LeaseTable leases)
     }
 
     /// <summary>Writes a key.</summary>
-    /// <param name="key">The key.</param>
     /// <param name="history">Its history in <see cref="Keys"/>; null if it has none.</param>
     /// <param name="value">The value. It must be a copy, because a slice would keep the whole batch in memory.</param>
     /// <param name="lease">The lease that the key is attached to; 0 for none.</param>

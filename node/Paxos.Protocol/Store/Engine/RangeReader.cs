@@ -6,12 +6,9 @@ namespace Paxos.Protocol.Store.Engine;
 /// Reads a range with etcd's rules: the count ignores limit and filters, the limit applies after filters and order, and the default order
 /// is ascending.
 /// </summary>
-/// <param name="keys">The index.</param>
-/// <param name="current">Its revision.</param>
 internal readonly struct RangeReader(KeyTree keys, long current)
 {
     /// <summary>Reads at a revision that must be readable.</summary>
-    /// <param name="range">The request.</param>
     /// <param name="bytesMax">The maximum size of the keys and values.</param>
     /// <param name="bytes">The size of the keys and values returned.</param>
     public RangeResult Read(RangeOperation range, long bytesMax, out long bytes)

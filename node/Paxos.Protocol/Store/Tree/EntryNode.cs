@@ -36,7 +36,6 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
         Count -= count;
     }
 
-    /// <inheritdoc/>
     public override TreeNode Copy(object newOwner)
     {
         var copy = New(newOwner);
@@ -47,7 +46,6 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
         return copy;
     }
 
-    /// <inheritdoc/>
     public override TreeNode SplitAt(int index)
     {
         var right = New(Owner);
@@ -55,10 +53,8 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
         return right;
     }
 
-    /// <inheritdoc/>
     public override void TakeFrom(TreeNode right, int count) => Move((EntryNode<TItem>)right, 0, Count, count);
 
-    /// <inheritdoc/>
     public override void TakeFromEnd(TreeNode left, int count) =>
         Move((EntryNode<TItem>)left, left.Count - count, 0, count);
 

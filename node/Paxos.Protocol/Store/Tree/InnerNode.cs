@@ -10,9 +10,7 @@ internal sealed class InnerNode(object owner) : EntryNode<TreeNode>(owner)
         return found >= 0 ? found : Math.Max(~found - 1, 0);
     }
 
-    /// <inheritdoc/>
     protected override int LiveKeysOf(TreeNode item) => item.LiveKeys;
 
-    /// <inheritdoc/>
     protected override EntryNode<TreeNode> New(object newOwner) => new InnerNode(newOwner);
 }

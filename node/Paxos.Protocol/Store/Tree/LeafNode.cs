@@ -11,9 +11,7 @@ internal sealed class LeafNode(object owner) : EntryNode<KeyHistory>(owner)
         Items[index] = history;
     }
 
-    /// <inheritdoc/>
     protected override int LiveKeysOf(KeyHistory item) => item.IsLive ? 1 : 0;
 
-    /// <inheritdoc/>
     protected override EntryNode<KeyHistory> New(object newOwner) => new LeafNode(newOwner);
 }

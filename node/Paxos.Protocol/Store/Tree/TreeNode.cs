@@ -22,7 +22,6 @@ internal abstract class TreeNode(object owner)
     /// </summary>
     public readonly byte[][] Keys = new byte[Capacity][];
 
-    /// <summary>The number of entries.</summary>
     public int Count;
 
     /// <summary>The number of keys below this node that exist at present.</summary>

@@ -39,7 +39,6 @@ internal sealed class QuotaRule(long quota)
 
     /// <summary>The revision to compact now; null for none.</summary>
     /// <param name="now">The time since any fixed moment.</param>
-    /// <param name="figures">The store's figures.</param>
     /// <param name="isLeading">Whether this node compacts for the cluster. The others do so only before writes would be refused.</param>
     public long? FindRevisionToCompact(TimeSpan now, FiguresResult figures, Func<bool> isLeading)
     {

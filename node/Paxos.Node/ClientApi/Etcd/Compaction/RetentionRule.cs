@@ -22,7 +22,6 @@ internal sealed class RetentionRule(TimeSpan time, int revisions)
 
     /// <summary>The revision to compact now; null for none.</summary>
     /// <param name="now">The time since any fixed moment.</param>
-    /// <param name="figures">The store's figures.</param>
     /// <param name="isLeading">
     /// Whether this node compacts for the cluster. The others do so only when it is overdue, because a leader that has just started does
     /// not know how old the history is.

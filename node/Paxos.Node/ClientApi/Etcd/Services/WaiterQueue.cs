@@ -37,10 +37,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches)
             new GrantLeaseOperation(LeaseService.CreateId(), LeaseSeconds), RequestKind.Write, cancellationToken)).Lease;
 
     /// <summary>Joins a queue, and waits until the caller is first.</summary>
-    /// <param name="name">The queue.</param>
-    /// <param name="lease">The caller's lease.</param>
     /// <param name="value">The value of the caller's key; null to keep the value of an earlier call with the same lease.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>The revision of joining, and the caller's key now; null when its lease has ended meanwhile.</returns>
     public async Task<(long Revision, Entry? Own)> JoinAndWaitAsync(
         ByteString name, long lease, ByteString? value, CancellationToken cancellationToken)

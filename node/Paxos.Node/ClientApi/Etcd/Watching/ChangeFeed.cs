@@ -81,7 +81,6 @@ internal sealed class ChangeFeed(RevisionReader reader, WatchResponses responses
     /// </summary>
     /// <param name="about">The watches, all of one stream.</param>
     /// <param name="id">The watch id in the response: that of the only watch, or <see cref="WatchResponses.NoWatch"/> for all.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="RpcException">The store does not answer.</exception>
     public async Task SendProgressAsync(IReadOnlyCollection<Watcher> about, long id, CancellationToken cancellationToken)
     {

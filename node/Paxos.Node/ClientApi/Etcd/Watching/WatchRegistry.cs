@@ -33,8 +33,6 @@ internal sealed class WatchRegistry
     public WatchResponses Responses { get; }
 
     /// <summary>Begins a watch.</summary>
-    /// <param name="id">Its id.</param>
-    /// <param name="options">What the caller wants to watch.</param>
     /// <param name="outbox">The outbox of its stream.</param>
     /// <param name="revision">The store's revision after the request arrived.</param>
     public Watcher Begin(long id, WatchOptions options, WatchOutbox outbox, long revision)

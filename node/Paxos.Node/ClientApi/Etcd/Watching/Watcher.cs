@@ -3,7 +3,6 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
 /// <summary>What a caller wants to watch.</summary>
-/// <param name="Range">The keys.</param>
 /// <param name="StartRevision">The first revision, which may lie in the future; 0: from now on.</param>
 internal sealed record WatchOptions(WatchRange Range, long StartRevision)
 {
