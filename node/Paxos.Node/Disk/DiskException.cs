@@ -53,3 +53,37 @@ internal enum DiskErrorCause
     /// <summary>A person has to correct something: a path, permissions, files, or a file system that lacks an operation.</summary>
     Folder = 3,
 }
+
+/// <summary>The Linux error numbers that a disk call can end with, by the names of <c>errno(3)</c>.</summary>
+internal enum Errno
+{
+    EPERM = 1,
+    ENOENT = 2,
+    EINTR = 4,
+    EIO = 5,
+    ENXIO = 6,
+    EBADF = 9,
+    EAGAIN = 11,
+    ENOMEM = 12,
+    EACCES = 13,
+    EBUSY = 16,
+    EEXIST = 17,
+    EXDEV = 18,
+    ENOTDIR = 20,
+    EISDIR = 21,
+    EINVAL = 22,
+    ENFILE = 23,
+    EMFILE = 24,
+    ETXTBSY = 26,
+    EFBIG = 27,
+    ENOSPC = 28,
+    EROFS = 30,
+    EMLINK = 31,
+    ENAMETOOLONG = 36,
+    ENOSYS = 38,
+    ENOTEMPTY = 39,
+    ELOOP = 40,
+    EOPNOTSUPP = 95,
+    EUCLEAN = 117,
+    EDQUOT = 122,
+}

@@ -176,3 +176,30 @@ internal sealed record ClusterMember
     /// <summary>Milliseconds since the cluster passed the slot that this learner is at; 0 while it keeps up.</summary>
     public long BehindMilliseconds { get; init; }
 }
+
+/// <summary>Whether the cluster serves, in one word. A larger value is worse.</summary>
+internal enum ClusterHealthState
+{
+    /// <summary>It serves reads and writes, and at least one more node may fail.</summary>
+    Serves = 1,
+
+    /// <summary>It serves reads and writes; the next failure may stop it.</summary>
+    ServesWithoutSpare = 2,
+
+    /// <summary>It serves reads and refuses writes.</summary>
+    ReadsOnly = 3,
+
+    /// <summary>It serves nothing.</summary>
+    DoesNotServe = 4,
+}
+
+/// <summary>Whether the cluster serves, as one node concludes from what all nodes report.</summary>
+/// <param name="State">The result in one word.</param>
+/// <param name="MayFail">How many nodes of any kind may fail at once without a change of <paramref name="State"/>.</param>
+/// <param name="Sentence">The same for a person, with the reason and what to do.</param>
+internal sealed record ClusterHealth(ClusterHealthState State, int MayFail, string Sentence)
+{
+    /// <summary>The health before a node has heard from the others.</summary>
+    public static ClusterHealth Starting { get; } = new(
+        ClusterHealthState.DoesNotServe, 0, "does not serve: this node starts and has not reached the others yet");
+}
