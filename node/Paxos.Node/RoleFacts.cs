@@ -72,7 +72,7 @@ internal sealed record RoleFacts(
     {
         foreach (var alarm in alarms)
         {
-            yield return new ReportedCondition(alarm == AlarmKind.NoSpace ? ReportedCondition.StoreFull : ReportedCondition.StoreCorrupt);
+            yield return new ReportedCondition(alarm == AlarmKind.StoreFull ? ReportedCondition.StoreFull : ReportedCondition.StoreCorrupt);
         }
 
         if (proposer is { TrimWaitsFor.Length: > 0 })

@@ -98,7 +98,7 @@ internal class StoreGateway(ClientRequests requests, ResponseLog responses, Time
 
     private RpcException ToException(FailedResult failed) => ToException(conventions.FailureStatus(failed), failed.Error switch
     {
-        StoreError.QuotaExceeded => HealthEvaluator.SentenceOf(AlarmKind.NoSpace),
+        StoreError.QuotaExceeded => HealthEvaluator.SentenceOf(AlarmKind.StoreFull),
         StoreError.Corrupt => HealthEvaluator.SentenceOf(AlarmKind.Corrupt),
         _ => null,
     });

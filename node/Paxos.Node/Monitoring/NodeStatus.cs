@@ -128,7 +128,7 @@ internal sealed record NodeStatus
     public ClientStatus? Client { get; init; }
 
     /// <summary>The name that etcd gives to an alarm.</summary>
-    public static string NameOf(AlarmKind alarm) => alarm.ToString().ToUpperInvariant();
+    public static string NameOf(AlarmKind alarm) => alarm == AlarmKind.StoreFull ? "NOSPACE" : alarm.ToString().ToUpperInvariant();
 
     /// <summary>The round in <c>epoch.round.owner</c>.</summary>
     public static ulong RoundOf(string ballot) => ulong.Parse(ballot.Split('.')[1], CultureInfo.InvariantCulture);

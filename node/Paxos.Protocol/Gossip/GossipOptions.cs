@@ -43,7 +43,7 @@ public sealed record GossipOptions
     public int SuspicionFactorMax { get; init; } = 6;
 
     /// <summary>
-    /// Scales how often a rumour is passed on, see <see cref="Rumours.TransmitsMax"/>. Default 4, at least 1. Higher
+    /// Scales how often a rumour is passed on, see <see cref="RumourQueue.TransmitsMax"/>. Default 4, at least 1. Higher
     /// reaches all members more reliably over a lossy network, for proportionally more bytes.
     /// </summary>
     public int RetransmitMultiplier { get; init; } = 4;

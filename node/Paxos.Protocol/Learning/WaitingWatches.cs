@@ -36,7 +36,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state)
         }
 
         var rest = (ChangesOperation)operation! with { From = ((ChangesResult)result).Next, FromOrder = 0 };
-        watches.Add(new Watch(client, query.RequestId, rest, node.Now.Plus(query.WaitMilliseconds)));
+        watches.Add(new WaitingWatch(client, query.RequestId, rest, node.Now.Plus(query.WaitMilliseconds)));
     }
 
     /// <summary>

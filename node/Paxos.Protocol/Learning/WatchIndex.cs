@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Learning;
 /// <param name="RequestId">The client node's id of it.</param>
 /// <param name="Operation">What it watches, from the first revision on that it has not been told about.</param>
 /// <param name="Deadline">When it is answered even without changes.</param>
-internal sealed record Watch(NodeId Client, ulong RequestId, ChangesOperation Operation, Instant Deadline);
+internal sealed record WaitingWatch(NodeId Client, ulong RequestId, ChangesOperation Operation, Instant Deadline);
 
 /// <summary>
 /// The watches that wait, to be found by the keys that changed: those of one key by that key, those of several by comparing each range.
@@ -15,19 +15,19 @@ internal sealed record Watch(NodeId Client, ulong RequestId, ChangesOperation Op
 /// </summary>
 internal sealed class WatchIndex(int countMax)
 {
-    private readonly SortedDictionary<(NodeId Client, ulong RequestId), Watch> all = [];
+    private readonly SortedDictionary<(NodeId Client, ulong RequestId), WaitingWatch> all = [];
     private readonly SortedSet<(Instant Deadline, NodeId Client, ulong RequestId)> byDeadline = [];
     private readonly SortedDictionary<ReadOnlyMemory<byte>, Group> byKey = new(KeyComparer.Instance);
     private readonly SortedDictionary<KeyRange, Group> byRange = new(Comparer<KeyRange>.Create(Compare));
 
     public int Count => all.Count;
 
-    public IReadOnlyList<Watch> All => [.. all.Values];
+    public IReadOnlyList<WaitingWatch> All => [.. all.Values];
 
     public bool Contains(NodeId client, ulong requestId) => all.ContainsKey((client, requestId));
 
     /// <summary>Adds a watch. Beyond the bound it is dropped, and its client node repeats it.</summary>
-    public void Add(Watch watch)
+    public void Add(WaitingWatch watch)
     {
         if (all.Count == countMax)
         {
@@ -56,7 +56,7 @@ internal sealed class WatchIndex(int countMax)
         byDeadline.Add((watch.Deadline, watch.Client, watch.RequestId));
     }
 
-    public void Remove(Watch watch)
+    public void Remove(WaitingWatch watch)
     {
         var id = (watch.Client, watch.RequestId);
         all.Remove(id);
@@ -70,7 +70,7 @@ internal sealed class WatchIndex(int countMax)
     }
 
     /// <summary>A watch whose deadline has come; null if there is none.</summary>
-    public Watch? FindExpired(Instant now) =>
+    public WaitingWatch? FindExpired(Instant now) =>
         byDeadline.Count > 0 && now.HasReached(byDeadline.Min.Deadline) ? all[(byDeadline.Min.Client, byDeadline.Min.RequestId)] : null;
 
     public void RemoveAll(NodeId client)
@@ -82,9 +82,9 @@ internal sealed class WatchIndex(int countMax)
     }
 
     /// <summary>The watches that the changed keys concern; those of the same range follow each other.</summary>
-    public IReadOnlyList<Watch> FindAffected(IEnumerable<ReadOnlyMemory<byte>> changed)
+    public IReadOnlyList<WaitingWatch> FindAffected(IEnumerable<ReadOnlyMemory<byte>> changed)
     {
-        var affected = new List<Watch>();
+        var affected = new List<WaitingWatch>();
         var keys = changed.ToArray();
         Array.Sort(keys, KeyComparer.Instance);
         for (var index = 0; index < keys.Length && byKey.Count > 0; index++)
@@ -120,6 +120,6 @@ internal sealed class WatchIndex(int countMax)
 
     private sealed record Group(KeyRange Range)
     {
-        public SortedDictionary<(NodeId Client, ulong RequestId), Watch> Watches { get; } = [];
+        public SortedDictionary<(NodeId Client, ulong RequestId), WaitingWatch> Watches { get; } = [];
     }
 }

@@ -110,7 +110,7 @@ public sealed class Batch : IEquatable<Batch>
     private static ByteWriter WriteCommand(ByteWriter writer, Command command) => command switch
     {
         OpenSession it => writer.Byte(1).Fixed64(it.Nonce),
-        Execute it => writer.Byte(2).Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).Bytes(it.Operation.Span),
+        Execute it => writer.Byte(2).Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).Bytes(it.Payload.Span),
         KeepAlive it => writer.Byte(3).Session(it.Session),
         PassTime => writer.Byte(4),
         _ => throw new System.Diagnostics.UnreachableException($"No encoding for {command.GetType().Name}."),

@@ -10,8 +10,8 @@ public sealed record OpenSession(ulong Nonce) : Command;
 /// <summary>Executes a store operation once, however often the command is chosen.</summary>
 /// <param name="Sequence">Its number within the session, from 1.</param>
 /// <param name="AckedBelow">The client node has the responses of all sequences below this one, so they need not be kept.</param>
-/// <param name="Operation">The operation, encoded by the store's codec.</param>
-public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow, ReadOnlyMemory<byte> Operation) : Command;
+/// <param name="Payload">The operation, encoded by the store's codec.</param>
+public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow, ReadOnlyMemory<byte> Payload) : Command;
 
 /// <summary>Keeps an idle session from expiring.</summary>
 public sealed record KeepAlive(SessionId Session) : Command;

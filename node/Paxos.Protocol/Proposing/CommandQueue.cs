@@ -104,5 +104,5 @@ internal sealed class CommandQueue(ProtocolOptions options)
     public static IReadOnlyList<CommandKey> FindKeys(IEnumerable<Command> commands) =>
         [.. commands.OfType<Execute>().Select(execute => new CommandKey(execute.Session, execute.Sequence))];
 
-    private static int SizeOf(Command command) => command is Execute execute ? execute.Operation.Length + 32 : 32;
+    private static int SizeOf(Command command) => command is Execute execute ? execute.Payload.Length + 32 : 32;
 }

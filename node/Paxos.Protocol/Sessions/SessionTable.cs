@@ -52,7 +52,7 @@ public sealed class SessionTable
     /// </summary>
     public const int CountMax = 65_536;
 
-    private readonly SortedDictionary<SessionId, Session> sessions = [];
+    private readonly SortedDictionary<SessionId, SessionState> sessions = [];
 
     // The same sessions, the one idle for longest first. The order depends on the table alone, so that a learner that starts from a
     // snapshot evicts the same sessions.
@@ -75,7 +75,7 @@ public sealed class SessionTable
             throw new EncodingException($"Session {entry.Id} stands twice or beyond the {CountMax} allowed.");
         }
 
-        var session = new Session(entry.Id, entry.Nonce, entry.LastActive);
+        var session = new SessionState(entry.Id, entry.Nonce, entry.LastActive);
         session.Acknowledge(entry.AckedBelow);
         foreach (var kept in entry.Responses)
         {
@@ -105,7 +105,7 @@ public sealed class SessionTable
             Remove(sessions[byIdleness.Min.Id]);
         }
 
-        Add(new Session(id, nonce, clusterTime));
+        Add(new SessionState(id, nonce, clusterTime));
         return evicted;
     }
 
@@ -205,7 +205,7 @@ public sealed class SessionTable
         return sessions.Values.ToArray().Select(session => session.Export());
     }
 
-    private static CommandAdmission Classify(Session session, ulong sequence, ulong ackedBelow, out ReadOnlyMemory<byte> response)
+    private static CommandAdmission Classify(SessionState session, ulong sequence, ulong ackedBelow, out ReadOnlyMemory<byte> response)
     {
         response = default;
         if (sequence < ackedBelow)
@@ -221,7 +221,7 @@ public sealed class SessionTable
         return session.TryGetResponse(sequence, out response) ? CommandAdmission.Duplicate : CommandAdmission.Execute;
     }
 
-    private void MarkActive(Session session, long clusterTime)
+    private void MarkActive(SessionState session, long clusterTime)
     {
         if (clusterTime <= session.LastActive)
         {
@@ -233,7 +233,7 @@ public sealed class SessionTable
         byIdleness.Add((session.LastActive, session.Id));
     }
 
-    private Session ToWritable(Session session)
+    private SessionState ToWritable(SessionState session)
     {
         if (session.Generation >= generation)
         {
@@ -245,14 +245,14 @@ public sealed class SessionTable
         return copy;
     }
 
-    private void Add(Session session)
+    private void Add(SessionState session)
     {
         session.Generation = generation;
         sessions.Add(session.Id, session);
         byIdleness.Add((session.LastActive, session.Id));
     }
 
-    private void Remove(Session session)
+    private void Remove(SessionState session)
     {
         sessions.Remove(session.Id);
         byIdleness.Remove((session.LastActive, session.Id));

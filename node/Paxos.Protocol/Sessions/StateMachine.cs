@@ -101,7 +101,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         switch (Sessions.Admit(command.Session, command.Sequence, command.AckedBelow, ClusterTime, out var response))
         {
             case CommandAdmission.Execute:
-                var result = Decode(command.Operation) switch
+                var result = Decode(command.Payload) switch
                 {
                     ({ } operation, _) => Store.Apply(operation),
                     (_, var failure) => failure!,

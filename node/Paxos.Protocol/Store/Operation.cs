@@ -139,8 +139,8 @@ public sealed record TimeToLiveOperation(long Lease, bool HasKeys) : Operation;
 public sealed record LeasesOperation : Operation;
 
 /// <summary>Raises or clears an alarm. While it is active, the store rejects certain operations.</summary>
-/// <param name="Member">The member whose alarm it is; 0 to clear the alarms of all members.</param>
-public sealed record AlarmOperation(ulong Member, AlarmKind Kind, bool IsRaised) : Operation;
+/// <param name="MemberId">The member whose alarm it is; 0 to clear the alarms of all members.</param>
+public sealed record AlarmOperation(ulong MemberId, AlarmKind Kind, bool IsRaised) : Operation;
 
 /// <summary>
 /// Reads the changes to the keys of a range in their order: as many whole revisions as fit. As a watch it is answered when there are

@@ -65,7 +65,7 @@ internal static class StoreFailures
 {
     public static readonly FailedResult Corrupt = new(StoreError.Corrupt, "Learners differ: everything is refused until the alarm ends.");
 
-    public static readonly FailedResult NoSpace = new(
+    public static readonly FailedResult StoreFull = new(
         StoreError.QuotaExceeded, "The store has outgrown its quota: what makes it larger is refused until the alarm ends.");
 
     public static readonly FailedResult KeyNotFound = new(

@@ -23,16 +23,16 @@ public sealed record SweepPosition(ReadOnlyMemory<byte> From, bool IsRepeated);
 /// <summary>The kinds of alarms. Logs and messages contain the numbers, which are those of etcd.</summary>
 public enum AlarmKind
 {
-    /// <summary>The store has exceeded its quota. Operations that enlarge it are rejected.</summary>
-    NoSpace = 1,
+    /// <summary>The store has exceeded its quota (etcd's NOSPACE). Operations that enlarge it are rejected.</summary>
+    StoreFull = 1,
 
     /// <summary>The states of learners differ. Every operation is rejected.</summary>
     Corrupt = 2,
 }
 
 /// <summary>An alarm, which stays active until it is cleared.</summary>
-/// <param name="Member">The member that raised it.</param>
-public readonly record struct Alarm(ulong Member, AlarmKind Kind);
+/// <param name="MemberId">The member that raised it.</param>
+public readonly record struct Alarm(ulong MemberId, AlarmKind Kind);
 
 /// <summary>A lease. The keys attached to it are deleted when it expires.</summary>
 /// <param name="Id">Its id; never 0.</param>

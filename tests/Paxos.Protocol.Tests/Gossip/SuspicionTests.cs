@@ -45,12 +45,12 @@ public class SuspicionTests
         var suspicion = new Suspicion("a", new Instant(1_000), members: 10, new GossipOptions());
         Assert.Equal(new Instant(13_000), suspicion.Deadline);
 
-        Assert.False(suspicion.Confirm("a"));
-        Assert.True(suspicion.Confirm("b"));
-        Assert.False(suspicion.Confirm("b"));
-        Assert.True(suspicion.Confirm("c"));
+        Assert.False(suspicion.TryAddAccuser("a"));
+        Assert.True(suspicion.TryAddAccuser("b"));
+        Assert.False(suspicion.TryAddAccuser("b"));
+        Assert.True(suspicion.TryAddAccuser("c"));
         Assert.Equal(new Instant(3_000), suspicion.Deadline);
-        Assert.False(suspicion.Confirm("d"));
+        Assert.False(suspicion.TryAddAccuser("d"));
     }
 
     // Of three members one is suspect and one accuses: the third cannot give two confirmations, so none are waited for.

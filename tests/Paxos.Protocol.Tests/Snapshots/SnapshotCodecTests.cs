@@ -20,7 +20,7 @@ public sealed class SnapshotCodecTests
         machine.Store.Apply(new GrantLeaseOperation(7, 60));
         var leased = new PutOperation("z"u8.ToArray(), "1"u8.ToArray()) { Lease = 7 };
         machine.Store.Apply(new TransactionOperation([], [leased, new DeleteRangeOperation("k"u8.ToArray(), default)], []));
-        machine.Store.Apply(new AlarmOperation(7, AlarmKind.NoSpace, IsRaised: true));
+        machine.Store.Apply(new AlarmOperation(7, AlarmKind.StoreFull, IsRaised: true));
         machine.Store.Apply(new CompactOperation(4));
         var (manifest, chunks) = Encode(Source(machine));
 

@@ -32,7 +32,7 @@ public class AlarmTests
     [Fact]
     public void Without_space_only_operations_that_enlarge_the_store_are_rejected()
     {
-        Assert.Equal("alarms 2: Alarm { Member = 7, Kind = NoSpace }", Apply(new AlarmOperation(7, AlarmKind.NoSpace, true)));
+        Assert.Equal("alarms 2: Alarm { MemberId = 7, Kind = StoreFull }", Apply(new AlarmOperation(7, AlarmKind.StoreFull, true)));
 
         Assert.All(Growing, operation => Assert.Equal("failed QuotaExceeded", Apply(operation)));
         Assert.All(Others.Concat(Questions), operation => Assert.DoesNotContain("failed", Apply(operation), StringComparison.Ordinal));
@@ -65,15 +65,15 @@ public class AlarmTests
     [Fact]
     public void Alarm_is_active_until_it_is_cleared_for_its_member_or_for_all()
     {
-        Apply(new AlarmOperation(7, AlarmKind.NoSpace, true));
-        Apply(new AlarmOperation(8, AlarmKind.NoSpace, true));
-        Apply(new AlarmOperation(8, AlarmKind.NoSpace, true));
+        Apply(new AlarmOperation(7, AlarmKind.StoreFull, true));
+        Apply(new AlarmOperation(8, AlarmKind.StoreFull, true));
+        Apply(new AlarmOperation(8, AlarmKind.StoreFull, true));
 
-        Assert.Equal("alarms 2: ", Apply(new AlarmOperation(9, AlarmKind.NoSpace, false)));
+        Assert.Equal("alarms 2: ", Apply(new AlarmOperation(9, AlarmKind.StoreFull, false)));
         Assert.Equal("alarms 2: ", Apply(new AlarmOperation(0, AlarmKind.Corrupt, false)));
-        Assert.Equal("alarms 2: Alarm { Member = 8, Kind = NoSpace }", Apply(new AlarmOperation(8, AlarmKind.NoSpace, false)));
+        Assert.Equal("alarms 2: Alarm { MemberId = 8, Kind = StoreFull }", Apply(new AlarmOperation(8, AlarmKind.StoreFull, false)));
         Assert.Equal("failed QuotaExceeded", Apply(Put("a", "1")));
-        Assert.Equal("alarms 2: Alarm { Member = 7, Kind = NoSpace }", Apply(new AlarmOperation(0, AlarmKind.NoSpace, false)));
+        Assert.Equal("alarms 2: Alarm { MemberId = 7, Kind = StoreFull }", Apply(new AlarmOperation(0, AlarmKind.StoreFull, false)));
         Assert.Equal("written 3 a", Apply(Put("a", "1")));
     }
 

@@ -39,7 +39,7 @@ public class OperationCodecTests
         { new RevokeLeaseOperation(1), "0D02" },
         { new TimeToLiveOperation(1, true), "0E0201" },
         { new LeasesOperation(), "0F" },
-        { new AlarmOperation(1, AlarmKind.NoSpace, true), "1001000000000000000101" },
+        { new AlarmOperation(1, AlarmKind.StoreFull, true), "1001000000000000000101" },
         { new ChangesOperation(Bytes(""), Bytes("\0"), 5) { FromOrder = 1, SkipsDeletions = true }, "110001000A0204" },
         { new HashOperation(1), "1202" },
         { new FiguresOperation(), "13" },

@@ -81,7 +81,7 @@ internal static class StateDigests
 
         foreach (var alarm in view.Metadata.Alarms)
         {
-            digest.Add(alarm.Member);
+            digest.Add(alarm.MemberId);
             digest.Add((long)alarm.Kind);
         }
     }

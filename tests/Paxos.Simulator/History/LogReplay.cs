@@ -80,7 +80,7 @@ internal sealed class LogReplay
                     kept.LastActive = ClusterTime;
                     break;
                 case Execute execute when sessions.TryGetValue(execute.Session, out var session) && session.Admit(execute, ClusterTime):
-                    executions.Add(new Execution(new CommandKey(execute.Session, execute.Sequence), execute.Operation, ClusterTime));
+                    executions.Add(new Execution(new CommandKey(execute.Session, execute.Sequence), execute.Payload, ClusterTime));
                     break;
             }
         }

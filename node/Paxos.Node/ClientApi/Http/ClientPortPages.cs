@@ -25,7 +25,7 @@ internal sealed class ClientPortPages(EtcdStore store, INodeStatusSource status)
     private const string LinearizableRead = "linearizable_read";
     private const string DataCorruption = "data_corruption";
 
-    private static string[] AllAlarms { get; } = [.. Enum.GetNames<AlarmKind>()];
+    private static string[] AllAlarms { get; } = [.. Enum.GetValues<AlarmKind>().Select(NodeStatus.NameOf)];
 
     public static void Map(IEndpointRouteBuilder endpoints, ServedPorts clientPorts)
     {
@@ -92,7 +92,7 @@ internal sealed class ClientPortPages(EtcdStore store, INodeStatusSource status)
 
     private Task<string> CheckAsync(string check, CancellationToken cancellationToken) => check switch
     {
-        DataCorruption => ReadAsync(isSerializable: true, [nameof(AlarmKind.NoSpace)], cancellationToken),
+        DataCorruption => ReadAsync(isSerializable: true, [NodeStatus.NameOf(AlarmKind.StoreFull)], cancellationToken),
         SerializableRead => ReadAsync(isSerializable: true, AllAlarms, cancellationToken),
         _ => ReadAsync(isSerializable: false, AllAlarms, cancellationToken),
     };

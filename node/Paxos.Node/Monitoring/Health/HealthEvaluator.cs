@@ -62,14 +62,14 @@ internal static class HealthEvaluator
 
         return acceptors.Spare < 0 ? ReadsOnly(readers, $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors "
                 + $"can write, {acceptors.Needed} needed; {Remedy.Describe(acceptors.Missing, -acceptors.Spare)}")
-            : facts.HasAlarm(AlarmKind.NoSpace) ? ReadsOnly(roles, SentenceOf(AlarmKind.NoSpace))
+            : facts.HasAlarm(AlarmKind.StoreFull) ? ReadsOnly(roles, SentenceOf(AlarmKind.StoreFull))
             : Up(roles, isAlone: facts.Members.Count == 1);
     }
 
     /// <summary>What an alarm of the store means for the cluster, and how to end it.</summary>
     public static string SentenceOf(AlarmKind alarm) => alarm switch
     {
-        AlarmKind.NoSpace => "serves reads only: the store is full (alarm NOSPACE); compact old revisions or delete keys, "
+        AlarmKind.StoreFull => "serves reads only: the store is full (alarm NOSPACE); compact old revisions or delete keys, "
             + "then end the alarm with paxosctl alarm disarm",
         AlarmKind.Corrupt => "does not serve: learners differ (alarm CORRUPT); empty the data folder of the wrong one, "
             + "then end the alarm with paxosctl alarm disarm",

@@ -28,7 +28,7 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// <summary>The store's alarm that this condition stands for, if any.</summary>
     public AlarmKind? Alarm => Name switch
     {
-        StoreFull => AlarmKind.NoSpace,
+        StoreFull => AlarmKind.StoreFull,
         StoreCorrupt => AlarmKind.Corrupt,
         _ => null,
     };

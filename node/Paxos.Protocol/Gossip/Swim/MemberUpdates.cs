@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Gossip.Swim;
 internal sealed class MemberUpdates
 {
     private readonly MemberTable table;
-    private readonly Rumours rumours;
+    private readonly RumourQueue rumours;
     private readonly Prober prober;
     private readonly LocalHealth health;
     private readonly GossipOptions options;
@@ -15,7 +15,7 @@ internal sealed class MemberUpdates
     private Instant now;
 
     /// <summary>Starts with this process as the only member.</summary>
-    public MemberUpdates(MemberTable table, Rumours rumours, Prober prober, LocalHealth health, GossipOptions options)
+    public MemberUpdates(MemberTable table, RumourQueue rumours, Prober prober, LocalHealth health, GossipOptions options)
     {
         this.table = table;
         this.rumours = rumours;
@@ -167,7 +167,7 @@ internal sealed class MemberUpdates
         else if (claim.State == MemberState.Suspect
             && claim.IncarnationNumber == peer.IncarnationNumber
             && peer.Suspicion is { } suspicion
-            && suspicion.Confirm(accuser))
+            && suspicion.TryAddAccuser(accuser))
         {
             peer.Accuser = accuser;
             rumours.Add(peer.Name);

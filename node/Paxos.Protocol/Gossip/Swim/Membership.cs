@@ -59,7 +59,7 @@ public sealed class Membership
         var first = new Member(name, self, 1, MemberState.Alive, 0, 0, 0, MemberHints.None);
         table = new MemberTable(new Peer(first, "", now), others);
         health = new LocalHealth(options.HealthMultiplierMax);
-        var rumours = new Rumours();
+        var rumours = new RumourQueue();
         outbox = new Outbox(table, rumours, options);
         prober = new Prober(table, outbox, health, options, prng);
         schedule = new ExchangeSchedule(table, others, options, prng);

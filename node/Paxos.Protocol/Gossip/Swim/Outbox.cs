@@ -4,7 +4,7 @@ namespace Paxos.Protocol.Gossip.Swim;
 /// <param name="table">What is believed.</param>
 /// <param name="rumours">What there is news of.</param>
 /// <param name="options">The retransmit multiplier.</param>
-internal sealed class Outbox(MemberTable table, Rumours rumours, GossipOptions options)
+internal sealed class Outbox(MemberTable table, RumourQueue rumours, GossipOptions options)
 {
     private List<GossipEnvelope> messages = [];
     private Instant now;
@@ -52,7 +52,7 @@ internal sealed class Outbox(MemberTable table, Rumours rumours, GossipOptions o
             list.Add(ToRumour(receiver));
         }
 
-        var transmitsMax = Rumours.TransmitsMax(options.RetransmitMultiplier, table.LivingCount);
+        var transmitsMax = RumourQueue.TransmitsMax(options.RetransmitMultiplier, table.LivingCount);
         foreach (var name in rumours.Take(GossipLimits.RumoursMax - list.Count, to, transmitsMax))
         {
             if (table.Find(name) is { } peer)

@@ -39,7 +39,7 @@ public sealed class Suspicion
     /// <returns>
     /// Whether it shortened the time: a new accuser, while fewer than needed were known. Only then is it passed on.
     /// </returns>
-    public bool Confirm(string accuser) => accusers.Count - 1 < confirmationsMax && accusers.Add(accuser);
+    public bool TryAddAccuser(string accuser) => accusers.Count - 1 < confirmationsMax && accusers.Add(accuser);
 
     /// <summary>
     /// The shortest suspicion: <c>multiplier × max(1, log10 members) × interval</c>, so that a rumour and its

@@ -38,7 +38,7 @@ public static class OperationCodec
         RevokeLeaseOperation it => writer.Byte(13).SignedVarint(it.Lease),
         TimeToLiveOperation it => writer.Byte(14).SignedVarint(it.Lease).Boolean(it.HasKeys),
         LeasesOperation => writer.Byte(15),
-        AlarmOperation it => writer.Byte(16).Fixed64(it.Member).Byte((byte)it.Kind).Boolean(it.IsRaised),
+        AlarmOperation it => writer.Byte(16).Fixed64(it.MemberId).Byte((byte)it.Kind).Boolean(it.IsRaised),
         HashOperation it => writer.Byte(18).SignedVarint(it.Revision),
         FiguresOperation => writer.Byte(19),
         AdvanceOperation it => writer.Byte(20).SignedVarint(it.Revision),

@@ -38,7 +38,7 @@ internal static class StoreFields
     public static KeyValue? OptionalKeyValue(this ref ByteReader reader) => reader.Boolean() ? reader.KeyValue() : null;
 
     public static ByteWriter Alarms(this ByteWriter writer, IReadOnlyList<Alarm> alarms) =>
-        writer.List(alarms, static (writer, alarm) => writer.Fixed64(alarm.Member).Byte((byte)alarm.Kind));
+        writer.List(alarms, static (writer, alarm) => writer.Fixed64(alarm.MemberId).Byte((byte)alarm.Kind));
 
     public static IReadOnlyList<Alarm> Alarms(this ref ByteReader reader) =>
         reader.List(static (ref reader) => new Alarm(reader.Fixed64(), ByteReader.Known((AlarmKind)reader.Byte())));

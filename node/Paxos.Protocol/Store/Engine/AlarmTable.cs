@@ -24,13 +24,13 @@ internal sealed class AlarmTable
         if (!change.IsRaised)
         {
             var cleared = Active
-                .Where(alarm => alarm.Kind == change.Kind && (change.Member == 0 || alarm.Member == change.Member))
+                .Where(alarm => alarm.Kind == change.Kind && (change.MemberId == 0 || alarm.MemberId == change.MemberId))
                 .ToArray();
             Active = [.. Active.Except(cleared)];
             return cleared;
         }
 
-        var raised = new Alarm(change.Member, change.Kind);
+        var raised = new Alarm(change.MemberId, change.Kind);
         if (!Active.Contains(raised))
         {
             if (Active.Count == CountMax)
@@ -38,7 +38,7 @@ internal sealed class AlarmTable
                 return [];
             }
 
-            Active = [.. Active.Append(raised).OrderBy(alarm => alarm.Member).ThenBy(alarm => alarm.Kind)];
+            Active = [.. Active.Append(raised).OrderBy(alarm => alarm.MemberId).ThenBy(alarm => alarm.Kind)];
         }
 
         return [raised];
@@ -59,7 +59,7 @@ internal sealed class AlarmTable
         }
 
         return IsActive(AlarmKind.Corrupt) ? StoreFailures.Corrupt
-            : IsActive(AlarmKind.NoSpace) && Grows(operation) ? StoreFailures.NoSpace
+            : IsActive(AlarmKind.StoreFull) && Grows(operation) ? StoreFailures.StoreFull
             : null;
     }
 

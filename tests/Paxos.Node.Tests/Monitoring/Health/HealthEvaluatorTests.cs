@@ -182,7 +182,7 @@ public sealed class HealthEvaluatorTests
             new ClusterHealth(ClusterHealthState.ServesWithoutSpare, 0, "serves, none may fail: it has only one node"),
             HealthEvaluator.Evaluate(one));
         Assert.StartsWith(
-            "serves reads only: the store is full", HealthEvaluator.Evaluate(one with { Alarms = [AlarmKind.NoSpace] }).Sentence,
+            "serves reads only: the store is full", HealthEvaluator.Evaluate(one with { Alarms = [AlarmKind.StoreFull] }).Sentence,
             StringComparison.Ordinal);
     }
 

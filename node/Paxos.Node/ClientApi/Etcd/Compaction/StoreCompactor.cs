@@ -124,9 +124,9 @@ internal sealed partial class StoreCompactor(
             }
         }
 
-        if (quota.IsExceeded(figures.Bytes) && figures.Alarms.All(alarm => alarm.Kind != AlarmKind.NoSpace))
+        if (quota.IsExceeded(figures.Bytes) && figures.Alarms.All(alarm => alarm.Kind != AlarmKind.StoreFull))
         {
-            var alarm = new AlarmOperation(store.Cluster.Self, AlarmKind.NoSpace, IsRaised: true);
+            var alarm = new AlarmOperation(store.Cluster.Self, AlarmKind.StoreFull, IsRaised: true);
             await store.RunAsync<AlarmResult>(alarm, RequestKind.Write, cancellationToken);
             LogAlarm(figures.Bytes >> 10, options.QuotaBytes >> 10);
         }

@@ -48,7 +48,7 @@ internal sealed class MaintenanceService(
             response.Errors.Add(EtcdStatus.NoLeader.Detail);
         }
 
-        response.Errors.AddRange(figures.Alarms.Select(alarm => $"memberID:{alarm.Member} alarm:{NodeStatus.NameOf(alarm.Kind)} "));
+        response.Errors.AddRange(figures.Alarms.Select(alarm => $"memberID:{alarm.MemberId} alarm:{NodeStatus.NameOf(alarm.Kind)} "));
         return response;
     }
 
@@ -149,6 +149,6 @@ internal sealed class MaintenanceService(
     private AlarmResponse ToWire(long revision, IEnumerable<Alarm> alarms) => new()
     {
         Header = store.HeaderAt(revision),
-        Alarms = { alarms.Select(alarm => new AlarmMember { MemberID = alarm.Member, Alarm = (AlarmType)alarm.Kind }) },
+        Alarms = { alarms.Select(alarm => new AlarmMember { MemberID = alarm.MemberId, Alarm = (AlarmType)alarm.Kind }) },
     };
 }

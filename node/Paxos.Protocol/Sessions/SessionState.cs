@@ -9,17 +9,17 @@ namespace Paxos.Protocol.Sessions;
 /// A command was executed if its response is kept. Commands below the window are dropped, so a session needs to remember nothing but
 /// the responses in its window.
 /// </remarks>
-internal sealed class Session
+internal sealed class SessionState
 {
     private readonly SequenceWindow<ReadOnlyMemory<byte>> responses;
     private readonly ulong nonce;
 
-    public Session(SessionId id, ulong nonce, long lastActive)
+    public SessionState(SessionId id, ulong nonce, long lastActive)
         : this(id, nonce, lastActive, new SequenceWindow<ReadOnlyMemory<byte>>())
     {
     }
 
-    private Session(SessionId id, ulong nonce, long lastActive, SequenceWindow<ReadOnlyMemory<byte>> responses)
+    private SessionState(SessionId id, ulong nonce, long lastActive, SequenceWindow<ReadOnlyMemory<byte>> responses)
     {
         Id = id;
         this.nonce = nonce;
@@ -41,7 +41,7 @@ internal sealed class Session
     public long ResponseBytes { get; private set; }
 
     /// <summary>A copy that may be changed until the next freeze.</summary>
-    public Session Copy(long generation) => new(Id, nonce, LastActive, new SequenceWindow<ReadOnlyMemory<byte>>(responses))
+    public SessionState Copy(long generation) => new(Id, nonce, LastActive, new SequenceWindow<ReadOnlyMemory<byte>>(responses))
     {
         AckedBelow = AckedBelow,
         Generation = generation,

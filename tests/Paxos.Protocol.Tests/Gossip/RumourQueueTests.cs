@@ -3,7 +3,7 @@ using Paxos.Protocol.Gossip.Swim;
 namespace Paxos.Protocol.Tests.Gossip;
 
 /// <summary>SWIM, section 4.1: piggybacked dissemination with bounded retransmits.</summary>
-public class RumoursTests
+public class RumourQueueTests
 {
     [Theory]
     [InlineData(1, 4)]
@@ -15,13 +15,13 @@ public class RumoursTests
     [InlineData(1_024, 16)]
     public void A_rumour_is_told_a_logarithmic_number_of_times(int members, int expected)
     {
-        Assert.Equal(expected, Rumours.TransmitsMax(4, members));
+        Assert.Equal(expected, RumourQueue.TransmitsMax(4, members));
     }
 
     [Fact]
     public void A_rumour_is_dropped_when_it_was_told_often_enough()
     {
-        var rumours = new Rumours();
+        var rumours = new RumourQueue();
         rumours.Add("a");
 
         for (var told = 0; told < 4; told++)
@@ -36,7 +36,7 @@ public class RumoursTests
     [Fact]
     public void Those_told_least_come_first_then_the_newest()
     {
-        var rumours = new Rumours();
+        var rumours = new RumourQueue();
         rumours.Add("a");
         rumours.Add("b");
         Assert.Equal(["b"], rumours.Take(1, except: "", transmitsMax: 4));
@@ -49,7 +49,7 @@ public class RumoursTests
     [Fact]
     public void Newer_news_of_the_same_member_takes_the_place_of_older_and_starts_anew()
     {
-        var rumours = new Rumours();
+        var rumours = new RumourQueue();
         rumours.Add("a");
         rumours.Take(1, except: "", transmitsMax: 2);
 
@@ -64,7 +64,7 @@ public class RumoursTests
     [Fact]
     public void The_receiver_is_told_nothing_of_itself_and_that_costs_no_telling()
     {
-        var rumours = new Rumours();
+        var rumours = new RumourQueue();
         rumours.Add("a");
 
         Assert.Empty(rumours.Take(1, except: "a", transmitsMax: 1));

@@ -4,7 +4,7 @@ namespace Paxos.Protocol.Gossip.Swim;
 /// The members whose state changed, and how often each change was sent (SWIM, section 4.1). Only names are queued, one entry each. A
 /// message contains the present state, so an older rumour never overtakes a newer one from the same process.
 /// </summary>
-public sealed class Rumours
+public sealed class RumourQueue
 {
     private readonly SortedDictionary<string, Entry> entries = new(StringComparer.Ordinal);
     private readonly SortedSet<Entry> order = new(Comparer<Entry>.Create(FewestTransmitsFirst));
