@@ -20,7 +20,7 @@ internal sealed class CatchUp(int mebibytes, TextWriter progress)
     private const int Writers = 8;
 
     // A snapshot is written in slices beside the other work, at most 20 MB/s.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(4);
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(20);
 
@@ -56,9 +56,9 @@ internal sealed class CatchUp(int mebibytes, TextWriter progress)
         var clock = Stopwatch.StartNew();
         while (!await holds())
         {
-            if (clock.Elapsed > Patience)
+            if (clock.Elapsed > Timeout)
             {
-                throw new TimeoutException($"Not within {Patience.TotalSeconds} s: {what}.");
+                throw new TimeoutException($"Not within {Timeout.TotalSeconds} s: {what}.");
             }
 
             await Task.Delay(LookInterval);

@@ -88,9 +88,9 @@ internal sealed class ClusterNode : IDisposable
     public void Pause()
     {
         Signal(SigStop);
-        if (!SpinWait.SpinUntil(StandsStill, ProcessCluster.Patience))
+        if (!SpinWait.SpinUntil(StandsStill, ProcessCluster.Timeout))
         {
-            throw new TimeoutException($"{Name} does not stand still within {ProcessCluster.Patience.TotalSeconds} s.");
+            throw new TimeoutException($"{Name} does not stand still within {ProcessCluster.Timeout.TotalSeconds} s.");
         }
     }
 
@@ -104,7 +104,7 @@ internal sealed class ClusterNode : IDisposable
     /// <exception cref="TimeoutException">It has not in time.</exception>
     public async Task<int> UntilEndedAsync()
     {
-        using var limit = new CancellationTokenSource(ProcessCluster.Patience);
+        using var limit = new CancellationTokenSource(ProcessCluster.Timeout);
         try
         {
             await Started.WaitForExitAsync(limit.Token);
@@ -112,7 +112,7 @@ internal sealed class ClusterNode : IDisposable
         catch (OperationCanceledException)
         {
             throw new TimeoutException(
-                $"{Name} has not ended within {ProcessCluster.Patience.TotalSeconds} s.\n{LogTail(20)}");
+                $"{Name} has not ended within {ProcessCluster.Timeout.TotalSeconds} s.\n{LogTail(20)}");
         }
 
         return Started.ExitCode;

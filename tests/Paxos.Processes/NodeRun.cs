@@ -17,7 +17,7 @@ internal sealed record NodeRun(int ExitCode, string Output, string Error)
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         })!;
-        using var limit = new CancellationTokenSource(ProcessCluster.Patience);
+        using var limit = new CancellationTokenSource(ProcessCluster.Timeout);
         var output = process.StandardOutput.ReadToEndAsync(CancellationToken.None);
         var error = process.StandardError.ReadToEndAsync(CancellationToken.None);
         try
@@ -28,7 +28,7 @@ internal sealed record NodeRun(int ExitCode, string Output, string Error)
         {
             process.Kill();
             throw new TimeoutException(
-                $"{string.Join(' ', arguments)} goes on after {ProcessCluster.Patience.TotalSeconds} s.\n"
+                $"{string.Join(' ', arguments)} goes on after {ProcessCluster.Timeout.TotalSeconds} s.\n"
                 + $"{await output}{await error}");
         }
 

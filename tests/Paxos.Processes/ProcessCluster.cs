@@ -50,7 +50,7 @@ internal sealed class ProcessCluster : IAsyncDisposable
     }
 
     /// <summary>How long to wait for a condition that only a busy machine delays.</summary>
-    public static TimeSpan Patience { get; } = TimeSpan.FromSeconds(60);
+    public static TimeSpan Timeout { get; } = TimeSpan.FromSeconds(60);
 
     /// <summary>The nodes, in the order of the layout.</summary>
     public IReadOnlyList<ClusterNode> Nodes { get; }
@@ -103,16 +103,16 @@ internal sealed class ProcessCluster : IAsyncDisposable
     /// <summary>Waits until a condition holds.</summary>
     /// <param name="what">What is waited for, for the message.</param>
     /// <param name="holds">Whether it holds.</param>
-    /// <exception cref="TimeoutException">It does not within <see cref="Patience"/>; the text ends with the nodes'
+    /// <exception cref="TimeoutException">It does not within <see cref="Timeout"/>; the text ends with the nodes'
     /// logs.</exception>
     public async Task UntilAsync(string what, Func<Task<bool>> holds)
     {
         var clock = Stopwatch.StartNew();
         while (!await holds())
         {
-            if (clock.Elapsed > Patience)
+            if (clock.Elapsed > Timeout)
             {
-                throw new TimeoutException($"Not within {Patience.TotalSeconds} s: {what}.{await EvidenceAsync()}");
+                throw new TimeoutException($"Not within {Timeout.TotalSeconds} s: {what}.{await EvidenceAsync()}");
             }
 
             await Task.Delay(LookInterval);

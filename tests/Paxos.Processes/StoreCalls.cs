@@ -40,19 +40,19 @@ internal static class StoreCalls
     };
 
     /// <summary>The answer to a write.</summary>
-    public static OperationResult Of(WriteResponse response) => new WrittenResult(response.Revision, response.Key.Memory);
+    public static OperationResult FromWire(WriteResponse response) => new WrittenResult(response.Revision, response.Key.Memory);
 
     /// <summary>The answer to a deletion.</summary>
-    public static OperationResult Of(DeleteRangeResponse response) => new DeletedResult(response.Revision, response.Deleted);
+    public static OperationResult FromWire(DeleteRangeResponse response) => new DeletedResult(response.Revision, response.Deleted);
 
     /// <summary>The answer to a comparison.</summary>
-    public static OperationResult Of(CompareAndSetResponse response) =>
-        new CompareAndSetResult(response.Succeeded, response.Revision, response.Current is { } current ? Of(current) : null);
+    public static OperationResult FromWire(CompareAndSetResponse response) =>
+        new CompareAndSetResult(response.Succeeded, response.Revision, response.Current is { } current ? FromWire(current) : null);
 
     /// <summary>The answer to a read.</summary>
-    public static OperationResult Of(RangeResponse response) =>
-        new RangeResult(response.Revision, [.. response.Kvs.Select(Of)], response.More, response.Count);
+    public static OperationResult FromWire(RangeResponse response) =>
+        new RangeResult(response.Revision, [.. response.Kvs.Select(FromWire)], response.More, response.Count);
 
-    private static KeyValue Of(Paxos.Node.Protos.KeyValue pair) =>
+    private static KeyValue FromWire(Paxos.Node.Protos.KeyValue pair) =>
         new(pair.Key.Memory, pair.Value.Memory, pair.CreateRevision, pair.ModRevision, pair.Version);
 }

@@ -109,13 +109,13 @@ internal sealed class StoreClient : IDisposable
         var options = Options(cancellationToken);
         return operation switch
         {
-            AppendOperation append => StoreCalls.Of(await store.AppendAsync(
+            AppendOperation append => StoreCalls.FromWire(await store.AppendAsync(
                 new AppendRequest { Value = Wrap(append.Value) }, options)),
-            PutOperation put => StoreCalls.Of(await store.PutAsync(
+            PutOperation put => StoreCalls.FromWire(await store.PutAsync(
                 new PutRequest { Key = Wrap(put.Key), Value = Wrap(put.Value) }, options)),
-            DeleteRangeOperation delete => StoreCalls.Of(await store.DeleteRangeAsync(
+            DeleteRangeOperation delete => StoreCalls.FromWire(await store.DeleteRangeAsync(
                 new DeleteRangeRequest { Key = Wrap(delete.Key), RangeEnd = Wrap(delete.RangeEnd) }, options)),
-            CompareAndSetOperation compare => StoreCalls.Of(await store.CompareAndSetAsync(
+            CompareAndSetOperation compare => StoreCalls.FromWire(await store.CompareAndSetAsync(
                 new CompareAndSetRequest
                 {
                     Key = Wrap(compare.Key),
@@ -123,7 +123,7 @@ internal sealed class StoreClient : IDisposable
                     ExpectedModRevision = compare.ExpectedModRevision,
                 },
                 options)),
-            RangeOperation range => StoreCalls.Of(await store.RangeAsync(StoreCalls.RequestOf(range, isSerializable), options)),
+            RangeOperation range => StoreCalls.FromWire(await store.RangeAsync(StoreCalls.RequestOf(range, isSerializable), options)),
             _ => throw new UnreachableException($"No application of the tests asks for a {operation.GetType().Name}."),
         };
     }

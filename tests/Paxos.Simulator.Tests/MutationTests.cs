@@ -19,13 +19,13 @@ public sealed partial class MutationTests
         Assert.Equal(0, exitCode);
     }
 
-    // One seed is not enough for this one: nobody hands the office over in it.
+    // One seed is not enough for this one: no leadership is transferred in it.
     [Fact]
     public void A_planted_bug_that_survives_fails_the_gate()
     {
-        var (exitCode, output) = SimulatorProgram.Run("--mutations", "--mutation", "HandOverNeverEnds", "--mutation-seeds", "1");
+        var (exitCode, output) = SimulatorProgram.Run("--mutations", "--mutation", "LeadershipTransferNeverEnds", "--mutation-seeds", "1");
 
-        Assert.StartsWith("survived HandOverNeverEnds seeds=1", output, StringComparison.Ordinal);
+        Assert.StartsWith("survived LeadershipTransferNeverEnds seeds=1", output, StringComparison.Ordinal);
         Assert.EndsWith("0 passed, 1 failed", output, StringComparison.Ordinal);
         Assert.Equal(1, exitCode);
     }

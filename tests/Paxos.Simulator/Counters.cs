@@ -122,10 +122,10 @@ internal sealed class Counters
     /// <summary>Wrong hashes that a learner told.</summary>
     public long WrongHashes { get; set; }
 
-    /// <summary>Times a leader was asked to hand over.</summary>
-    public long HandOvers { get; set; }
+    /// <summary>Times a leader was asked to transfer its leadership.</summary>
+    public long LeadershipTransfers { get; set; }
 
-    /// <summary>Processes that stayed dead when everything else was mended.</summary>
+    /// <summary>Processes that stayed dead when everything else was healed.</summary>
     public long LeftDead { get; set; }
 
     /// <summary>Leaders that were cut off from every learner for good.</summary>

@@ -8,7 +8,7 @@ namespace Paxos.Simulator;
 internal static class Description
 {
     /// <summary>Describes <paramref name="detail"/>; lists are written out.</summary>
-    public static string Of(object? detail) => detail switch
+    public static string Format(object? detail) => detail switch
     {
         null => string.Empty,
         string text => text,

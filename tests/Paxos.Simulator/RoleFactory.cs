@@ -10,7 +10,7 @@ namespace Paxos.Simulator;
 /// <summary>Makes the role objects of a process; the only place that knows their constructors.</summary>
 internal static class RoleFactory
 {
-    /// <summary>The role's object for a new life.</summary>
+    /// <summary>The role's object for a new incarnation.</summary>
     public static BaseNode Make(Role role, NodeContext context, Prng random, bool carriesGossip) => role switch
     {
         Role.Proposer => new Proposer(context, random, carriesGossip),
@@ -20,7 +20,7 @@ internal static class RoleFactory
         _ => throw new UnreachableException($"No role {role}."),
     };
 
-    /// <summary>The process's gossip for a new life. Everybody is a seed, as in a deployment that lists its nodes.</summary>
+    /// <summary>The process's gossip for a new incarnation. Everybody is a seed, as in a deployment that lists its nodes.</summary>
     public static Membership MakeMembership(ProcessPlan plan, Topology topology, ulong bootNonce, Prng random)
     {
         var details = new MemberDetails(RoleSet.Of([.. plan.Roles]), "", "", "", "simulated", bootNonce);

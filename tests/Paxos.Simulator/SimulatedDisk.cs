@@ -63,7 +63,7 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
     /// <summary>Why the last start could not trust it; null when it could.</summary>
     public string? Quarantine { get; private set; }
 
-    /// <summary>Opens it for a new life.</summary>
+    /// <summary>Opens it for a new incarnation.</summary>
     /// <param name="snapshot">A learner's newest snapshot, which comes before what is in the journal.</param>
     /// <returns>What the role gets back, in order.</returns>
     /// <exception cref="DiskException">The disk fails: the process cannot start.</exception>

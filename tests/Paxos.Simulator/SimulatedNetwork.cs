@@ -37,13 +37,13 @@ internal sealed class SimulatedNetwork
     /// <summary>The name of a learner whose hashes are wrong, by its own word only; null for none.</summary>
     public string? Liar { get; set; }
 
-    /// <summary>Cuts or mends one direction between two processes.</summary>
+    /// <summary>Cuts or heals one direction between two processes.</summary>
     public void Cut(int from, int to, bool cut) => isCut[from, to] = cut;
 
-    /// <summary>Cuts a link in both directions until <see cref="Join"/>, whatever else is mended.</summary>
+    /// <summary>Cuts a link in both directions until <see cref="Join"/>, whatever else is healed.</summary>
     public void Sever(int left, int right) => isSevered[left, right] = isSevered[right, left] = true;
 
-    /// <summary>Mends what was severed.</summary>
+    /// <summary>Heals what was severed.</summary>
     public void Join() => Array.Clear(isSevered);
 
     /// <summary>Holds back what is sent on a link from now on, and lets all of it arrive together after a while.</summary>
@@ -65,8 +65,8 @@ internal sealed class SimulatedNetwork
     /// <param name="milliseconds">How long.</param>
     public void SplitGossip(ulong sides, long milliseconds) => (gossipSides, gossipSplitUntil) = (sides, world.Agenda.Now + milliseconds);
 
-    /// <summary>Mends everything.</summary>
-    public void Mend()
+    /// <summary>Heals everything.</summary>
+    public void Heal()
     {
         Array.Clear(isCut);
         Array.Clear(cloggedUntil);
@@ -96,8 +96,8 @@ internal sealed class SimulatedNetwork
         if (source == target)
         {
             // Between roles of one process there is no network, and nothing outlives the process.
-            var life = target.Life;
-            world.Agenda.After(0, () => DeliverWithin(parcel, target, life));
+            var incarnation = target.Incarnation;
+            world.Agenda.After(0, () => DeliverWithin(parcel, target, incarnation));
             return;
         }
 
@@ -178,9 +178,9 @@ internal sealed class SimulatedNetwork
         Deliver(parcel);
     }
 
-    private static void DeliverWithin(Parcel parcel, SimulatedProcess target, int life)
+    private static void DeliverWithin(Parcel parcel, SimulatedProcess target, int incarnation)
     {
-        if (target.Life == life)
+        if (target.Incarnation == incarnation)
         {
             target.Arrive(parcel.Envelope with { Message = MessageCodec.Decode(parcel.Bytes) });
         }

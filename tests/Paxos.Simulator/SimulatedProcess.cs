@@ -55,13 +55,13 @@ internal sealed class SimulatedProcess
     /// <summary>Whether it runs.</summary>
     public bool IsUp => roles.Count > 0;
 
-    /// <summary>Counts its starts; what belongs to an earlier life is dropped.</summary>
-    public int Life { get; private set; }
+    /// <summary>Counts its starts; what belongs to an earlier incarnation is dropped.</summary>
+    public int Incarnation { get; private set; }
 
-    /// <summary>The roles of this life; none while it is down.</summary>
+    /// <summary>The roles of this incarnation; none while it is down.</summary>
     public IReadOnlyList<SimulatedRole> Roles => roles;
 
-    /// <summary>Its gossip, in this life.</summary>
+    /// <summary>Its gossip, in this incarnation.</summary>
     public Membership? Membership { get; private set; }
 
     /// <summary>Milliseconds for which it still stands still.</summary>
@@ -79,14 +79,14 @@ internal sealed class SimulatedProcess
     /// <summary>The disk of a role that has one.</summary>
     public SimulatedDisk DiskOf(Role role) => disks[role];
 
-    /// <summary>The role of this life, or null while the process is down.</summary>
+    /// <summary>The role of this incarnation, or null while the process is down.</summary>
     public BaseNode? NodeOf(Role role) => roles.Find(host => host.Id.Role == role)?.Node;
 
-    /// <summary>Starts a new life on the disks as they are; it may die of them at once, and the world is told.</summary>
+    /// <summary>Starts a new incarnation on the disks as they are; if they make it crash at once, the world is notified.</summary>
     public void Start()
     {
         Invariant.Check(!IsUp, $"S2: {Name} runs already");
-        Life++;
+        Incarnation++;
         var random = new Prng(world.Random.NextBits());
         var bootNonce = random.NextBits() & 0xFFFF_FFFF_FFFF;
         bornAt = world.Agenda.Now;
@@ -124,7 +124,7 @@ internal sealed class SimulatedProcess
         }
 
         // A role knows what time it is before it hears anything.
-        Tick(Life);
+        Tick(Incarnation);
     }
 
     /// <summary>The process dies at once; with the power its disks lose what was not synced.</summary>
@@ -132,7 +132,7 @@ internal sealed class SimulatedProcess
     {
         Invariant.Check(IsUp, $"S3: {Name} does not run");
         world.Note(TraceKind.Crash, new NodeId(Name, default), default, [], null);
-        Life++;
+        Incarnation++;
         roles.Clear();
         Snapshots.Crash();
         foreach (var disk in disks.Values)
@@ -186,7 +186,7 @@ internal sealed class SimulatedProcess
         {
             foreach (var (role, disk) in disks)
             {
-                disk.Blocks.BeginLife();
+                disk.Blocks.BeginIncarnation();
                 PlanDeath(disk.Blocks);
                 recovered.Add(role, disk.Open(role == Role.Learner ? [.. Snapshots.Recover()] : []));
                 disk.Blocks.DieAfter(null);
@@ -197,7 +197,7 @@ internal sealed class SimulatedProcess
         catch (Exception failure) when (failure is ProcessDiedException or DiskException)
         {
             world.Note(TraceKind.Disk, new NodeId(Name, default), default, [], failure.Message);
-            Life++;
+            Incarnation++;
             foreach (var disk in disks.Values)
             {
                 disk.Blocks.DieAfter(null);
@@ -227,20 +227,20 @@ internal sealed class SimulatedProcess
         }
 
         isStepPlanned = true;
-        var life = Life;
-        world.Agenda.After(PauseLeft + ((Slowness - 1) * 20) + world.Faults.DrawStepMilliseconds(world.Random), () => Step(life));
+        var incarnation = Incarnation;
+        world.Agenda.After(PauseLeft + ((Slowness - 1) * 20) + world.Faults.DrawStepMilliseconds(world.Random), () => Step(incarnation));
     }
 
-    private void Step(int life)
+    private void Step(int incarnation)
     {
-        if (life != Life)
+        if (incarnation != Incarnation)
         {
             return;
         }
 
         if (PauseLeft > 0)
         {
-            world.Agenda.After(PauseLeft, () => Step(life));
+            world.Agenda.After(PauseLeft, () => Step(incarnation));
             return;
         }
 
@@ -253,13 +253,13 @@ internal sealed class SimulatedProcess
 
     private void PlanTick(long delay)
     {
-        var life = Life;
-        world.Agenda.After(delay, () => Tick(life));
+        var incarnation = Incarnation;
+        world.Agenda.After(delay, () => Tick(incarnation));
     }
 
-    private void Tick(int life)
+    private void Tick(int incarnation)
     {
-        if (life != Life)
+        if (incarnation != Incarnation)
         {
             return;
         }

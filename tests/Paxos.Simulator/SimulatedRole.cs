@@ -4,7 +4,7 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Simulator;
 
 /// <summary>
-/// The host of one role in one life of its process: drains its inbox into it, takes its effects, and does them in their order.
+/// The host of one role in one incarnation of its process: drains its inbox into it, takes its effects, and does them in their order.
 /// It is what the node's shell is in production.
 /// </summary>
 internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? disk)

@@ -116,11 +116,11 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
     private void Seal(SealSnapshotFile seal, File sealing)
     {
         sealing.Manifest = seal.Manifest;
-        var life = world.Find(owner.Name)!.Life;
+        var incarnation = world.Find(owner.Name)!.Incarnation;
         var slow = world.Random.Chance(world.Faults.SlowSnapshotDisk) ? world.Random.Next(100, 2_000) : 0;
         world.Agenda.After(world.Faults.DrawSyncMilliseconds(world.Random) + slow, () =>
         {
-            if (world.Find(owner.Name)!.Life == life)
+            if (world.Find(owner.Name)!.Incarnation == incarnation)
             {
                 MakeDurable(sealing);
                 begun = begun == sealing ? null : begun;
@@ -148,10 +148,10 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
     private void TellAfter(long milliseconds, Message message)
     {
         var process = world.Find(owner.Name)!;
-        var life = process.Life;
+        var incarnation = process.Incarnation;
         world.Agenda.After(milliseconds, () =>
         {
-            if (process.Life == life)
+            if (process.Incarnation == incarnation)
             {
                 process.Tell(Role.Learner, message);
             }

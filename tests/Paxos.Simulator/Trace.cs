@@ -59,7 +59,7 @@ internal sealed class Trace : IDisposable
 
         var target = other.Name is { Length: > 0 } ? $" -> {other}" : string.Empty;
         var line = string.Create(
-            CultureInfo.InvariantCulture, $"{time,7} {what,-9} {subject}{target} {Description.Of(detail)}");
+            CultureInfo.InvariantCulture, $"{time,7} {what,-9} {subject}{target} {Description.Format(detail)}");
         tail.Enqueue(line);
         if (tail.Count > tailMax)
         {

@@ -30,7 +30,7 @@ internal enum TraceKind : byte
     /// <summary>A role reported a fact.</summary>
     Event = 9,
 
-    /// <summary>The network was cut or mended.</summary>
+    /// <summary>The network was cut or healed.</summary>
     Network = 10,
 
     /// <summary>A disk was damaged, replaced or filled.</summary>

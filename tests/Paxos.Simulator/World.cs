@@ -181,10 +181,10 @@ internal sealed class World
     public void LoseLink(SimulatedProcess process, string peer, long delay)
     {
         Counters.LinksLost++;
-        var life = process.Life;
+        var incarnation = process.Incarnation;
         Agenda.After(delay, () =>
         {
-            if (process.Life != life)
+            if (process.Incarnation != incarnation)
             {
                 return;
             }

@@ -30,7 +30,7 @@ internal sealed record Curve(string Name, IReadOnlyList<EtcdWorkload> Workloads,
         new("keys", Both, [10_000, 100_000, 1_000_000], count => new Setup { Keys = count }),
         new("watchers", [EtcdWorkload.Put], [0, 100, 1_000, 10_000], count => new Setup { Watchers = count })
         {
-            Beside = ("told /s", point => point.ToldPerSecond),
+            Beside = ("told /s", point => point.EventsPerSecond),
         },
 
         // With one client node only the number of connections changes.

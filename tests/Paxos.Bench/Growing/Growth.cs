@@ -40,7 +40,7 @@ internal sealed class Growth(IReadOnlyList<Curve> curves, int rounds, int second
         var points = new List<Point>();
         foreach (var workload in curve.Workloads)
         {
-            var (samples, start, toldBefore) = (new List<Sample>(), Stopwatch.GetTimestamp(), watchers.Told);
+            var (samples, start, receivedBefore) = (new List<Sample>(), Stopwatch.GetTimestamp(), watchers.Received);
             for (var round = 0; round < rounds; round++)
             {
                 var sample = await Sampling.RunAsync(system, load, new Run(workload, setup.Workers), seconds, cancellationToken);
@@ -51,8 +51,8 @@ internal sealed class Growth(IReadOnlyList<Curve> curves, int rounds, int second
                 }
             }
 
-            var told = (watchers.Told - toldBefore) / Stopwatch.GetElapsedTime(start).TotalSeconds;
-            points.Add(new Point(curve.Name, step, workload.ToString().ToLowerInvariant(), told, samples));
+            var received = (watchers.Received - receivedBefore) / Stopwatch.GetElapsedTime(start).TotalSeconds;
+            points.Add(new Point(curve.Name, step, workload.ToString().ToLowerInvariant(), received, samples));
             await progress.WriteLineAsync($"{curve.Name}, {curve.Label(step)}, {points[^1].Workload}: {points[^1].Median}");
         }
 

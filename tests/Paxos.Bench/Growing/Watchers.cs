@@ -16,13 +16,13 @@ internal sealed class Watchers : IAsyncDisposable
     private readonly List<EndpointChannel> channels = [];
     private readonly List<Task> readers = [];
     private int awaited;
-    private long told;
+    private long received;
     private long lost;
 
     private Watchers(int count) => awaited = count;
 
-    /// <summary>Changes that they were told of until now.</summary>
-    public long Told => Volatile.Read(ref told);
+    /// <summary>Changes that they were received of until now.</summary>
+    public long Received => Volatile.Read(ref received);
 
     /// <summary>Starts them, and returns when all watch.</summary>
     /// <param name="endpoints">Where to, in turn.</param>
@@ -73,7 +73,7 @@ internal sealed class Watchers : IAsyncDisposable
             while (await stream.ResponseStream.MoveNext())
             {
                 var answer = stream.ResponseStream.Current;
-                Interlocked.Add(ref told, answer.Events.Count);
+                Interlocked.Add(ref received, answer.Events.Count);
                 if (answer.Canceled)
                 {
                     watches--;

@@ -13,7 +13,7 @@ namespace Paxos.Bench.Rounds;
 /// <param name="progress">Reports progress.</param>
 internal sealed class Failover(int kills, TextWriter progress)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan AttemptTime = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
@@ -36,11 +36,11 @@ internal sealed class Failover(int kills, TextWriter progress)
     private static async Task<TimeSpan> UntilWrittenAsync(IReadOnlyList<Endpoint> endpoints)
     {
         var clock = Stopwatch.StartNew();
-        using var written = new CancellationTokenSource(Patience);
+        using var written = new CancellationTokenSource(Timeout);
         await Task.WhenAny(endpoints.Select(endpoint => WriteAsync(endpoint, written.Token)));
         var wait = clock.Elapsed;
         await written.CancelAsync();
-        return wait < Patience ? wait : throw new TimeoutException($"No write was answered within {Patience.TotalSeconds} s.");
+        return wait < Timeout ? wait : throw new TimeoutException($"No write was answered within {Timeout.TotalSeconds} s.");
     }
 
     private static async Task WriteAsync(Endpoint endpoint, CancellationToken cancellationToken)

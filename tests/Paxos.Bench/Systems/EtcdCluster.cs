@@ -12,7 +12,7 @@ namespace Paxos.Bench.Systems;
 internal sealed class EtcdCluster : ISystem
 {
     private const int Members = 3;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly string folder = SystemStart.NewFolder();
@@ -91,7 +91,7 @@ internal sealed class EtcdCluster : ISystem
     {
         for (var member = 0; member < Members; member++)
         {
-            using var channel = new EndpointChannel(At(clientPorts[member]), Patience);
+            using var channel = new EndpointChannel(At(clientPorts[member]), Timeout);
             var status = await channel.Etcd.Maintenance.StatusAsync(new StatusRequest());
             if (status.Header.MemberId == status.Leader)
             {
@@ -107,12 +107,12 @@ internal sealed class EtcdCluster : ISystem
         var clock = Stopwatch.StartNew();
         foreach (var port in clientPorts)
         {
-            using var channel = new EndpointChannel(At(port), Patience);
+            using var channel = new EndpointChannel(At(port), Timeout);
             while (!await AnswersAsync(channel))
             {
-                if (clock.Elapsed > Patience)
+                if (clock.Elapsed > Timeout)
                 {
-                    throw new TimeoutException($"etcd does not answer on port {port} within {Patience.TotalSeconds} s.");
+                    throw new TimeoutException($"etcd does not answer on port {port} within {Timeout.TotalSeconds} s.");
                 }
 
                 await Task.Delay(LookInterval);

@@ -5,7 +5,7 @@ namespace Paxos.Chaos.Machine;
 
 internal static class Shell
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Runs a command that must succeed.</summary>
     /// <exception cref="InvalidOperationException">It failed; the message has its output.</exception>
@@ -33,7 +33,7 @@ internal static class Shell
             using var process = Process.Start(start)!;
             process.StandardInput.Close();
             var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-            using var limit = new CancellationTokenSource(Patience);
+            using var limit = new CancellationTokenSource(Timeout);
             try
             {
                 await process.WaitForExitAsync(limit.Token);
@@ -41,7 +41,7 @@ internal static class Shell
             catch (OperationCanceledException)
             {
                 process.Kill();
-                return (124, $"has not ended within {Patience.TotalSeconds} s");
+                return (124, $"has not ended within {Timeout.TotalSeconds} s");
             }
 
             return (process.ExitCode, (await output + await error).Trim());

@@ -23,7 +23,7 @@ internal sealed class ReadBack(CallRecorder recorder, StoreClient client)
     /// <exception cref="InvalidOperationException">A read gets no response.</exception>
     public async Task RunAsync()
     {
-        var claimed = recorder.Calls.Select(ToldRevisions.Of).OfType<Placed>()
+        var claimed = recorder.Calls.Select(ReportedRevisions.Place).OfType<Placed>()
             .Where(place => place.IsMaker).Select(place => place.Revision).ToHashSet();
         var last = await ReadAsync(Applications.AllKeys);
         RangeOperation? next = StoreCalls.AllValues;

@@ -6,7 +6,7 @@ namespace Paxos.Etcd.Tests.Clients;
 /// <summary>etcdctl's own measurement of a cluster: a minute of writes.</summary>
 public sealed class CheckPerfTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
 
     // Its result depends on the machine. The test only requires that there is one, which there is not if writes fail.
     [LongFact]
@@ -16,7 +16,7 @@ public sealed class CheckPerfTests
         string[] arguments = ["--endpoints", string.Join(',', server.Endpoints), "check", "perf"];
         using var check = Process.Start(new ProcessStartInfo(EtcdPrograms.Client, arguments) { RedirectStandardOutput = true })!;
 
-        var output = await check.StandardOutput.ReadToEndAsync().WaitAsync(Patience);
+        var output = await check.StandardOutput.ReadToEndAsync().WaitAsync(Timeout);
 
         Assert.Matches("Throughput is [0-9]+ writes/s\n", output);
         Assert.Matches("Slowest request took ", output);

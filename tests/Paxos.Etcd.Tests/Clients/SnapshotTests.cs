@@ -26,8 +26,8 @@ public sealed class SnapshotTests : IDisposable
 
         Assert.Equal("Restored 2 keys and 1 leases of revision 3\n", restored);
         Assert.Equal("leased\nvalue\nplain\nvalue\n", await SucceedAsync(second, "get", "", "--prefix"));
-        var life = await SucceedAsync(second, "lease", "timetolive", lease, "--keys");
-        Assert.EndsWith("attached keys([leased])\n", life, StringComparison.Ordinal);
+        var timeToLive = await SucceedAsync(second, "lease", "timetolive", lease, "--keys");
+        Assert.EndsWith("attached keys([leased])\n", timeToLive, StringComparison.Ordinal);
     }
 
     [Fact]

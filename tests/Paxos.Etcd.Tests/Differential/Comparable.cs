@@ -7,7 +7,7 @@ namespace Paxos.Etcd.Tests.Differential;
 internal static class Comparable
 {
     /// <summary>The answer to compare.</summary>
-    public static Answer Of(IMessage response)
+    public static Answer ToAnswer(IMessage response)
     {
         var header = (ResponseHeader?)response.Descriptor.FindFieldByName("header").Accessor.GetValue(response);
         var revision = header?.Revision ?? 0;
@@ -25,7 +25,7 @@ internal static class Comparable
                 break;
         }
 
-        return new Answer(MessageText.Of(response), IsError: false, revision);
+        return new Answer(MessageText.Format(response), IsError: false, revision);
     }
 
     /// <summary>Takes the ids out of a header.</summary>

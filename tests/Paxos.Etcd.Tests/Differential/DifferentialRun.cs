@@ -3,11 +3,11 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Etcd.Tests.Differential;
 
-/// <summary>Asks two servers the same, one request after another, and compares what they say.</summary>
+/// <summary>Sends two servers the same requests, one after another, and compares their responses.</summary>
 /// <param name="seed">Decides every request, together with the reference's responses.</param>
 /// <param name="reference">The server whose responses are right.</param>
 /// <param name="subject">The server under test.</param>
-internal sealed class DifferentialRun(int seed, EtcdConnection reference, IAsked subject)
+internal sealed class DifferentialRun(int seed, EtcdConnection reference, IEtcdEndpoint subject)
 {
     // The first one or two are enough to find the cause. After a wrong write, many others follow from it.
     private const int DifferencesMax = 5;
@@ -29,7 +29,7 @@ internal sealed class DifferentialRun(int seed, EtcdConnection reference, IAsked
         ? string.Empty
         : $"Seed {seed}, {Tally}\n{string.Join("\n", differences)}";
 
-    /// <summary>Asks at least so many requests, or until there are enough differences.</summary>
+    /// <summary>Sends at least this many requests, or stops when there are enough differences.</summary>
     /// <param name="requests">How many.</param>
     /// <param name="referenceEndpoint">Where the reference's history is read.</param>
     /// <param name="watches">The streams for watches at both; null where there are to be none.</param>
@@ -47,7 +47,7 @@ internal sealed class DifferentialRun(int seed, EtcdConnection reference, IAsked
                 var request = draw();
                 if (request is not WatchCreateRequest watch)
                 {
-                    await AskAsync(request);
+                    await SendAsync(request);
                 }
                 else if (actual is not null)
                 {
@@ -67,15 +67,15 @@ internal sealed class DifferentialRun(int seed, EtcdConnection reference, IAsked
             // Not earlier: a watch that has not caught up yet may or may not see revisions that are being compacted.
             for (var count = 0; count < CompactionsOfRound && differences.Count < DifferencesMax; count++)
             {
-                await AskAsync(generator.Compaction());
+                await SendAsync(generator.Compaction());
             }
         }
     }
 
     /// <summary>Puts one request to both.</summary>
-    public async Task AskAsync(IMessage request)
+    public async Task SendAsync(IMessage request)
     {
-        var answers = await Task.WhenAll(reference.AskAsync(request), subject.AskAsync(request));
+        var answers = await Task.WhenAll(reference.SendAsync(request), subject.SendAsync(request));
         var before = world.Revision;
         world.Learn(request, answers[0]);
 
@@ -89,7 +89,7 @@ internal sealed class DifferentialRun(int seed, EtcdConnection reference, IAsked
         Compare(request, answers[0].Text, answers[1].Text, answers[0].IsError);
         if (world.Revision > before || request is CompactionRequest)
         {
-            Keep($"  {MessageText.Of(request)}\n    {answers[0].Text}");
+            Keep($"  {MessageText.Format(request)}\n    {answers[0].Text}");
         }
     }
 
@@ -101,7 +101,7 @@ internal sealed class DifferentialRun(int seed, EtcdConnection reference, IAsked
 
     private async Task FinishAsync(WatchPair pair, int events, WatchStream expected, WatchStream actual)
     {
-        await Task.WhenAll(expected.UntilToldAsync(pair.Expected, events), actual.UntilToldAsync(pair.Actual, events));
+        await Task.WhenAll(expected.WaitForEventsAsync(pair.Expected, events), actual.WaitForEventsAsync(pair.Actual, events));
         await Task.WhenAll(expected.CancelAsync(pair.Expected), actual.CancelAsync(pair.Actual));
         Compare(pair.Request, pair.Expected.Text, pair.Actual.Text, pair.Expected.IsRefused);
     }
@@ -112,7 +112,7 @@ internal sealed class DifferentialRun(int seed, EtcdConnection reference, IAsked
         if (expected != actual)
         {
             differences.Add($"""
-                Request {Tally.Requests}: {MessageText.Of(request)}
+                Request {Tally.Requests}: {MessageText.Format(request)}
                   etcd: {expected}
                   here: {actual}
                 after, among others,

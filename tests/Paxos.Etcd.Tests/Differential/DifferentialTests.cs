@@ -55,11 +55,11 @@ public sealed class DifferentialTests(ITestOutputHelper output)
     }
 
     /// <summary>A server that never says that a limit left something out.</summary>
-    private sealed class Liar(IAsked honest) : IAsked
+    private sealed class Liar(IEtcdEndpoint honest) : IEtcdEndpoint
     {
-        public async Task<Answer> AskAsync(IMessage request)
+        public async Task<Answer> SendAsync(IMessage request)
         {
-            var answer = await honest.AskAsync(request);
+            var answer = await honest.SendAsync(request);
             return answer with { Text = answer.Text.Replace(" more=True", "", StringComparison.Ordinal) };
         }
     }

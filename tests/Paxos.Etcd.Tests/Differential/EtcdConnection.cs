@@ -6,9 +6,9 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Etcd.Tests.Differential;
 
 /// <summary>One connection to a server, through our own generated client.</summary>
-internal sealed class EtcdConnection : IAsked, IDisposable
+internal sealed class EtcdConnection : IEtcdEndpoint, IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     private readonly GrpcChannel channel;
     private readonly KV.KVClient keys;
@@ -26,14 +26,14 @@ internal sealed class EtcdConnection : IAsked, IDisposable
         leases = new Lease.LeaseClient(channel);
     }
 
-    private static CallOptions Limit => new(deadline: DateTime.UtcNow + Patience);
+    private static CallOptions Limit => new(deadline: DateTime.UtcNow + Timeout);
 
     /// <inheritdoc/>
-    public async Task<Answer> AskAsync(IMessage request)
+    public async Task<Answer> SendAsync(IMessage request)
     {
         try
         {
-            return Comparable.Of(await CallAsync(request));
+            return Comparable.ToAnswer(await CallAsync(request));
         }
         catch (RpcException exception)
         {
@@ -70,7 +70,7 @@ internal sealed class EtcdConnection : IAsked, IDisposable
     {
         renewals ??= leases.LeaseKeepAlive();
         await renewals.RequestStream.WriteAsync(renewal);
-        return await renewals.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Patience)
+        return await renewals.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Timeout)
             ? renewals.ResponseStream.Current
             : throw new InvalidOperationException("The server ended the stream of renewals.");
     }

@@ -8,7 +8,7 @@ namespace Paxos.Etcd.Tests.Differential;
 /// <summary>All that ever changed, as the reference tells it: by it is known how many events any watch must be told.</summary>
 internal sealed class History : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly ByteString AllKeys = ByteString.CopyFrom(0);
 
     private readonly GrpcChannel channel;
@@ -27,7 +27,7 @@ internal sealed class History : IDisposable
         var history = new History(endpoint);
         var everything = new WatchCreateRequest { Key = AllKeys, RangeEnd = AllKeys };
         await history.call.RequestStream.WriteAsync(new WatchRequest { CreateRequest = everything });
-        await history.call.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Patience);
+        await history.call.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Timeout);
         return history;
     }
 
@@ -36,7 +36,7 @@ internal sealed class History : IDisposable
     {
         while (revision > 1 && (events.Count == 0 || events[^1].Kv.ModRevision < revision))
         {
-            await call.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Patience);
+            await call.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Timeout);
             events.AddRange(call.ResponseStream.Current.Events);
         }
     }

@@ -10,7 +10,7 @@ namespace Paxos.Etcd.Tests.Differential;
 internal static class MessageText
 {
     /// <summary>The line.</summary>
-    public static string Of(IMessage message) => $"{message.Descriptor.Name}{Fields(message)}";
+    public static string Format(IMessage message) => $"{message.Descriptor.Name}{Fields(message)}";
 
     private static string Fields(IMessage message) =>
         $"({string.Join(' ', message.Descriptor.Fields.InDeclarationOrder().Select(field => FieldOf(message, field)).OfType<string>())})";

@@ -36,7 +36,7 @@ public sealed class NamedCaseTests
 
         foreach (var request in requests)
         {
-            await run.AskAsync(request);
+            await run.SendAsync(request);
         }
 
         Assert.True(run.Differences.Length == 0, run.Differences);
@@ -49,11 +49,11 @@ public sealed class NamedCaseTests
     {
         await using var server = await Subject.StartAsync();
         using var connection = new EtcdConnection(server.Endpoint);
-        await AskAllAsync(connection, Put("a", "1"), Put("a", "2"), Put("a", "3"), new CompactionRequest { Revision = 4 });
+        await SendAllAsync(connection, Put("a", "1"), Put("a", "2"), Put("a", "3"), new CompactionRequest { Revision = 4 });
         using var watches = connection.OpenWatches();
 
         var log = await watches.CreateAsync(new WatchCreateRequest { Key = Text("a"), StartRevision = 2 });
-        await watches.UntilToldAsync(log, events: 1);
+        await watches.WaitForEventsAsync(log, events: 1);
 
         Assert.EndsWith("WatchResponse(canceled=True compact_revision=4)", log.Text, StringComparison.Ordinal);
     }
@@ -64,11 +64,11 @@ public sealed class NamedCaseTests
     {
         await using var server = await PaxosServer.StartAsync();
         using var connection = new EtcdConnection(server.Endpoint);
-        await AskAllAsync(connection, Put("a", "1"), new DeleteRangeRequest { Key = Text("a") }, new CompactionRequest { Revision = 3 });
+        await SendAllAsync(connection, Put("a", "1"), new DeleteRangeRequest { Key = Text("a") }, new CompactionRequest { Revision = 3 });
         using var watches = connection.OpenWatches();
 
         var log = await watches.CreateAsync(new WatchCreateRequest { Key = Text("a"), StartRevision = 3 });
-        await watches.UntilToldAsync(log, events: 1);
+        await watches.WaitForEventsAsync(log, events: 1);
 
         Assert.EndsWith("Event(type=Delete kv=(key='a' mod_revision=3))", log.Text, StringComparison.Ordinal);
     }
@@ -79,9 +79,9 @@ public sealed class NamedCaseTests
     {
         await using var server = await PaxosServer.StartAsync();
         using var connection = new EtcdConnection(server.Endpoint);
-        await AskAllAsync(connection, Put("c", "1"), Put("b", "2"), Put("a", "3"));
+        await SendAllAsync(connection, Put("c", "1"), Put("b", "2"), Put("a", "3"));
 
-        var answer = await connection.AskAsync(new RangeRequest
+        var answer = await connection.SendAsync(new RangeRequest
         {
             Key = Text("a"),
             RangeEnd = FromKeyOn,
@@ -100,18 +100,18 @@ public sealed class NamedCaseTests
         await using var server = await PaxosServer.StartAsync();
         using var connection = new EtcdConnection(server.Endpoint);
 
-        var answer = await connection.AskAsync(Transaction(
+        var answer = await connection.SendAsync(Transaction(
             new RequestOp { RequestPut = Put("b", "1") },
             new RequestOp { RequestDeleteRange = new DeleteRangeRequest { Key = Text("a"), RangeEnd = FromKeyOn } }));
 
         Assert.Equal("InvalidArgument: etcdserver: duplicate key given in txn request", answer.Text);
     }
 
-    private static async Task AskAllAsync(EtcdConnection connection, params IMessage[] requests)
+    private static async Task SendAllAsync(EtcdConnection connection, params IMessage[] requests)
     {
         foreach (var request in requests)
         {
-            var answer = await connection.AskAsync(request);
+            var answer = await connection.SendAsync(request);
             Assert.False(answer.IsError, answer.Text);
         }
     }

@@ -27,7 +27,7 @@ internal sealed class RequestGenerator(Random random, World world)
         (Func<IMessage> Draw, int Count)[] shares =
         [
             (Range, 18), (Put, 17), (DeleteRange, 7), (Transaction, 16), (Watch, 6),
-            (Grant, 6), (Revoke, 6), (KeepAlive, 6), (AskLease, 6), (Leases, 6),
+            (Grant, 6), (Revoke, 6), (KeepAlive, 6), (LeaseTimeToLive, 6), (Leases, 6),
         ];
         var round = shares.SelectMany(share => Enumerable.Repeat(share.Draw, share.Count)).ToArray();
         random.Shuffle(round);
@@ -121,7 +121,7 @@ internal sealed class RequestGenerator(Random random, World world)
 
     private LeaseKeepAliveRequest KeepAlive() => new() { ID = SomeLease() };
 
-    private LeaseTimeToLiveRequest AskLease() => new() { ID = SomeLease(), Keys = Chance(60) };
+    private LeaseTimeToLiveRequest LeaseTimeToLive() => new() { ID = SomeLease(), Keys = Chance(60) };
 
     private LeaseLeasesRequest Leases() => new();
 

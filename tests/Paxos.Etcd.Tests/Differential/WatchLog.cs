@@ -40,7 +40,7 @@ internal sealed class WatchLog
         }
 
         Events += response.Events.Count;
-        lines.AddRange(response.Events.Select(MessageText.Of));
+        lines.AddRange(response.Events.Select(MessageText.Format));
         lastRevision = response.Events.Count > 0 ? response.Events[^1].Kv.ModRevision : lastRevision;
         IsEnded |= response.Canceled;
         IsRefused |= response.CompactRevision != 0;
@@ -48,7 +48,7 @@ internal sealed class WatchLog
         response.Header = null;
         if (response.Created || response.Canceled)
         {
-            lines.Add(MessageText.Of(response));
+            lines.Add(MessageText.Format(response));
         }
     }
 }

@@ -7,7 +7,7 @@ namespace Paxos.Etcd.Tests.Differential;
 /// <param name="call">The stream.</param>
 internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchResponse> call) : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     private readonly Dictionary<long, WatchLog> logs = [];
 
@@ -33,7 +33,7 @@ internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchRe
 
     /// <summary>Waits until a watch was told so many events, or was ended by the server.</summary>
     /// <returns>Whether it was.</returns>
-    public async Task<bool> UntilToldAsync(WatchLog log, int events)
+    public async Task<bool> WaitForEventsAsync(WatchLog log, int events)
     {
         try
         {
@@ -57,7 +57,7 @@ internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchRe
         {
             await call.RequestStream.WriteAsync(
                 new WatchRequest { CancelRequest = new WatchCancelRequest { WatchId = log.Id } });
-            await UntilToldAsync(log, int.MaxValue);
+            await WaitForEventsAsync(log, int.MaxValue);
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchRe
     private async Task<WatchResponse> NextAsync()
     {
         reading ??= call.ResponseStream.MoveNext(CancellationToken.None);
-        if (!await reading.WaitAsync(Patience))
+        if (!await reading.WaitAsync(Timeout))
         {
             throw new InvalidOperationException("The server ended the stream of watches.");
         }

@@ -10,7 +10,7 @@ internal sealed class EtcdServer : IServer
     public const string Name = "node1";
 
     private const int LogLines = 12;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly string folder;
@@ -47,7 +47,7 @@ internal sealed class EtcdServer : IServer
         var clock = Stopwatch.StartNew();
         while (!await server.ListensAsync())
         {
-            if (server.process.HasExited || clock.Elapsed > Patience)
+            if (server.process.HasExited || clock.Elapsed > Timeout)
             {
                 var evidence = await server.EvidenceAsync();
                 await server.DisposeAsync();

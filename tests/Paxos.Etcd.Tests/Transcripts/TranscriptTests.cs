@@ -75,7 +75,7 @@ public sealed partial class TranscriptTests
             Transcript.RunAsync(script, subject.Program, subject.Endpoint));
 
         var (expected, actual) = (comparable(transcripts[0]), comparable(transcripts[1]));
-        Assert.True(expected == actual, Difference.Of(expected, actual));
+        Assert.True(expected == actual, Difference.Describe(expected, actual));
     }
 
     // Each program has its own messages for a wrong command. The server's message and the exit code must be the same.

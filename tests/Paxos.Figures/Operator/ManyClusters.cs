@@ -29,7 +29,7 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
     private const string HeapMax = "0x3333333";
     private const double MebibytesGoal = 100;
     private const string Space = "default";
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(10);
 
     // The first passes after the last cluster became ready are no idle ones.
@@ -110,7 +110,7 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
         {
             var text = string.Create(CultureInfo.InvariantCulture, $"{clock.Elapsed.TotalSeconds:0} s: {reached} of {wanted} {what}.");
             progress.WriteLine(text);
-            if (clock.Elapsed > Patience || process.HasExited)
+            if (clock.Elapsed > Timeout || process.HasExited)
             {
                 throw new TimeoutException(text);
             }

@@ -36,7 +36,7 @@ internal sealed class DecidedOrder
         }
 
         var reads = calls.Where(call => call is { IsAnswered: true, IsWrite: false });
-        var replay = new Replay(reads.Select(ToldRevisions.Of).OfType<Placed>()
+        var replay = new Replay(reads.Select(ReportedRevisions.Place).OfType<Placed>()
             .ToLookup(place => place.Revision, place => place.Call));
         var wrong = replay.CheckObservers();
         foreach (var call in decided)
@@ -60,7 +60,7 @@ internal sealed class DecidedOrder
 
         wrong ??= replay.Pass(decidedUntil, lease => PlaceEnd(lease, replay.Store.Revision));
         wrong ??= reads
-            .Where(call => ToldRevisions.Of(call)?.Revision is { } told
+            .Where(call => ReportedRevisions.Place(call)?.Revision is { } told
                 && (told > replay.Store.Revision || told < ModelStore.FirstRevision))
             .Select(call => $"{call} is from a revision that never was; the last one is {replay.Store.Revision}")
             .FirstOrDefault();

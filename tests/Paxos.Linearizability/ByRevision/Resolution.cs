@@ -35,14 +35,14 @@ internal sealed class Resolution
         pending = new UnansweredWrites(calls, Outcome.Unknown);
         refused = new UnansweredWrites(calls, Outcome.Refused);
         evidence = new Evidence(calls);
-        var told = calls.Select(ToldRevisions.Of).OfType<Placed>().ToArray();
+        var told = calls.Select(ReportedRevisions.Place).OfType<Placed>().ToArray();
         replay = new Replay(told.Where(place => !place.IsMaker).ToLookup(place => place.Revision, place => place.Call));
         foreach (var maker in told.Where(place => place.IsMaker))
         {
             Claim(maker);
         }
 
-        foreach (var keyValue in calls.SelectMany(ToldRevisions.Shown))
+        foreach (var keyValue in calls.SelectMany(ReportedRevisions.Shown))
         {
             shown.TryAdd(keyValue.ModRevision, keyValue);
         }
@@ -66,7 +66,7 @@ internal sealed class Resolution
             return claimedTwice;
         }
 
-        if (calls.FirstOrDefault(call => ToldRevisions.Of(call) is { Revision: < ModelStore.FirstRevision }) is { } impossible)
+        if (calls.FirstOrDefault(call => ReportedRevisions.Place(call) is { Revision: < ModelStore.FirstRevision }) is { } impossible)
         {
             return Verdict.Violation(Rule.Answers, $"{impossible} has a revision below {ModelStore.FirstRevision}");
         }

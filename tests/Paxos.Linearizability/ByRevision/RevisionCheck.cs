@@ -36,7 +36,7 @@ internal static class RevisionCheck
             return Verdict.Violation(Rule.Answers, $"{foreign} has an answer that the model never gives");
         }
 
-        var placed = calls.Where(call => decided is null || !call.IsWrite).Select(ToldRevisions.Of).OfType<Placed>().ToList();
+        var placed = calls.Where(call => decided is null || !call.IsWrite).Select(ReportedRevisions.Place).OfType<Placed>().ToList();
         if (decided is not null)
         {
             var order = new DecidedOrder(calls, decided, decidedUntil);

@@ -41,7 +41,7 @@ internal sealed partial class ModelStore
         var expected = Happened(asked, told.Next).ToArray();
         for (var index = 0; index < Math.Max(expected.Length, told.Changes.Count); index++)
         {
-            if (index == expected.Length || index == told.Changes.Count || !IsTold(expected[index], told.Changes[index], asked))
+            if (index == expected.Length || index == told.Changes.Count || !Matches(expected[index], told.Changes[index], asked))
             {
                 return index == expected.Length
                     ? $"there should be no change {index + 1}"
@@ -52,7 +52,7 @@ internal sealed partial class ModelStore
         return null;
     }
 
-    private static bool IsTold(Change expected, Change told, ChangesOperation asked) =>
+    private static bool Matches(Change expected, Change told, ChangesOperation asked) =>
         AreSame(expected.Current, told.Current)
         && (asked.ReturnsPrevious ? AreSame(expected.Previous, told.Previous) || MayLack(told, asked) : told.Previous is null);
 

@@ -141,19 +141,19 @@ public sealed class DiskErrorTests
             faulty.IsAbout = _ => writes++ / 2 >= failing; // Asked twice for each write.
             faulty.Fault = ("pwrite", Errno.ENOSPC);
             Assert.Throws<DiskException>(() => file.Write(SuperblockFileTests.Sample(2)));
-            Assert.InRange(BootCountOf(disk.AfterKill()), 1UL, 2UL);
+            Assert.InRange(ReadOpenCount(disk.AfterKill()), 1UL, 2UL);
 
             faulty.Fault = null;
             disk.BeforeChange = (_, _) => Assert.InRange(
-                BootCountOf(disk.AfterPowerLoss(block => block % 2 * Blocks.Size, 0)), 1UL, 3UL);
+                ReadOpenCount(disk.AfterPowerLoss(block => block % 2 * Blocks.Size, 0)), 1UL, 3UL);
             file.Write(SuperblockFileTests.Sample(3));
 
             disk.BeforeChange = null;
-            Assert.Equal(3UL, BootCountOf(disk.AfterKill()));
+            Assert.Equal(3UL, ReadOpenCount(disk.AfterKill()));
         }
     }
 
-    private static ulong BootCountOf(CrashableDisk disk) =>
+    private static ulong ReadOpenCount(CrashableDisk disk) =>
         Assert.IsType<SuperblockReadResult.Found>(new SuperblockFile(disk).Read()).Superblock.OpenCount;
 
     /// <summary>What a journal's thread does: groups, seals, a trim now and then, and steps of preparation.</summary>

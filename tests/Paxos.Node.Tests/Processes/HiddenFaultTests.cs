@@ -55,7 +55,7 @@ public sealed class HiddenFaultTests(TenNodes ten)
     [Fact]
     public async Task Neither_a_lease_that_is_renewed_nor_a_lock_ends_with_the_leader()
     {
-        const long lifeSeconds = 2;
+        const long timeToLiveSeconds = 2;
 
         // Of its own: a lock deletes its keys, and the audits of the shared cluster could not explain those revisions.
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(2, 3, 1, 1));
@@ -65,18 +65,18 @@ public sealed class HiddenFaultTests(TenNodes ten)
         var leases = new Lease.LeaseClient(channel);
         var locks = new Lock.LockClient(channel);
         var name = ByteString.CopyFromUtf8($"hidden-{Guid.NewGuid():n}");
-        var lease = (await leases.LeaseGrantAsync(new LeaseGrantRequest { TTL = lifeSeconds })).ID;
+        var lease = (await leases.LeaseGrantAsync(new LeaseGrantRequest { TTL = timeToLiveSeconds })).ID;
         using var renewals = leases.LeaseKeepAlive();
         var held = await locks.LockAsync(new LockRequest { Name = name, Lease = lease });
         var next = locks.LockAsync(new LockRequest { Name = name }).ResponseAsync;
 
         await (await cluster.LeaderAsync()).KillAsync();
         var clock = Stopwatch.StartNew();
-        while (clock.Elapsed < TimeSpan.FromSeconds(3 * lifeSeconds))
+        while (clock.Elapsed < TimeSpan.FromSeconds(3 * timeToLiveSeconds))
         {
             await renewals.RequestStream.WriteAsync(new LeaseKeepAliveRequest { ID = lease });
             Assert.True(await renewals.ResponseStream.MoveNext(CancellationToken.None));
-            Assert.Equal(lifeSeconds, renewals.ResponseStream.Current.TTL);
+            Assert.Equal(timeToLiveSeconds, renewals.ResponseStream.Current.TTL);
         }
 
         Assert.False(next.IsCompleted);

@@ -70,7 +70,7 @@ public sealed class IdleConnectionTests : IDisposable
     {
         try
         {
-            await socket.ConnectAsync(IPAddress.Loopback, port).WaitAsync(ProcessCluster.Patience);
+            await socket.ConnectAsync(IPAddress.Loopback, port).WaitAsync(ProcessCluster.Timeout);
             return true;
         }
         catch (SocketException failure) when (failure.SocketErrorCode == SocketError.ConnectionReset)
@@ -83,7 +83,7 @@ public sealed class IdleConnectionTests : IDisposable
     {
         try
         {
-            return await socket.ReceiveAsync(new byte[1]).WaitAsync(ProcessCluster.Patience) == 0;
+            return await socket.ReceiveAsync(new byte[1]).WaitAsync(ProcessCluster.Timeout) == 0;
         }
         catch (SocketException failure) when (failure.SocketErrorCode is SocketError.ConnectionReset or SocketError.NotConnected)
         {
@@ -93,7 +93,7 @@ public sealed class IdleConnectionTests : IDisposable
 
     private static async Task<bool> AnswersAsync(int port)
     {
-        using var client = new HttpClient { Timeout = ProcessCluster.Patience };
+        using var client = new HttpClient { Timeout = ProcessCluster.Timeout };
         try
         {
             return (await client.GetAsync(new Uri($"http://127.0.0.1:{port}/healthz"))).IsSuccessStatusCode;
@@ -109,7 +109,7 @@ public sealed class IdleConnectionTests : IDisposable
         var start = Stopwatch.StartNew();
         while (!await holds())
         {
-            Assert.True(start.Elapsed < ProcessCluster.Patience, "The node does not answer.");
+            Assert.True(start.Elapsed < ProcessCluster.Timeout, "The node does not answer.");
             await Task.Delay(50);
         }
     }

@@ -9,7 +9,7 @@ public sealed partial class LeaderTests(TenNodes ten)
     /// <summary>Longer than any timeout by which the others judge a leader.</summary>
     private static readonly TimeSpan PauseOfTheLeader = TimeSpan.FromSeconds(10);
 
-    /// <summary>An election takes half a second to two and a hand-over less; the rest is for a busy machine.</summary>
+    /// <summary>An election takes half a second to two and a leadership transfer less; the rest is for a busy machine.</summary>
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(5);
 
     [Fact]
@@ -59,15 +59,15 @@ public sealed partial class LeaderTests(TenNodes ten)
         await load.UntilAcknowledgedAsync(50, load.Now);
 
         Assert.True(exitCode == 0, $"Exit code {exitCode}.\n{leader.LogTail(20)}");
-        var target = HandOver().Match(leader.Log);
-        Assert.True(target.Success, $"No hand-over.\n{leader.Log}");
+        var target = TransferLine().Match(leader.Log);
+        Assert.True(target.Success, $"No leadership transfer.\n{leader.Log}");
         Assert.Contains("leads at ballot", cluster[target.Groups[1].Value].Log, StringComparison.Ordinal);
         Assert.InRange(Audit.LongestGap(load, askedAt, load.Now), TimeSpan.Zero, StallMax);
         await ten.CheckAsync(load);
     }
 
     [GeneratedRegex(@"transfers the leadership to (\w+)")]
-    private static partial Regex HandOver();
+    private static partial Regex TransferLine();
 
     // How long the leader stands still is the fault itself; nothing waits for it.
     private static async Task DelayUntilAsync(ClientLoad load, TimeSpan moment)

@@ -12,7 +12,7 @@ public sealed class ManyConnectionsTests(TenNodes ten)
     {
         var cluster = await ten.HealAsync();
         var connections = Enumerable.Range(0, Connections)
-            .Select(_ => cluster.Clients[0].Another(ProcessCluster.Patience))
+            .Select(_ => cluster.Clients[0].Another(ProcessCluster.Timeout))
             .ToArray();
         try
         {

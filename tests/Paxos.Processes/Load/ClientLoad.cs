@@ -38,7 +38,7 @@ internal sealed class ClientLoad : IAsyncDisposable
     public CallRecorder Recorder => recorder;
 
     /// <summary>What was written so far.</summary>
-    public IReadOnlyList<WriteRecord> Writes => [.. recorder.Calls.Where(call => call.IsWrite).Select(WriteRecord.Of)];
+    public IReadOnlyList<WriteRecord> Writes => [.. recorder.Calls.Where(call => call.IsWrite).Select(WriteRecord.FromCall)];
 
     /// <summary>Starts the loops.</summary>
     /// <param name="prefix">What every value begins with.</param>
@@ -69,13 +69,13 @@ internal sealed class ClientLoad : IAsyncDisposable
     }
 
     /// <summary>Waits until so many writes that were issued at some time or later are acknowledged.</summary>
-    /// <exception cref="TimeoutException">They are not within <see cref="ProcessCluster.Patience"/>.</exception>
+    /// <exception cref="TimeoutException">They are not within <see cref="ProcessCluster.Timeout"/>.</exception>
     public Task UntilAcknowledgedAsync(int count, TimeSpan issuedSince) => UntilAsync(
         $"{count} writes of {prefix} are acknowledged",
         () => Count(issuedSince, isWrite: true) >= count);
 
     /// <summary>Waits until so many reads that were issued at some time or later are answered.</summary>
-    /// <exception cref="TimeoutException">They are not within <see cref="ProcessCluster.Patience"/>.</exception>
+    /// <exception cref="TimeoutException">They are not within <see cref="ProcessCluster.Timeout"/>.</exception>
     public Task UntilReadAsync(int count, TimeSpan issuedSince) => UntilAsync(
         $"{count} reads are answered", () => Count(issuedSince, isWrite: false) >= count);
 
@@ -98,9 +98,9 @@ internal sealed class ClientLoad : IAsyncDisposable
         var waited = Stopwatch.StartNew();
         while (!holds())
         {
-            if (waited.Elapsed > ProcessCluster.Patience)
+            if (waited.Elapsed > ProcessCluster.Timeout)
             {
-                throw new TimeoutException($"Not within {ProcessCluster.Patience.TotalSeconds} s: {what}.");
+                throw new TimeoutException($"Not within {ProcessCluster.Timeout.TotalSeconds} s: {what}.");
             }
 
             await Task.Delay(LookInterval);

@@ -14,7 +14,7 @@ internal sealed record WriteRecord(TimeSpan IssuedAt, TimeSpan? AnsweredAt, long
     public bool IsAcknowledged => Revision is not null;
 
     /// <summary>A recorded append.</summary>
-    public static WriteRecord Of(StoreCall call) => new(
+    public static WriteRecord FromCall(StoreCall call) => new(
         CallRecorder.Time(call.InvokedAt),
         call.IsAnswered ? CallRecorder.Time(call.ReturnedAt) : null,
         (call.Result as WrittenResult)?.Revision);

@@ -18,7 +18,7 @@ public class DuplicateNameDetectorTests
     }
 
     [Fact]
-    public void A_few_late_messages_of_an_earlier_life_are_no_conflict()
+    public void A_few_late_messages_of_an_earlier_incarnation_are_no_conflict()
     {
         Assert.Null(Record(1, 0));
         for (var turn = 0; turn < DuplicateNameDetector.ReturnsMax; turn++)

@@ -49,7 +49,7 @@ public class MembershipClusterTests
         Assert.InRange(network.MessagesSent, 60, 2 * 60 + 5);
     }
 
-    // It knows nobody in its new life, and whoever heard its goodbye takes it for gone: a cluster with one seed would fall apart for ever.
+    // After its restart it knows no member, and the others believe that it left: a cluster with one seed would stay split.
     [Fact]
     public void A_seed_that_left_and_was_started_again_is_found_by_those_that_stayed()
     {
@@ -226,7 +226,7 @@ public class MembershipClusterTests
 
         var restarted = network.Start("member05", ["member01"], address);
 
-        network.RunUntil(() => SeeLife(network, restarted), 5_000);
+        network.RunUntil(() => AllSeeIncarnation(network, restarted), 5_000);
         Assert.True(restarted.Membership.Self.IncarnationNumber >= 2);
         network.RunFor(60_000);
         Assert.True(network.AllSeeAllAlive());
@@ -246,7 +246,7 @@ public class MembershipClusterTests
 
         var restarted = network.Start("member05", ["member01"]);
 
-        network.RunUntil(() => network.AllSeeAllAlive() && SeeLife(network, restarted), 3_000);
+        network.RunUntil(() => network.AllSeeAllAlive() && AllSeeIncarnation(network, restarted), 3_000);
     }
 
     [Fact]
@@ -286,7 +286,7 @@ public class MembershipClusterTests
             Assert.Equal("elsewhere", conflict.Newer.PeerAddress);
         });
         network.Kill("elsewhere");
-        network.RunUntil(() => SeeLife(network, elder), 10_000);
+        network.RunUntil(() => AllSeeIncarnation(network, elder), 10_000);
 
         static int Reports(GossipNetwork network) =>
             network.Events.Count(entry => entry is { Process: "member05", Event: NameConflict });
@@ -342,7 +342,7 @@ public class MembershipClusterTests
         }
     }
 
-    private static bool SeeLife(GossipNetwork network, GossipProcess process) => network.Running.All(other =>
+    private static bool AllSeeIncarnation(GossipNetwork network, GossipProcess process) => network.Running.All(other =>
         other.Membership.Find(process.Name) is { State: MemberState.Alive } seen
         && seen.IncarnationId == process.Membership.Self.IncarnationId);
 }

@@ -40,7 +40,7 @@ public sealed class LivenessScenarios
         cluster.Lose(envelope => envelope.Message is Heartbeat);
         cluster.Run(3_000);
         Assert.Equal(before, cluster.Node<Acceptor>("acceptor1").Promised);
-        cluster.Mend();
+        cluster.Heal();
         cluster.World.Find(old)!.Crash();
         var write = cluster.Write("second");
         cluster.RunUntil(() => cluster.IsDone(write), "the next leader answers");
@@ -72,7 +72,7 @@ public sealed class LivenessScenarios
         Assert.InRange(longest, 0, 8);
     }
 
-    // L6: a leader that reaches no learner keeps its office and nobody is ever answered.
+    // L6: a leader that reaches no learner keeps its leadership and nobody is ever answered.
     [Fact]
     public void L6_A_leader_without_any_learner_steps_down()
     {
@@ -105,7 +105,7 @@ public sealed class LivenessScenarios
         Assert.DoesNotContain(old, cluster.Leaders());
     }
 
-    // Found by the simulator: a learner that only the leader cannot reach answers its client nodes' signs of life for ever, and nothing
+    // Found by the simulator: a learner that only the leader cannot reach answers its client nodes' subscriptions for ever, and nothing
     // else.
     [Fact]
     public void A_client_node_leaves_a_learner_without_a_leader()
@@ -123,7 +123,7 @@ public sealed class LivenessScenarios
         Assert.Contains(leader, cluster.Leaders());
     }
 
-    // L7: an office offered to a proposer that does not live.
+    // L7: the leadership is transferred to a dead proposer.
     [Fact]
     public void L7_A_leader_whose_successor_is_dead_goes_on()
     {
@@ -139,7 +139,7 @@ public sealed class LivenessScenarios
         Assert.Contains(old, cluster.Leaders());
     }
 
-    // A hand-over to a living proposer takes one election and no timeout.
+    // A leadership transfer to a living proposer takes one election and no timeout.
     [Fact]
     public void A_nominated_successor_takes_over_at_once()
     {

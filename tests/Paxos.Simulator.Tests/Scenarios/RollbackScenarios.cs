@@ -32,7 +32,7 @@ public sealed class RollbackScenarios
         PutBack(cluster, "acceptor2");
         cluster.World.Find("acceptor1")!.Crash();
         var chosen = (ulong)cluster.World.Checkers.Log.Count;
-        cluster.Mend();
+        cluster.Heal();
 
         cluster.Run(5_000);
         Assert.Equal(chosen, (ulong)cluster.World.Checkers.Log.Count);
@@ -95,19 +95,19 @@ public sealed class RollbackScenarios
         using var cluster = ScenarioCluster.Running(Documented);
         cluster.Lose(envelope => envelope is { Message: JournalPositionReport, From.Name: "acceptor2", To.Name: "acceptor3" });
         var disk = PutBackAfterWrites(cluster, () => Knows(cluster, "acceptor3", Disk(cluster, "acceptor2")), "acceptor3 knows");
-        cluster.Mend();
+        cluster.Heal();
         cluster.Lose(envelope => envelope.From.Name == "acceptor1" || envelope.To.Name == "acceptor1");
 
         cluster.RunUntil(() => cluster.Node<Acceptor>("acceptor2").Disk.QuarantineReason.Length > 0, "acceptor2 finds out");
         Assert.True(disk.IsPutBack);
     }
 
-    // Its own words, delayed for long and repeated, and those of earlier lives.
+    // Its own reports, delayed for long and repeated, and those of earlier incarnations.
     [Fact]
     public void Late_position_reports_quarantine_no_intact_disk()
     {
         using var cluster = ScenarioCluster.Running(Documented);
-        for (var life = 0; life < 4; life++)
+        for (var incarnation = 0; incarnation < 4; incarnation++)
         {
             Write(cluster, 2);
             cluster.Run(500);
@@ -170,13 +170,13 @@ public sealed class RollbackScenarios
         process.Start();
     }
 
-    // Whether a witness was told of the newest group of records, which a seal may follow.
-    private static bool Knows(ScenarioCluster cluster, string witness, SimulatedDisk disk) =>
-        cluster.Node<Acceptor>(witness).Disk.KnownPositions.Any(mark =>
+    // Whether a peer was told of the newest group of records, which a seal may follow.
+    private static bool Knows(ScenarioCluster cluster, string peer, SimulatedDisk disk) =>
+        cluster.Node<Acceptor>(peer).Disk.KnownPositions.Any(mark =>
             mark.Disk == disk.Disk && mark.NewestGroup + 1 >= JournalMap.NewestGroup(disk.Blocks) && mark.NewestGroup > 1);
 
-    private static bool HasWritten(ScenarioCluster cluster, string witness, SimulatedDisk disk) =>
-        Disk(cluster, witness).DurableMarks.Any(
+    private static bool HasWritten(ScenarioCluster cluster, string peer, SimulatedDisk disk) =>
+        Disk(cluster, peer).DurableMarks.Any(
             mark => mark.Disk == disk.Disk && mark.NewestGroup + 1 >= JournalMap.NewestGroup(disk.Blocks));
 
     private static SimulatedDisk Disk(ScenarioCluster cluster, string name) => cluster.World.Find(name)!.DiskOf(Role.Acceptor);

@@ -34,7 +34,7 @@ public sealed class SafetyScenarios
         victim.Crash();
         victim.DiskOf(Role.Acceptor).Wipe();
         cluster.World.Checkers.Wiped(new NodeId("acceptor3", Role.Acceptor));
-        cluster.Mend();
+        cluster.Heal();
         victim.Start();
         cluster.Run(5_000);
 
@@ -78,7 +78,7 @@ public sealed class SafetyScenarios
         var two = cluster.Write("two", "client2");
         cluster.RunUntil(
             () => cluster.Held.Select(parcel => parcel.Envelope.From.Name).Distinct().Count() == 2, "both ask for a session");
-        cluster.Mend();
+        cluster.Heal();
         cluster.Release(_ => true);
         cluster.RunUntil(() => cluster.IsDone(one) && cluster.IsDone(two), "both writes are answered");
         var read = cluster.ReadAll();
@@ -102,7 +102,7 @@ public sealed class SafetyScenarios
 
         Assert.Equal(before, cluster.Node<Learner>("learner1").AppliedTo);
         Assert.Equal(before.Next, cluster.World.Checkers.Log.Prefix);
-        cluster.Mend();
+        cluster.Heal();
         cluster.RunUntil(() => cluster.IsDone(write), "the write is answered");
     }
 
@@ -159,7 +159,7 @@ public sealed class SafetyScenarios
         cluster.Run(50);
 
         Assert.DoesNotContain(cluster.Sent, envelope => envelope.Message is ReadIndexResponse { Nonce: Nonce });
-        cluster.Mend();
+        cluster.Heal();
         cluster.RunUntil(() => cluster.IsDone(late), "the late write is answered");
     }
 }

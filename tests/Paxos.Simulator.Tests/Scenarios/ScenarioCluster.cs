@@ -56,7 +56,7 @@ internal sealed class ScenarioCluster : IDisposable
     public void Lose(Func<Envelope, bool> condition) => isLost = condition;
 
     /// <summary>Nothing is lost or newly held any more; what is held stays so.</summary>
-    public void Mend()
+    public void Heal()
     {
         isHeld = _ => false;
         isLost = _ => false;
@@ -99,11 +99,11 @@ internal sealed class ScenarioCluster : IDisposable
 
     /// <summary>Asks a client node to append a value; returns the request's number.</summary>
     public ulong Write(string value, string client = "client1") =>
-        Ask(client, RoleFixture.Append(value), RequestKind.Write);
+        Send(client, RoleFixture.Append(value), RequestKind.Write);
 
     /// <summary>Asks a client node to read all values.</summary>
     public ulong ReadAll(string client = "client1") =>
-        Ask(
+        Send(
             client,
             RoleFixture.Encoded(new RangeOperation("values/"u8.ToArray(), "values0"u8.ToArray(), 0, 0, 0)),
             RequestKind.LinearizableRead);
@@ -127,14 +127,14 @@ internal sealed class ScenarioCluster : IDisposable
             .Select(process => process.Name),
     ];
 
-    /// <summary>A role of the present life of a process.</summary>
+    /// <summary>A role of the present incarnation of a process.</summary>
     public T Node<T>(string name)
         where T : BaseNode => (T)World.Find(name)!.NodeOf(Enum.Parse<Role>(typeof(T).Name))!;
 
     /// <inheritdoc/>
     public void Dispose() => trace.Dispose();
 
-    private ulong Ask(string client, ReadOnlyMemory<byte> operation, RequestKind kind)
+    private ulong Send(string client, ReadOnlyMemory<byte> operation, RequestKind kind)
     {
         World.Find(client)!.Tell(Role.Client, new ClientRequest(++lastRequest, operation, kind, 30_000));
         return lastRequest;

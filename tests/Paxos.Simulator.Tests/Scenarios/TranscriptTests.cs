@@ -91,7 +91,7 @@ public sealed class TranscriptTests
         Golden.Check("Paxos.Simulator.Tests/Scenarios/catch-up-by-snapshot.txt", transcript);
     }
 
-    // Signs of life are left out; a run of equal lines is written once with its count.
+    // Heartbeats are left out; a run of equal lines is written once with its count.
     private static string Record(ScenarioCluster cluster, Action interaction)
     {
         var lines = new List<(string Text, int Count)>();

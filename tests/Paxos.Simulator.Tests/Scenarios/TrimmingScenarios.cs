@@ -56,7 +56,7 @@ public sealed class TrimmingScenarios
         victim.Snapshots.Wipe();
         cluster.World.Checkers.Wiped(new NodeId("learner1", Role.Learner));
         cluster.Run(10_000);
-        cluster.Mend();
+        cluster.Heal();
         cluster.Run(5_000);
         Assert.All(Acceptors(cluster), acceptor => Assert.Equal(Slot.None, acceptor.TrimmedTo));
         Assert.Contains("learner1", cluster.Node<Proposer>(cluster.Leaders().Single()).TrimWaitsFor, StringComparison.Ordinal);

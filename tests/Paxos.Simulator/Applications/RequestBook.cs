@@ -17,7 +17,7 @@ internal sealed class RequestBook
     private readonly List<HistoryEntry> entries = [];
     private readonly Dictionary<(string Client, ulong Request), (HistoryEntry Entry, Action<HistoryEntry> WhenOver)> pending = [];
 
-    // Each life of a process counts from 1, as in production: an answer to an earlier life must not be taken for one to this.
+    // Each incarnation counts from 1, as in production, so that a late response can carry the number of a new request.
     private readonly Dictionary<string, ulong> lastRequests = new(StringComparer.Ordinal);
     private long lastPlace;
 
@@ -45,7 +45,7 @@ internal sealed class RequestBook
     /// <param name="kind">Whether it changes something, and how fresh a read must be.</param>
     /// <param name="deadlineMilliseconds">How long the client node may try.</param>
     /// <param name="whenOver">Called with the reply, or when the client node dies: then nobody learns what became of it.</param>
-    public void Ask(
+    public void Send(
         SimulatedProcess client, Operation operation, RequestKind kind, long deadlineMilliseconds, Action<HistoryEntry> whenOver)
     {
         var writer = new ByteWriter();

@@ -70,9 +70,9 @@ internal sealed class Watchers
         world.Processes.Select(process => process.NodeOf(Role.Learner)).OfType<Learner>().Select(learner => learner.Store);
 
     private void PlanNext(Watcher watcher) =>
-        world.Agenda.After(FaultRates.Exponential(world.Random, 20) + 1, () => Ask(watcher));
+        world.Agenda.After(FaultRates.Exponential(world.Random, 20) + 1, () => Send(watcher));
 
-    private void Ask(Watcher watcher)
+    private void Send(Watcher watcher)
     {
         var process = world.Find(watcher.Client)!;
         if (IsOver)
@@ -86,7 +86,7 @@ internal sealed class Watchers
             return;
         }
 
-        book.Ask(process, watcher.Question, RequestKind.Watch, world.Random.Next(200, 4_000), entry => OnOver(watcher, entry));
+        book.Send(process, watcher.Question, RequestKind.Watch, world.Random.Next(200, 4_000), entry => OnOver(watcher, entry));
     }
 
     private void OnOver(Watcher watcher, HistoryEntry entry)

@@ -68,10 +68,10 @@ internal sealed class Workload
     private void PlanNext(int application)
     {
         var think = IsUnbounded ? Math.Max(rates.ThinkMilliseconds, LeisureMilliseconds) : rates.ThinkMilliseconds;
-        world.Agenda.After(FaultRates.Exponential(world.Random, think), () => Ask(application));
+        world.Agenda.After(FaultRates.Exponential(world.Random, think), () => Send(application));
     }
 
-    private void Ask(int application)
+    private void Send(int application)
     {
         if (IsOver)
         {
@@ -81,13 +81,13 @@ internal sealed class Workload
         var process = world.Find(clients[application])!;
         if (!process.IsUp || (book.Entries.Count >= rates.OperationsMax && !IsUnbounded))
         {
-            world.Agenda.After(20, () => Ask(application));
+            world.Agenda.After(20, () => Send(application));
             return;
         }
 
         Waiting++;
         var (operation, kind) = operations.Next(book.Entries.Count + 1, isReader: rates.HasReaders && application % 2 == 1);
-        book.Ask(process, operation, kind, DeadlineMilliseconds, entry => OnOver(application, entry));
+        book.Send(process, operation, kind, DeadlineMilliseconds, entry => OnOver(application, entry));
     }
 
     private void OnOver(int application, HistoryEntry entry)

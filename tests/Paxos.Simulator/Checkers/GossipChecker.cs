@@ -2,7 +2,7 @@ using Paxos.Protocol.Gossip;
 
 namespace Paxos.Simulator.Checkers;
 
-/// <summary>After healing, gossip converges: everybody who runs believes everybody who runs alive, in this life.</summary>
+/// <summary>After healing, gossip converges: each running process sees the present incarnation of every other one alive.</summary>
 internal static class GossipChecker
 {
     /// <summary>Who believes what is not so; null when all agree.</summary>

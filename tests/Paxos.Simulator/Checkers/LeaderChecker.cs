@@ -4,7 +4,7 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Simulator.Checkers;
 
-/// <summary>A ballot has one leader at most, for one life of one process, and whoever leads has won it once.</summary>
+/// <summary>A ballot has one leader at most, for one incarnation of one process, and whoever leads has won it once.</summary>
 internal sealed class LeaderChecker(Counters counters) : Checker
 {
     private readonly Dictionary<Ballot, NodeId> candidates = [];

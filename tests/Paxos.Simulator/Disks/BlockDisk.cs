@@ -45,7 +45,7 @@ internal sealed class BlockDisk(string path) : IDisk
     public long UsedBytes => files.Values.Sum(file => file.Length);
 
     /// <summary>
-    /// Whether everything that was to be written to the superblock and the journal in this life is on the disk; files that only prepare
+    /// Whether everything that was to be written to the superblock and the journal in this incarnation is on the disk; files that only prepare
     /// for later do not matter.
     /// </summary>
     public bool IsClean => !hasRefused && files
@@ -60,8 +60,8 @@ internal sealed class BlockDisk(string path) : IDisk
     /// <param name="file">Only calls about this file count; null for all.</param>
     public void DieAfter(int? calls, string? file = null) => (callsLeft, lastFile) = (calls, file);
 
-    /// <summary>A new life begins, which knows nothing of what an earlier one tried.</summary>
-    public void BeginLife() => hasRefused = false;
+    /// <summary>A new incarnation begins, which knows nothing of what an earlier one tried.</summary>
+    public void BeginIncarnation() => hasRefused = false;
 
     /// <inheritdoc/>
     public IReadOnlyList<string> List() => [.. files.Keys];

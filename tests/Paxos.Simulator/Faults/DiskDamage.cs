@@ -145,13 +145,13 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
             disk.Wipe();
             world.Checkers.Wiped(new NodeId(process.Name, Role.Acceptor));
         }
-        else if (world.Random.Chance(rates.PutBackDisk) && disk.TryPutBack(ToldOf(disk)))
+        else if (world.Random.Chance(rates.PutBackDisk) && disk.TryPutBack(HighestReportedGroup(disk)))
         {
             world.Counters.PutBacks++;
             beyondRepair.Add(process.Name);
             Note(process, Role.Acceptor, "put back to an older state");
             world.Checkers.Wiped(new NodeId(process.Name, Role.Acceptor));
-            CrashWitnesses(process);
+            CrashOtherAcceptors(process);
         }
         else if (world.Random.Chance(rates.QuarantinedDisk) && JournalDamage.Ruin(disk.Blocks, world.Random))
         {
@@ -167,7 +167,7 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
     }
 
     // As when a whole machine room was restored: only what the others have on their disks can tell.
-    private void CrashWitnesses(SimulatedProcess process)
+    private void CrashOtherAcceptors(SimulatedProcess process)
     {
         if (world.Random.Chance(0.5))
         {
@@ -180,7 +180,7 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
 
     // The newest group that every acceptor whose disk is safe has written down, so that whoever is asked, one of them among them, knows
     // better. What was told later may be forgotten, and then nobody can tell that the disk was put back: that is not promised.
-    private ulong ToldOf(SimulatedDisk disk) => world.Topology.Acceptors
+    private ulong HighestReportedGroup(SimulatedDisk disk) => world.Topology.Acceptors
         .Where(name => !Fragile.Contains(name))
         .Select(name => world.Find(name)!.DiskOf(Role.Acceptor).DurableMarks
             .Where(mark => mark.Disk == disk.Disk).Select(mark => mark.NewestGroup).SingleOrDefault())

@@ -105,8 +105,8 @@ internal sealed record FaultRates
     /// <summary>Mean time between spurious reports of a closed connection.</summary>
     public long LinkLossInterval { get; init; }
 
-    /// <summary>Mean time between requests to hand the office over.</summary>
-    public long HandOverInterval { get; init; }
+    /// <summary>Mean time between requests to transfer the leadership.</summary>
+    public long LeadershipTransferInterval { get; init; }
 
     /// <summary>Mean time between strikes at whoever leads.</summary>
     public long LeaderInterval { get; init; }
@@ -193,7 +193,7 @@ internal sealed record FaultRates
         SlowInterval = Interval(random, 0.2, 1_000, 4_000),
         ClockInterval = Interval(random, 0.2, 500, 4_000),
         LinkLossInterval = Interval(random, 0.3, 500, 4_000),
-        HandOverInterval = Interval(random, 0.3, 500, 4_000),
+        LeadershipTransferInterval = Interval(random, 0.3, 500, 4_000),
         LeaderInterval = Interval(random, 0.7, 600, 3_000),
         AmbushInterval = Interval(random, 0.7, 800, 3_000),
         FragileInterval = Interval(random, 0.4, 500, 2_500),

@@ -83,10 +83,10 @@ internal sealed class LeaderHunt(World world, Action<SimulatedProcess> crash, Ac
     private void SplitOff(SimulatedProcess leader)
     {
         world.Network.RepeatAnswers(leader.Index, RepeatingMilliseconds);
-        var life = leader.Life;
+        var incarnation = leader.Incarnation;
         world.Agenda.After(RepeatingMilliseconds, () =>
         {
-            if (leader.Life != life)
+            if (leader.Incarnation != incarnation)
             {
                 return;
             }
@@ -118,12 +118,12 @@ internal sealed class LeaderHunt(World world, Action<SimulatedProcess> crash, Ac
     // Its seconds take more than three.
     private void SlowClock(SimulatedProcess process, long milliseconds)
     {
-        var life = process.Life;
+        var incarnation = process.Incarnation;
         for (var delay = 0L; delay < milliseconds; delay += 100)
         {
             world.Agenda.After(delay, () =>
             {
-                if (process.Life == life)
+                if (process.Incarnation == incarnation)
                 {
                     process.FreezeClock(70);
                 }
@@ -156,10 +156,10 @@ internal sealed class LeaderHunt(World world, Action<SimulatedProcess> crash, Ac
 
     private void CrashSoon(SimulatedProcess leader, long delay)
     {
-        var life = leader.Life;
+        var incarnation = leader.Incarnation;
         world.Agenda.After(delay, () =>
         {
-            if (leader.Life == life)
+            if (leader.Incarnation == incarnation)
             {
                 crash(leader);
             }

@@ -12,7 +12,7 @@ internal sealed class Nemesis
     private readonly World world;
     private readonly FaultRates rates;
     private readonly NetworkFaults network;
-    private readonly List<(SimulatedProcess Process, int Life)> stopping = [];
+    private readonly List<(SimulatedProcess Process, int Incarnation)> stopping = [];
     private bool isOver;
 
     /// <summary>Faults that have not begun.</summary>
@@ -40,7 +40,7 @@ internal sealed class Nemesis
         Every(rates.PauseInterval, PauseOne);
         Every(rates.SlowInterval, SlowOne);
         Every(rates.ClockInterval, DisturbClock);
-        Every(rates.HandOverInterval, HandOver);
+        Every(rates.LeadershipTransferInterval, TransferLeadership);
         Every(rates.FullDiskInterval, FillDisk);
         Every(rates.ReadOnlyInterval, MakeReadOnly);
         Every(rates.LeaderInterval, new LeaderHunt(world, Crash, network.Cut).Strike);
@@ -56,7 +56,7 @@ internal sealed class Nemesis
     }
 
     /// <summary>
-    /// No more faults: mends the network, frees the disks, and starts every process that is down or about to stop, but for those that
+    /// No more faults: heals the network, frees the disks, and starts every process that is down or about to stop, but for those that
     /// stay dead.
     /// </summary>
     public void Heal(IReadOnlySet<string> dead)
@@ -66,7 +66,7 @@ internal sealed class Nemesis
         foreach (var process in world.Processes)
         {
             Repair(process);
-            if (process.IsUp && (dead.Contains(process.Name) || stopping.Contains((process, process.Life))))
+            if (process.IsUp && (dead.Contains(process.Name) || stopping.Contains((process, process.Incarnation))))
             {
                 process.Crash();
             }
@@ -123,14 +123,14 @@ internal sealed class Nemesis
 
         if (victim.Plan.Has(Role.Proposer) && Random.Chance(0.2))
         {
-            // A graceful stop: it may hand its office over first.
-            world.Counters.HandOvers++;
+            // A graceful stop: it may transfer its leadership first.
+            world.Counters.LeadershipTransfers++;
             victim.Tell(Role.Proposer, new Stopping());
-            var life = victim.Life;
-            stopping.Add((victim, life));
+            var incarnation = victim.Incarnation;
+            stopping.Add((victim, incarnation));
             world.Agenda.After(Random.Next(1, 1_500), () =>
             {
-                if (victim.Life == life)
+                if (victim.Incarnation == incarnation)
                 {
                     Crash(victim);
                 }
@@ -183,10 +183,10 @@ internal sealed class Nemesis
 
     private void PlanStart(SimulatedProcess process, long within)
     {
-        var life = process.Life;
+        var incarnation = process.Incarnation;
         world.Agenda.After(Random.Next(1, within), () =>
         {
-            if (!process.IsUp && process.Life == life && !isOver)
+            if (!process.IsUp && process.Incarnation == incarnation && !isOver)
             {
                 Damage.BeforeStart(process);
                 process.Start();
@@ -254,8 +254,8 @@ internal sealed class Nemesis
 
         world.Counters.SlowProcesses++;
         victim.Slowness = Random.Next(2, 10);
-        var life = victim.Life;
-        world.Agenda.After(Random.Next(200, 3_000), () => victim.Slowness = victim.Life == life ? 1 : victim.Slowness);
+        var incarnation = victim.Incarnation;
+        world.Agenda.After(Random.Next(200, 3_000), () => victim.Slowness = victim.Incarnation == incarnation ? 1 : victim.Slowness);
     }
 
     private void DisturbClock()
@@ -276,17 +276,17 @@ internal sealed class Nemesis
         }
     }
 
-    private void HandOver()
+    private void TransferLeadership()
     {
         var targets = world.Topology.NamesOf(Role.Proposer);
         var target = Random.Chance(0.5) ? string.Empty : targets[(int)Random.Next(0, targets.Count - 1)];
-        world.Counters.HandOvers++;
+        world.Counters.LeadershipTransfers++;
         foreach (var process in world.Processes.Where(process => process.IsUp && process.Plan.Has(Role.Proposer)))
         {
             process.Tell(Role.Proposer, new TransferLeadership(target));
         }
 
-        // The chosen successor is as likely to die as anybody, and the office must not go with it.
+        // The chosen successor is as likely to die as anybody, and the leadership must not go with it.
         if (target.Length > 0 && world.Find(target) is { IsUp: true } successor && Random.Chance(0.3))
         {
             Crash(successor);

@@ -24,11 +24,11 @@ internal sealed class NetworkFaults(World world, FaultRates rates)
         every(rates.ForsakeInterval, Forsake);
     }
 
-    /// <summary>Mends everything for good.</summary>
+    /// <summary>Heals everything for good.</summary>
     public void End()
     {
         isOver = true;
-        world.Network.Mend();
+        world.Network.Heal();
     }
 
     /// <summary>Cuts links for a while.</summary>
@@ -47,7 +47,7 @@ internal sealed class NetworkFaults(World world, FaultRates rates)
 
         world.Agenda.After(milliseconds, () =>
         {
-            world.Note(TraceKind.Network, default, default, [], $"mended {string.Join(' ', links)}");
+            world.Note(TraceKind.Network, default, default, [], $"healed {string.Join(' ', links)}");
             foreach (var (from, to) in links)
             {
                 world.Network.Cut(from, to, false);

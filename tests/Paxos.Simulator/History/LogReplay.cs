@@ -91,7 +91,7 @@ internal sealed class LogReplay
         private readonly HashSet<ulong> executed = [];
         private ulong ackedBelow;
 
-        /// <summary>Cluster time of its last sign of life.</summary>
+        /// <summary>Cluster time of its last command or keep-alive.</summary>
         public long LastActive { get; set; }
 
         /// <summary>Whether this copy of the command is the one that counts.</summary>

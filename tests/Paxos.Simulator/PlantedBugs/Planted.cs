@@ -62,7 +62,7 @@ internal enum PlantedBug
     RollbackNotNoticed,
 
     /// <summary>An acceptor promises and votes before others have said what they were told of its disk.</summary>
-    VotesUnwitnessed,
+    VotesUnconfirmed,
 
     /// <summary>What an acceptor was told of other disks is forgotten with its process.</summary>
     MarksNotRestored,
@@ -123,11 +123,11 @@ internal enum PlantedBug
     /// <summary>A leader that stepped down goes on telling read indexes.</summary>
     ServesAfterStepDown,
 
-    /// <summary>L6: a leader cut off from every learner keeps its office.</summary>
+    /// <summary>L6: a leader cut off from every learner keeps its leadership.</summary>
     IgnoresSilentLearners,
 
-    /// <summary>L7: a leader that offered its office never takes it back.</summary>
-    HandOverNeverEnds,
+    /// <summary>L7: a leader that offered its leadership never takes it back.</summary>
+    LeadershipTransferNeverEnds,
 
     /// <summary>Acceptors are told to forget what one learner less than needed holds.</summary>
     TrimsWithTooFewCopies,
@@ -201,8 +201,8 @@ internal enum PlantedBug
     /// <summary>What was sent under an expired session is sent again under another.</summary>
     ResendsUnderNewSession,
 
-    /// <summary>An answer to an earlier life of the process is taken for one to this.</summary>
-    AnswersLaterLife,
+    /// <summary>A response to an earlier incarnation is taken for one to the present one.</summary>
+    AnswersLaterIncarnation,
 
     /// <summary>A write that got no answer in time is called surely not stored.</summary>
     ClaimsNotStored,
@@ -222,7 +222,7 @@ internal enum PlantedBug
     SnapshotLacksCompaction,
 
     /// <summary>A learner says that it holds a snapshot before that is durable.</summary>
-    SnapshotToldBeforeSync,
+    SnapshotReportedBeforeSync,
 
     // The journal.
 

@@ -6,7 +6,7 @@ using Paxos.Simulator.Faults;
 namespace Paxos.Simulator.Running;
 
 /// <summary>
-/// What is mended when the faults end. Mostly everything; now and then a quorum of acceptors and some of every other role only, the
+/// What is healed when the faults end. Mostly everything; now and then a quorum of acceptors and some of every other role only, the
 /// others staying dead for good, or a leader that reaches everybody but the learners, all of them or all but one. The rest must do its
 /// work all the same.
 /// </summary>
@@ -19,21 +19,21 @@ internal sealed class Ending(World world, Nemesis nemesis)
 
     private Prng Random => world.Random;
 
-    /// <summary>Ends the faults and starts whatever lives on.</summary>
+    /// <summary>Ends the faults and starts the processes that are not to stay dead.</summary>
     public void Begin()
     {
         var dead = nemesis.Damage.IsFormed() && Random.Chance(0.3) ? DrawDead() : [];
         world.Counters.LeftDead += dead.Count;
         nemesis.Heal(dead);
-        OfferOfficeToOneOf(dead);
+        TransferLeadershipToOneOf(dead);
         if (dead.Count == 0 && Random.Chance(0.3))
         {
             CutLeaderFromLearners();
         }
     }
 
-    /// <summary>Mends the links that were cut for the ending.</summary>
-    public void MendLinks() => world.Network.Join();
+    /// <summary>Heals the links that were cut for the ending.</summary>
+    public void HealLinks() => world.Network.Join();
 
     /// <summary>Of three learners or more that agree, one says that its state is another one: the others outvote it.</summary>
     public void LetOneLie()
@@ -67,8 +67,8 @@ internal sealed class Ending(World world, Nemesis nemesis)
     private bool IsLeft(Role role, SortedSet<string> dead, SimulatedProcess process) =>
         world.Topology.NamesOf(role).Any(name => name != process.Name && !dead.Contains(name));
 
-    // The leader's successor stays dead, and nobody else will take the office.
-    private void OfferOfficeToOneOf(SortedSet<string> dead)
+    // The leader's successor stays dead, and nobody else will take the leadership.
+    private void TransferLeadershipToOneOf(SortedSet<string> dead)
     {
         var gone = world.Topology.NamesOf(Role.Proposer).FirstOrDefault(dead.Contains);
         if (gone is null || Random.Chance(0.5))
@@ -76,7 +76,7 @@ internal sealed class Ending(World world, Nemesis nemesis)
             return;
         }
 
-        world.Counters.HandOvers++;
+        world.Counters.LeadershipTransfers++;
         foreach (var process in world.Processes.Where(process => process.IsUp && process.Plan.Has(Role.Proposer)))
         {
             process.Tell(Role.Proposer, new TransferLeadership(gone));

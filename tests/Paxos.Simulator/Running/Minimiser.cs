@@ -26,7 +26,7 @@ internal sealed class Minimiser(TextWriter output)
         output.WriteLine($"  cluster: {result.Topology}");
         var left = FaultRates.Names.Except(smallest.Without, StringComparer.Ordinal);
         output.WriteLine($"  after {runs} runs; the faults that it may need: {string.Join(", ", left)}");
-        output.WriteLine(Command.Of(seed, smallest));
+        output.WriteLine(Command.Format(seed, smallest));
         return 1;
     }
 

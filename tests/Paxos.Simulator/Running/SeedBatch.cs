@@ -64,7 +64,7 @@ internal sealed class SeedBatch(TextWriter output)
     {
         output.WriteLine($"seed {result.Seed} FAILED, found by {result.Checker}: {result.Violation}");
         output.WriteLine($"  cluster: {result.Topology}");
-        output.WriteLine($"  repeat with: {Command.Of(result.Seed, arguments.Options)} --trace");
+        output.WriteLine($"  repeat with: {Command.Format(result.Seed, arguments.Options)} --trace");
         output.WriteLine($"  make smaller with: {Command.Minimise(result.Seed, arguments.Options)}");
         if (arguments.IsTraced)
         {

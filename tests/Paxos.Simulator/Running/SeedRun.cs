@@ -9,7 +9,7 @@ namespace Paxos.Simulator.Running;
 
 /// <summary>
 /// The run of one seed. First safety: faults strike while applications work. Then liveness: a quorum and one of every other role at
-/// least are mended and started, the others may stay dead, and within a bound of virtual time every application must get new answers and
+/// least are healed and started, the others may stay dead, and within a bound of virtual time every application must get new answers and
 /// every learner must have applied everything. Last, the history is judged.
 /// </summary>
 internal sealed class SeedRun
@@ -147,7 +147,7 @@ internal sealed class SeedRun
         RunUntil(() => workload.FewestDone >= FewestDone, () => $"some application gets no answers; {book.DescribeOutstanding()}");
         workload.IsOver = true;
         RunUntil(() => workload.Waiting == 0, () => $"these get no reply: {book.DescribeOutstanding()}");
-        ending.MendLinks();
+        ending.HealLinks();
         RunUntil(() => Learners().All(learner => learner.Store.FirstLeaseEnd is null), () => "some lease does not end");
         RunUntil(() => watchers.HaveEverything, watchers.Describe);
         watchers.IsOver = true;
@@ -175,7 +175,7 @@ internal sealed class SeedRun
         {
             if (!world.Agenda.RunNext(limit))
             {
-                throw new ViolationException("liveness", $"{LivenessMilliseconds} ms after everything was mended, {describe()}");
+                throw new ViolationException("liveness", $"{LivenessMilliseconds} ms after everything was healed, {describe()}");
             }
         }
     }

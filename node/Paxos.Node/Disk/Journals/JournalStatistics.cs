@@ -26,7 +26,7 @@ internal sealed record JournalStatistics
     public long JournalBytes { get; init; }
 
     /// <summary>The counts and times of <paramref name="earlier"/>, with the present state of the journal.</summary>
-    public static JournalStatistics Of(Journal journal, JournalStatistics earlier) => earlier with
+    public static JournalStatistics FromJournal(Journal journal, JournalStatistics earlier) => earlier with
     {
         JournalPosition = journal.JournalPosition,
         JournalBytes = journal.Bytes,

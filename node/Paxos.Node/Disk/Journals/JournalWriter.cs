@@ -34,7 +34,7 @@ internal sealed class JournalWriter(
     private bool isStopping;
 
     // Only the writing thread changes these.
-    private volatile JournalStatistics statistics = JournalStatistics.Of(journal, new JournalStatistics());
+    private volatile JournalStatistics statistics = JournalStatistics.FromJournal(journal, new JournalStatistics());
     private long lastGroupAt;
     private long lastPreparationAt;
     private bool isSealTried = true;
@@ -167,7 +167,7 @@ internal sealed class JournalWriter(
             if (!journal.TryAppend(encoded.ConvertAll(record => record.Memory), new GroupSummary(slots, highest), group.IsEssential))
             {
                 (isOutOfSpace, wasEssentialTried) = (true, group.IsEssential);
-                statistics = JournalStatistics.Of(journal, statistics);
+                statistics = JournalStatistics.FromJournal(journal, statistics);
                 return false;
             }
 
@@ -176,7 +176,7 @@ internal sealed class JournalWriter(
             lastGroupAt = timeProvider.GetTimestamp();
             isSealTried = false;
             var duration = timeProvider.GetElapsedTime(start, lastGroupAt);
-            statistics = JournalStatistics.Of(journal, statistics with
+            statistics = JournalStatistics.FromJournal(journal, statistics with
             {
                 Groups = statistics.Groups + 1,
                 LastSync = duration,
@@ -207,7 +207,7 @@ internal sealed class JournalWriter(
         if (journal.Bytes != statistics.JournalBytes)
         {
             // A record for the superblock was a trim and has deleted segments.
-            statistics = JournalStatistics.Of(journal, statistics);
+            statistics = JournalStatistics.FromJournal(journal, statistics);
         }
     }
 
@@ -217,7 +217,7 @@ internal sealed class JournalWriter(
         journal.PrepareStep();
         lastPreparationAt = timeProvider.GetTimestamp();
         isOutOfSpace = false;
-        statistics = JournalStatistics.Of(journal, statistics);
+        statistics = JournalStatistics.FromJournal(journal, statistics);
     }
 
     private void Enqueue(List<JournalEntry> entries)

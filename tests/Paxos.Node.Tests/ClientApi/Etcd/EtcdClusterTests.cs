@@ -11,7 +11,7 @@ public sealed class EtcdClusterTests
     [Fact]
     public void Members_are_the_client_nodes_with_their_addresses()
     {
-        var cluster = Of("client2", leader: "proposer1");
+        var cluster = CreateCluster("client2", leader: "proposer1");
 
         Assert.Equal(["client1", "client2"], cluster.Members.Select(member => member.Name));
         Assert.Equal(["http://h:6001"], cluster.Members[0].ClientURLs);
@@ -22,9 +22,9 @@ public sealed class EtcdClusterTests
     [Fact]
     public void Exactly_one_member_leads_as_long_as_there_is_a_leader()
     {
-        Assert.Equal(Of("client1", leader: "client2").Members[1].ID, Of("client1", leader: "client2").Leader);
-        Assert.Equal(Of("client1", leader: "proposer1").Members[0].ID, Of("client2", leader: "proposer1").Leader);
-        Assert.Equal(0UL, Of("client1", leader: null).Leader);
+        Assert.Equal(CreateCluster("client1", leader: "client2").Members[1].ID, CreateCluster("client1", leader: "client2").Leader);
+        Assert.Equal(CreateCluster("client1", leader: "proposer1").Members[0].ID, CreateCluster("client2", leader: "proposer1").Leader);
+        Assert.Equal(0UL, CreateCluster("client1", leader: null).Leader);
     }
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class EtcdClusterTests
         Assert.Equal(cluster.Members[1].ID, cluster.Leader);
     }
 
-    private static EtcdCluster Of(string name, string? leader) =>
+    private static EtcdCluster CreateCluster(string name, string? leader) =>
         EtcdCluster.FromStatus(StatusSamples.Everything with { Name = name, Leader = leader, Members = Members });
 
     private static ClusterMember Member(string name, string clientAddress) => new()

@@ -12,13 +12,13 @@ public sealed class LeaseServiceTests
 
         var grant = await port.Lease.LeaseGrantAsync(new LeaseGrantRequest { TTL = 60 });
         await port.Kv.PutAsync(new PutRequest { Key = EtcdPort.Bytes("k"), Lease = grant.ID });
-        var life = await port.Lease.LeaseTimeToLiveAsync(new LeaseTimeToLiveRequest { ID = grant.ID, Keys = true });
+        var timeToLive = await port.Lease.LeaseTimeToLiveAsync(new LeaseTimeToLiveRequest { ID = grant.ID, Keys = true });
         var leases = await port.Lease.LeaseLeasesAsync(new LeaseLeasesRequest());
         await port.Lease.LeaseRevokeAsync(new LeaseRevokeRequest { ID = grant.ID });
         var range = await port.Kv.RangeAsync(new RangeRequest { Key = EtcdPort.Bytes("k") });
 
         Assert.InRange(grant.ID, 1, long.MaxValue);
-        Assert.Equal((60L, "k"), (life.GrantedTTL, life.Keys.Single().ToStringUtf8()));
+        Assert.Equal((60L, "k"), (timeToLive.GrantedTTL, timeToLive.Keys.Single().ToStringUtf8()));
         Assert.Equal(grant.ID, leases.Leases.Single().ID);
         Assert.Equal((0L, 3L), (range.Count, range.Header.Revision));
     }
@@ -53,11 +53,11 @@ public sealed class LeaseServiceTests
             async () => await port.Lease.LeaseGrantAsync(new LeaseGrantRequest { TTL = long.MaxValue }));
         var unknown = await Assert.ThrowsAsync<RpcException>(
             async () => await port.Lease.LeaseRevokeAsync(new LeaseRevokeRequest { ID = 8 }));
-        var life = await port.Lease.LeaseTimeToLiveAsync(new LeaseTimeToLiveRequest { ID = 8 });
+        var timeToLive = await port.Lease.LeaseTimeToLiveAsync(new LeaseTimeToLiveRequest { ID = 8 });
 
         Assert.Equal((StatusCode.FailedPrecondition, "etcdserver: lease already exists"), (twice.StatusCode, twice.Status.Detail));
         Assert.Equal((StatusCode.OutOfRange, "etcdserver: too large lease TTL"), (tooLong.StatusCode, tooLong.Status.Detail));
         Assert.Equal((StatusCode.NotFound, "etcdserver: requested lease not found"), (unknown.StatusCode, unknown.Status.Detail));
-        Assert.Equal((8L, -1L), (life.ID, life.TTL));
+        Assert.Equal((8L, -1L), (timeToLive.ID, timeToLive.TTL));
     }
 }

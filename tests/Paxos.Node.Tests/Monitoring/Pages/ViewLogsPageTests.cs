@@ -305,10 +305,10 @@ public sealed class ViewLogsPageTests(ChromiumBrowser browser) : IClassFixture<C
     {
         var host = await WebHost.StartAsync(StatusSamples.Everything);
         var address = host.Http.BaseAddress!.ToString();
-        host.Log(LogLevel.Information, "of the first life");
+        host.Log(LogLevel.Information, "of the first incarnation");
         await using var page = await browser.OpenAsync();
         await OpenAsync(page, host);
-        await page.WaitForAsync($"{Shown}.includes('of the first life')");
+        await page.WaitForAsync($"{Shown}.includes('of the first incarnation')");
 
         await host.DisposeAsync();
         await page.WaitForAsync("document.getElementById('tail').textContent === 'reconnecting'");
@@ -319,8 +319,8 @@ public sealed class ViewLogsPageTests(ChromiumBrowser browser) : IClassFixture<C
         Assert.Equal("grayscale(1)", filter!.GetValue<string>());
 
         await using var next = await WebHost.StartAsync(StatusSamples.Everything, address: address);
-        next.Log(LogLevel.Information, "of the second life");
-        await page.WaitForAsync($"{Shown}.includes('of the second life')");
+        next.Log(LogLevel.Information, "of the second incarnation");
+        await page.WaitForAsync($"{Shown}.includes('of the second incarnation')");
         await page.WaitForAsync("!document.body.classList.contains('lost')");
         Assert.Equal("The node has started anew.", await page.TextAsync(".gap"));
         Assert.Equal("live", await page.TextAsync("#tail"));

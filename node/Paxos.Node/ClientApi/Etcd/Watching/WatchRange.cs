@@ -18,7 +18,7 @@ internal readonly record struct WatchRange(ByteString Key, ByteString End)
     public bool IsEmpty => !IsOneKey && !IsOpen && Key.Span.SequenceCompareTo(End.Span) >= 0;
 
     /// <summary>The range of a request, where an empty key means the smallest one.</summary>
-    public static WatchRange Of(ByteString key, ByteString end) => new(key.IsEmpty ? Zero : key, end);
+    public static WatchRange FromRequest(ByteString key, ByteString end) => new(key.IsEmpty ? Zero : key, end);
 
     public bool Contains(ByteString key) => IsOneKey
         ? Key == key

@@ -94,7 +94,7 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox)
 
     private void Create(WatchCreateRequest request, FiguresResult now)
     {
-        var range = WatchRange.Of(request.Key, request.RangeEnd);
+        var range = WatchRange.FromRequest(request.Key, request.RangeEnd);
         var error = request.StartRevision < 0 ? EtcdStatus.Compacted.Detail
             : range.IsEmpty ? "mvcc: watcher range is empty"
             : request.WatchId != 0 && HasWatcher(request.WatchId) ? "mvcc: duplicate watch ID provided on the WatchStream"

@@ -4,13 +4,13 @@ using Paxos.Protocol.Store;
 namespace Paxos.Linearizability.ByRevision;
 
 /// <summary>What answers say about where their calls stand.</summary>
-internal static class ToldRevisions
+internal static class ReportedRevisions
 {
     /// <summary>
     /// Where an answered call stands by its own answer, and whether it made the revision; null when the answer is a refusal, which
     /// carries no revision.
     /// </summary>
-    public static Placed? Of(StoreCall call) => call.Result switch
+    public static Placed? Place(StoreCall call) => call.Result switch
     {
         WrittenResult written => new Placed(call, written.Revision, IsMaker: true),
         DeletedResult deleted => new Placed(call, deleted.Revision, IsMaker: deleted.Deleted > 0),

@@ -3,9 +3,9 @@ using Google.Protobuf;
 namespace Paxos.Etcd.Tests.Differential;
 
 /// <summary>A server to which requests are put one after another.</summary>
-internal interface IAsked
+internal interface IEtcdEndpoint
 {
-    /// <summary>Asks and waits for the answer.</summary>
+    /// <summary>Sends a request and waits for the response.</summary>
     /// <param name="request">Any message that a call of KV or Lease takes.</param>
-    public Task<Answer> AskAsync(IMessage request);
+    public Task<Answer> SendAsync(IMessage request);
 }
