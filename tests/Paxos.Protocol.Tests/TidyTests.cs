@@ -5,14 +5,14 @@ namespace Paxos.Protocol.Tests;
 /// <summary>The hard limits of the code base, and the numbered rules: each in docs/protocol.md, each checked and tested.</summary>
 public sealed partial class TidyTests
 {
-    private const int FileLinesMax = 500;
+    private const int FileLinesMax = 400;
     private const int MethodLinesMax = 60;
     private const int LineLengthMax = 140;
 
     private static readonly string[] CodeFolders = ["cli", "node", "operator", "swarm", "tests"];
 
     [Fact]
-    public void No_file_is_longer_than_500_lines()
+    public void No_file_is_longer_than_400_lines()
     {
         var offenders = Sources().Where(file => File.ReadLines(file).Count() > FileLinesMax).Select(Relative);
 

@@ -4,17 +4,8 @@ using Paxos.Protocol.Gossip.Swim;
 namespace Paxos.Protocol.Tests.Gossip;
 
 /// <summary>One process, its messages written and read by hand.</summary>
-public class MembershipTests
+public class MembershipTests : MembershipFixture
 {
-    private const ulong OwnNonce = 1;
-    private readonly Membership membership = Create([]);
-    private long now;
-
-    public MembershipTests()
-    {
-        membership.Tick(default);
-    }
-
     [Fact]
     public void A_stranger_that_pings_is_answered_and_becomes_a_member()
     {
@@ -22,141 +13,19 @@ public class MembershipTests
 
         Receive(new Ping(77, Alive("b"), []));
 
-        var sent = membership.TakeMessages();
+        var sent = Membership.TakeMessages();
         Assert.Contains(sent, message => message is { To: "b", Message: Ack { Sequence: 77 } });
-        Assert.Equal(["a", "b"], membership.Members.Select(member => member.Name));
-        Assert.Contains(new MemberJoined("b", RoleSet.Of(Role.Learner), "b:7000"), membership.TakeEvents());
+        Assert.Equal(["a", "b"], Membership.Members.Select(member => member.Name));
+        Assert.Contains(new MemberJoined("b", RoleSet.Of(Role.Learner), "b:7000"), Membership.TakeEvents());
     }
 
     [Fact]
     public void A_message_whose_sender_claims_another_name_is_ignored()
     {
-        membership.Receive("c", new Ping(77, Alive("b"), []));
+        Membership.Receive("c", new Ping(77, Alive("b"), []));
 
-        Assert.Empty(membership.TakeMessages());
-        Assert.Null(membership.Find("b"));
-    }
-
-    // SWIM, section 4.3: in each round every member is probed once, so at the latest 2n−1 periods after the last time.
-    [Fact]
-    public void Every_member_is_probed_once_in_each_round_in_changing_order()
-    {
-        Learn("b", "c", "d", "e", "f");
-        var probed = new List<string>();
-        AnswerProbes(20 * 5 * 500, probed);
-
-        var rounds = probed.Chunk(5).Where(round => round.Length == 5).Skip(1).ToList();
-        Assert.All(rounds, round => Assert.Equal(["b", "c", "d", "e", "f"], round.Order()));
-        Assert.True(rounds.Select(round => string.Join("", round)).Distinct().Count() > 5);
-    }
-
-    // SWIM, section 3.1: no ack within the timeout, k helpers are asked; none by the period's end, it is suspect.
-    [Fact]
-    public void A_silent_member_is_probed_through_helpers_and_then_suspected()
-    {
-        Learn("b", "c", "d", "e");
-        var (target, sequence) = NextProbe();
-
-        Run(190);
-        Assert.Empty(Sent<PingRequest>());
-        Run(10);
-        var requests = Sent<PingRequest>();
-
-        Assert.Equal(2, requests.Select(request => request.To).Distinct().Count());
-        Assert.All(requests, request =>
-        {
-            Assert.Equal(sequence, request.Message.Sequence);
-            Assert.Equal(target, request.Message.Target);
-        });
-        Assert.DoesNotContain(requests, request => request.To == target);
-        Run(290);
-        Assert.Equal(MemberState.Alive, membership.Find(target)!.State);
-        Run(10);
-        Assert.Equal(MemberState.Suspect, membership.Find(target)!.State);
-        Assert.Contains(new MemberSuspected(target, "a"), membership.TakeEvents());
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void An_ack_from_the_member_or_from_a_helper_ends_the_probe(bool isDirect)
-    {
-        Learn("b", "c", "d");
-        var (target, sequence) = NextProbe();
-        Run(250);
-        var helper = Sent<PingRequest>()[0].To;
-
-        Receive(new Ack(sequence, Alive(isDirect ? target : helper), []));
-        Run(260);
-
-        Assert.Equal(MemberState.Alive, membership.Find(target)!.State);
-    }
-
-    [Fact]
-    public void A_helper_pings_the_target_and_passes_its_ack_on()
-    {
-        Learn("b", "c");
-        Receive(new PingRequest(900, "c", Alive("b"), []));
-        var relayed = Assert.Single(Sent<Ping>());
-        Assert.Equal("c", relayed.To);
-        Assert.NotEqual(900UL, relayed.Message.Sequence);
-
-        Receive(new Ack(relayed.Message.Sequence, Alive("c"), []));
-
-        var ack = Assert.Single(Sent<Ack>());
-        Assert.Equal(("b", 900UL), (ack.To, ack.Message.Sequence));
-    }
-
-    // Lifeguard, LHA-Probe: at four fifths of the timeout, in time to reach the asker; the ack may still follow.
-    [Fact]
-    public void A_helper_without_an_ack_sends_a_nack()
-    {
-        Learn("b", "c");
-        Receive(new PingRequest(900, "c", Alive("b"), []));
-        var relayed = Assert.Single(Sent<Ping>());
-
-        Run(150);
-        Assert.Empty(Sent<ProbeNack>());
-        Run(10);
-
-        var nack = Assert.Single(Sent<ProbeNack>());
-        Assert.Equal(("b", 900UL), (nack.To, nack.Message.Sequence));
-        Receive(new Ack(relayed.Message.Sequence, Alive("c"), []));
-        Assert.Single(Sent<Ack>());
-    }
-
-    [Fact]
-    public void A_helper_takes_a_bounded_number_of_requests()
-    {
-        Learn("b", "c");
-
-        for (var request = 0UL; request < 200; request++)
-        {
-            Receive(new PingRequest(request, "c", Alive("b"), []));
-        }
-
-        Assert.Equal(GossipLimits.RelaysMax, Sent<Ping>().Count);
-    }
-
-    // Lifeguard: silent helpers put the blame on this process; helpers that do answer put it on the target.
-    [Theory]
-    [InlineData(0, 3)]
-    [InlineData(1, 2)]
-    [InlineData(2, 1)]
-    public void Missing_nacks_make_a_process_doubt_its_own_health(int nacks, int multiplier)
-    {
-        Learn("b", "c", "d");
-        var (_, sequence) = NextProbe();
-        Run(210);
-        var helpers = Sent<PingRequest>().Select(request => request.To).ToList();
-
-        foreach (var helper in helpers.Take(nacks))
-        {
-            Receive(new ProbeNack(sequence, Alive(helper), []));
-        }
-
-        Run(300);
-        Assert.Equal(multiplier, membership.HealthMultiplier);
+        Assert.Empty(Membership.TakeMessages());
+        Assert.Null(Membership.Find("b"));
     }
 
     // SWIM, section 4.2: only the member itself raises its incarnation.
@@ -166,23 +35,23 @@ public class MembershipTests
     [InlineData(MemberState.Left)]
     public void A_false_claim_about_this_process_is_refuted_with_a_higher_incarnation(MemberState claimed)
     {
-        Receive(new Ping(5, Alive("b"), [new Rumour(membership.Self with { State = claimed, IncarnationNumber = 7 }, "c")]));
+        Receive(new Ping(5, Alive("b"), [new Rumour(Membership.Self with { State = claimed, IncarnationNumber = 7 }, "c")]));
 
         var ack = Assert.Single(Sent<Ack>()).Message;
         Assert.Equal((8UL, MemberState.Alive), (ack.Sender.IncarnationNumber, ack.Sender.State));
-        Assert.Contains(new SelfRefuted("c", claimed, 8), membership.TakeEvents());
-        Assert.Equal(2, membership.HealthMultiplier);
+        Assert.Contains(new SelfRefuted("c", claimed, 8), Membership.TakeEvents());
+        Assert.Equal(2, Membership.HealthMultiplier);
     }
 
     [Fact]
     public void An_old_claim_about_this_process_is_ignored()
     {
-        var dead = membership.Self with { State = MemberState.Dead };
+        var dead = Membership.Self with { State = MemberState.Dead };
         Receive(new Ping(5, Alive("b"), [new Rumour(dead, "c")]));
 
         Receive(new Ping(6, Alive("b"), [new Rumour(dead, "c")]));
 
-        Assert.Equal(2UL, membership.Self.IncarnationNumber);
+        Assert.Equal(2UL, Membership.Self.IncarnationNumber);
     }
 
     [Fact]
@@ -190,7 +59,7 @@ public class MembershipTests
     {
         Learn("b");
 
-        Receive(new Ack(5, Alive("b"), [new Rumour(membership.Self with { State = MemberState.Dead }, "c")]));
+        Receive(new Ack(5, Alive("b"), [new Rumour(Membership.Self with { State = MemberState.Dead }, "c")]));
 
         var ping = Assert.Single(Sent<Ping>());
         Assert.Equal(("b", 2UL), (ping.To, ping.Message.Sender.IncarnationNumber));
@@ -204,7 +73,7 @@ public class MembershipTests
     {
         Learn("b", "c");
         Receive(new Ping(5, Alive("c"), [new Rumour(Alive("b") with { State = state }, "c")]));
-        membership.TakeMessages();
+        Membership.TakeMessages();
 
         for (var sequence = 0UL; sequence < 50; sequence++)
         {
@@ -220,14 +89,14 @@ public class MembershipTests
     {
         Learn("b", "c");
         Receive(new Ping(5, Alive("c"), [new Rumour(Alive("b") with { State = MemberState.Dead }, "c")]));
-        Assert.Contains(new MemberDied("b", "c"), membership.TakeEvents());
+        Assert.Contains(new MemberDied("b", "c"), Membership.TakeEvents());
         Receive(new Ping(6, Alive("b"), []));
-        Assert.Equal(MemberState.Dead, membership.Find("b")!.State);
+        Assert.Equal(MemberState.Dead, Membership.Find("b")!.State);
 
         Receive(new Ping(7, Alive("b") with { IncarnationNumber = 2 }, []));
 
-        Assert.Equal(MemberState.Alive, membership.Find("b")!.State);
-        Assert.Contains(new MemberReturned("b", 2), membership.TakeEvents());
+        Assert.Equal(MemberState.Alive, Membership.Find("b")!.State);
+        Assert.Contains(new MemberReturned("b", 2), Membership.TakeEvents());
     }
 
     [Fact]
@@ -235,7 +104,7 @@ public class MembershipTests
     {
         Learn("b");
         Receive(new Ping(5, Alive("c"), [new Rumour(Alive("b") with { State = MemberState.Dead }, "c")]));
-        membership.TakeMessages();
+        Membership.TakeMessages();
         var pings = 0;
 
         AnswerProbes(10_000, [], target => pings += target == "b" ? 1 : 0);
@@ -251,8 +120,8 @@ public class MembershipTests
 
         Receive(new ExchangeResponse(Alive("c"), [new(Alive("b") with { State = MemberState.Dead }, "e")]));
 
-        Assert.Equal(MemberState.Suspect, membership.Find("b")!.State);
-        Assert.Contains(new MemberSuspected("b", "e"), membership.TakeEvents());
+        Assert.Equal(MemberState.Suspect, Membership.Find("b")!.State);
+        Assert.Contains(new MemberSuspected("b", "e"), Membership.TakeEvents());
     }
 
     [Fact]
@@ -275,10 +144,10 @@ public class MembershipTests
         Receive(new Ping(5, Alive("c"), [new Rumour(Alive("b") with { State = MemberState.Suspect }, "c")]));
         Run(100);
 
-        now += 60_000;
-        membership.Tick(new Instant(now));
+        Now += 60_000;
+        Membership.Tick(new Instant(Now));
 
-        Assert.Equal(MemberState.Suspect, membership.Find("b")!.State);
+        Assert.Equal(MemberState.Suspect, Membership.Find("b")!.State);
     }
 
     [Fact]
@@ -286,23 +155,23 @@ public class MembershipTests
     {
         Learn("b");
         Run(1_000);
-        var before = membership.Members;
+        var before = Membership.Members;
 
-        membership.Tick(new Instant(0));
+        Membership.Tick(new Instant(0));
 
-        Assert.Equal(before.Select(member => member.State), membership.Members.Select(member => member.State));
+        Assert.Equal(before.Select(member => member.State), Membership.Members.Select(member => member.State));
     }
 
     [Fact]
     public void A_restarted_process_raises_its_incarnation_above_the_earlier_one()
     {
-        var earlier = membership.Self with { IncarnationNumber = 5, Details = Details("a", 99) };
+        var earlier = Membership.Self with { IncarnationNumber = 5, Details = Details("a", 99) };
 
         Receive(new ExchangeResponse(Alive("b"), [new(earlier, "")]));
 
-        Assert.Equal(6UL, membership.Self.IncarnationNumber);
-        Assert.Equal(OwnNonce, membership.Self.IncarnationId);
-        Assert.DoesNotContain(membership.TakeEvents(), happened => happened is NameConflict or SelfRefuted);
+        Assert.Equal(6UL, Membership.Self.IncarnationNumber);
+        Assert.Equal(OwnNonce, Membership.Self.IncarnationId);
+        Assert.DoesNotContain(Membership.TakeEvents(), happened => happened is NameConflict or SelfRefuted);
     }
 
     [Fact]
@@ -315,10 +184,10 @@ public class MembershipTests
 
         var told = Assert.Single(Assert.Single(Sent<Ack>()).Message.Rumours).Member;
         Assert.Equal(("b", Alive("b").IncarnationId), (told.Name, told.IncarnationId));
-        Assert.Equal("elsewhere:7000", membership.AddressOf("b"));
+        Assert.Equal("elsewhere:7000", Membership.AddressOf("b"));
         Receive(new Ping(6, later with { IncarnationNumber = 2 }, []));
-        Assert.Equal(99UL, membership.Find("b")!.IncarnationId);
-        Assert.Contains(new MemberRestarted("b", 99), membership.TakeEvents());
+        Assert.Equal(99UL, Membership.Find("b")!.IncarnationId);
+        Assert.Contains(new MemberRestarted("b", 99), Membership.TakeEvents());
     }
 
     [Fact]
@@ -326,16 +195,16 @@ public class MembershipTests
     {
         Learn("b", "c");
 
-        membership.Leave();
-        membership.Leave();
+        Membership.Leave();
+        Membership.Leave();
 
         var farewells = Sent<Ping>();
         Assert.Equal(["b", "c"], farewells.Select(farewell => farewell.To).Order());
         Assert.All(farewells, farewell => Assert.Equal(MemberState.Left, farewell.Message.Sender.State));
         Run(30_000);
         Receive(new Ping(5, Alive("b"), []));
-        Assert.Empty(membership.TakeMessages());
-        Assert.DoesNotContain("a", membership.AliveWith(Role.Learner));
+        Assert.Empty(Membership.TakeMessages());
+        Assert.DoesNotContain("a", Membership.AliveWith(Role.Learner));
     }
 
     [Fact]
@@ -345,8 +214,8 @@ public class MembershipTests
 
         Receive(new Ping(5, Alive("b") with { State = MemberState.Left }, []));
 
-        Assert.Empty(membership.TakeMessages());
-        Assert.Contains(new MemberLeft("b"), membership.TakeEvents());
+        Assert.Empty(Membership.TakeMessages());
+        Assert.Contains(new MemberLeft("b"), Membership.TakeEvents());
     }
 
     [Fact]
@@ -381,12 +250,12 @@ public class MembershipTests
             Receive(new Ping(1, Alive(name), []));
         }
 
-        Assert.Equal(GossipLimits.MembersMax, membership.Members.Count);
+        Assert.Equal(GossipLimits.MembersMax, Membership.Members.Count);
         Receive(new Ping(1, Alive("n0500") with { State = MemberState.Left }, []));
         Receive(new Ping(1, Alive("newcomer"), []));
-        Assert.Equal(GossipLimits.MembersMax, membership.Members.Count);
-        Assert.Null(membership.Find("n0500"));
-        Assert.NotNull(membership.Find("newcomer"));
+        Assert.Equal(GossipLimits.MembersMax, Membership.Members.Count);
+        Assert.Null(Membership.Find("n0500"));
+        Assert.NotNull(Membership.Find("newcomer"));
     }
 
     [Fact]
@@ -394,11 +263,11 @@ public class MembershipTests
     {
         var facts = MemberHints.None with { Condition = "Ready" };
 
-        membership.SetHints(facts);
-        membership.SetHints(facts with { Leader = "" });
+        Membership.SetHints(facts);
+        Membership.SetHints(facts with { Leader = "" });
 
-        Assert.Equal((1UL, "Ready"), (membership.Self.HintsVersion, membership.Self.Hints.Condition));
-        Assert.Throws<ArgumentException>(() => membership.SetHints(facts with { Condition = new string('x', 129) }));
+        Assert.Equal((1UL, "Ready"), (Membership.Self.HintsVersion, Membership.Self.Hints.Condition));
+        Assert.Throws<ArgumentException>(() => Membership.SetHints(facts with { Condition = new string('x', 129) }));
     }
 
     [Fact]
@@ -411,7 +280,7 @@ public class MembershipTests
         Receive(new Ping(2, old, []));
         Receive(new Ping(3, old with { HintsVersion = 9, Details = Details("b", 99) }, []));
 
-        Assert.Equal("New", membership.Find("b")!.Hints.Condition);
+        Assert.Equal("New", Membership.Find("b")!.Hints.Condition);
     }
 
     [Fact]
@@ -420,8 +289,8 @@ public class MembershipTests
         Learn("d", "c", "b");
         Receive(new Ping(5, Alive("c"), [new Rumour(Alive("b") with { State = MemberState.Suspect }, "c")]));
 
-        Assert.Equal(["a", "c", "d"], membership.AliveWith(Role.Learner));
-        Assert.Empty(membership.AliveWith(Role.Proposer));
+        Assert.Equal(["a", "c", "d"], Membership.AliveWith(Role.Learner));
+        Assert.Empty(Membership.AliveWith(Role.Proposer));
     }
 
     [Theory]
@@ -432,67 +301,4 @@ public class MembershipTests
         Assert.ThrowsAny<ArgumentException>(() =>
             new Membership(name, Details("a", 1), [], new GossipOptions(), new Prng(1)));
     }
-
-    private static Membership Create(IReadOnlyList<string> seeds, GossipOptions? options = null) =>
-        new("a", Details("a", OwnNonce), seeds, options ?? new GossipOptions(), new Prng(1));
-
-    private static MemberDetails Details(string name, ulong nonce) =>
-        new(RoleSet.Of(Role.Learner), $"{name}:7000", $"{name}:8000", "", "1.0", nonce);
-
-    private static Member Alive(string name) =>
-        new(name, Details(name, 1_000UL + name[0]), 1, MemberState.Alive, 5_000, 5_000, 0, MemberHints.None);
-
-    private void Receive(GossipMessage message) => membership.Receive(message.Sender.Name, message);
-
-    private void Learn(params string[] names)
-    {
-        Receive(new ExchangeResponse(Alive(names[0]), names.Skip(1).Select(name => new Rumour(Alive(name), "")).ToList()));
-        membership.TakeMessages();
-    }
-
-    /// <summary>Ticks every 10 ms, answering nothing.</summary>
-    private void Run(long milliseconds)
-    {
-        for (var end = now + milliseconds; now < end;)
-        {
-            now += 10;
-            membership.Tick(new Instant(now));
-        }
-    }
-
-    private (string Target, ulong Sequence) NextProbe()
-    {
-        while (true)
-        {
-            Run(10);
-            if (Sent<Ping>() is [var ping])
-            {
-                return (ping.To, ping.Message.Sequence);
-            }
-        }
-    }
-
-    private void AnswerProbes(long milliseconds, List<string> probed, Action<string>? onPing = null)
-    {
-        for (var end = now + milliseconds; now < end;)
-        {
-            Run(10);
-            foreach (var ping in Sent<Ping>())
-            {
-                onPing?.Invoke(ping.To);
-                probed.Add(ping.To);
-                if (membership.Find(ping.To)!.State == MemberState.Alive)
-                {
-                    Receive(new Ack(ping.Message.Sequence, Alive(ping.To), []));
-                }
-            }
-        }
-    }
-
-    /// <summary>The messages of one kind among those sent since the last call; the others are dropped.</summary>
-    private List<(string To, TMessage Message)> Sent<TMessage>()
-        where TMessage : GossipMessage => membership.TakeMessages()
-        .Where(sent => sent.Message is TMessage)
-        .Select(sent => (sent.To, (TMessage)sent.Message))
-        .ToList();
 }

@@ -6,12 +6,8 @@ using static Paxos.Protocol.Tests.Roles.RoleFixture;
 namespace Paxos.Protocol.Tests.Roles;
 
 // Lamport, "Paxos Made Simple", section 3: one distinguished proposer runs phase 1 once for all slots.
-public sealed class ProposerTests
+public sealed class ProposerTests : ProposerFixture
 {
-    private static readonly NodeId Other = new("proposer2", Role.Proposer);
-
-    private long now = 1;
-
     [Fact]
     public void Silence_leads_to_a_pre_election_and_a_granting_quorum_to_phase_1()
     {
@@ -272,89 +268,6 @@ public sealed class ProposerTests
         Assert.Equal((string.Empty, "no leader is known"), (proposer.Leader, proposer.NotReadyReason));
     }
 
-    // Schedule L7.
-    [Fact]
-    public void Leader_goes_on_leading_if_its_successor_does_not_take_over()
-    {
-        var (proposer, ballot) = Leading();
-        proposer.ReceiveFromHost(new TransferLeadership("proposer2"));
-        Assert.Equal(4, proposer.Sent<NominateSuccessor>().Count);
-        proposer.Receive(ClientNode, new Submit([Command(1)]));
-        Assert.Single(proposer.Sent<Rejected>());
-
-        for (var step = 0; step < 11; step++)
-        {
-            Confirm(proposer, ballot);
-            Pass(proposer, 100);
-        }
-
-        proposer.TakeEffects();
-        proposer.Receive(ClientNode, new Submit([Command(2)]));
-        Assert.Equal(3, proposer.Sent<Accept>().Count);
-    }
-
-    [Fact]
-    public void Nominated_successor_campaigns_at_once()
-    {
-        var proposer = Ready();
-
-        proposer.Receive(Other, new NominateSuccessor(Round(3), proposer.Owner));
-
-        Assert.Equal(3, proposer.Sent<PreElectionRequest>().Count);
-    }
-
-    // A nomination may be lost, or reach an acceptor after the successor's request, which is then rejected.
-    [Fact]
-    public void Nomination_is_repeated()
-    {
-        var (proposer, ballot) = Leading();
-        proposer.ReceiveFromHost(new TransferLeadership("proposer2"));
-        proposer.TakeEffects();
-
-        Confirm(proposer, ballot);
-        Pass(proposer, 100);
-
-        Assert.Equal(4, proposer.Sent<NominateSuccessor>().Count);
-    }
-
-    // The old leader sends heartbeats and nominations until a higher ballot shows up.
-    [Fact]
-    public void Grants_to_a_successor_stay_valid_through_heartbeats_and_repeated_nominations()
-    {
-        var proposer = Ready();
-        proposer.Receive(Other, new Heartbeat(Round(3), Slot.None));
-        proposer.Receive(Other, new NominateSuccessor(Round(3), proposer.Owner));
-        var request = proposer.Sent<PreElectionRequest>()[0];
-
-        Grant(proposer, request, 0);
-        proposer.Receive(Other, new Heartbeat(Round(3), Slot.None));
-        proposer.Receive(Other, new NominateSuccessor(Round(3), proposer.Owner));
-        Assert.All(proposer.Sent<PreElectionRequest>(), again => Assert.Equal(request, again));
-        Grant(proposer, request, 1);
-
-        Assert.Equal(ProposerActivity.Preparing, proposer.Activity);
-    }
-
-    [Fact]
-    public void Nomination_that_was_not_used_in_time_ends_at_the_next_heartbeat()
-    {
-        var proposer = Ready();
-        proposer.Receive(Other, new NominateSuccessor(Round(3), proposer.Owner));
-        var request = proposer.Sent<PreElectionRequest>()[0];
-        Grant(proposer, request, 0);
-
-        for (var step = 0; step < 10; step++)
-        {
-            proposer.Receive(Other, new Heartbeat(Round(3), Slot.None));
-            Pass(proposer, 100);
-        }
-
-        proposer.Receive(Other, new Heartbeat(Round(3), Slot.None));
-        Grant(proposer, request, 1);
-
-        Assert.Equal(ProposerActivity.Standby, proposer.Activity);
-    }
-
     [Fact]
     public void Leader_rejects_commands_while_too_many_acceptors_are_full()
     {
@@ -387,69 +300,4 @@ public sealed class ProposerTests
 
         Assert.Equal([new CommandKey(SessionId.Of(Slot.First, 0), 2)], Assert.Single(proposer.Sent<Rejected>()).Commands);
     }
-
-    private static Proposer Ready()
-    {
-        var context = Context("proposer1", Role.Proposer, 1, Other, LearnerNode);
-        var proposer = new Proposer(context, new Prng(4), carriesGossip: false);
-        Adopt(proposer);
-        return proposer;
-    }
-
-    private (Proposer Proposer, Ballot Ballot) Preparing()
-    {
-        var proposer = Ready();
-        var request = Campaign(proposer);
-        Grant(proposer, request, 0);
-        Grant(proposer, request, 1);
-        return (proposer, proposer.Sent<Prepare>()[0].Ballot);
-    }
-
-    private (Proposer Proposer, Ballot Ballot) Leading()
-    {
-        var (proposer, ballot) = Preparing();
-        proposer.Receive(AcceptorNode(0), Promised(ballot, 0));
-        proposer.Receive(AcceptorNode(1), Promised(ballot, 1));
-        Assert.Equal(ProposerActivity.Leading, proposer.Activity);
-        proposer.TakeEffects();
-        return (proposer, ballot);
-    }
-
-    private PreElectionRequest Campaign(Proposer proposer)
-    {
-        for (var step = 0; step < 20; step++)
-        {
-            Pass(proposer, 100);
-            if (proposer.Sent<PreElectionRequest>() is { Count: > 0 } requests)
-            {
-                return requests[0];
-            }
-        }
-
-        throw new InvalidOperationException("The proposer did not campaign within two seconds of silence.");
-    }
-
-    private void Pass(Proposer proposer, long milliseconds) => proposer.Tick(new Instant(now += milliseconds));
-
-    private static void Grant(Proposer proposer, PreElectionRequest request, int index) =>
-        proposer.Receive(AcceptorNode(index), new PreElectionResponse(request.Nonce, Disks[index], true, Ballot.Zero));
-
-    private static void Confirm(Proposer proposer, Ballot ballot)
-    {
-        for (var index = 0; index < 3; index++)
-        {
-            proposer.Receive(AcceptorNode(index), new Confirmed(ballot, Disks[index], ulong.MaxValue));
-        }
-    }
-
-    private static void VoteFor(Proposer proposer, Ballot ballot, ulong slot)
-    {
-        proposer.Receive(AcceptorNode(0), new Accepted(ballot, Disks[0], Range(slot, slot), 1));
-        proposer.Receive(AcceptorNode(1), new Accepted(ballot, Disks[1], Range(slot, slot), 1));
-    }
-
-    private static Promise Promised(Ballot ballot, int index, params Vote[] votes) => new(
-        ballot, Disks[index], Slot.None, Slot.None, new SlotRange(Slot.First, new Slot(ulong.MaxValue)), votes, []);
-
-    private static Execute Command(ulong sequence) => new(SessionId.Of(Slot.First, 0), sequence, 1, Append("v"));
 }
