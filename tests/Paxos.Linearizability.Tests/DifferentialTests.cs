@@ -153,10 +153,13 @@ public sealed class DifferentialTests
 
     private static StoreCall WithOtherValue(StoreCall call)
     {
-        var told = (RangeResult)call.Result!;
+        var reported = (RangeResult)call.Result!;
         return call with
         {
-            Result = told with { KeyValues = [told.KeyValues[0] with { Value = "stale"u8.ToArray() }, .. told.KeyValues.Skip(1)] },
+            Result = reported with
+            {
+                KeyValues = [reported.KeyValues[0] with { Value = "stale"u8.ToArray() }, .. reported.KeyValues.Skip(1)],
+            },
         };
     }
 

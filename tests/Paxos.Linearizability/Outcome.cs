@@ -6,7 +6,7 @@ internal enum Outcome
     /// <summary>It was answered.</summary>
     Answered = 1,
 
-    /// <summary>Nobody knows: it may happen at any time after it was made, or never. It is pending for ever.</summary>
+    /// <summary>The outcome is unknown: it may happen at any time after the call, or never. It is pending for ever.</summary>
     Unknown = 2,
 
     /// <summary>It was promised that it has not happened and never will.</summary>

@@ -165,9 +165,9 @@ public sealed class CheckerTests
     [Fact]
     public void Votes_told_to_a_learner_that_are_not_durable_are_found()
     {
-        var told = new VotesResponse(1, DiskIds[0], Slot.None, Range(1, 1), [new Vote(At(1), Round(1), first, false)], [], true);
+        var reported = new VotesResponse(1, DiskIds[0], Slot.None, Range(1, 1), [new Vote(At(1), Round(1), first, false)], [], true);
 
-        AssertFound("durability", () => Send(AcceptorNode(0), told));
+        AssertFound("durability", () => Send(AcceptorNode(0), reported));
     }
 
     [Fact]

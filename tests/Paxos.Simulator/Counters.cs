@@ -53,7 +53,7 @@ internal sealed class Counters
     /// <summary>Times in which only gossip was split.</summary>
     public long GossipSplits { get; set; }
 
-    /// <summary>Client nodes that heard nothing until their sessions had expired.</summary>
+    /// <summary>Client nodes that received nothing until their sessions had expired.</summary>
     public long Forsaken { get; set; }
 
     /// <summary>Messages delivered between processes.</summary>
@@ -119,7 +119,7 @@ internal sealed class Counters
     /// <summary>Learners that were ahead of the others and lost their disks.</summary>
     public long CopiesLost { get; set; }
 
-    /// <summary>Wrong hashes that a learner told.</summary>
+    /// <summary>Wrong hashes that a learner reported.</summary>
     public long WrongHashes { get; set; }
 
     /// <summary>Times a leader was asked to transfer its leadership.</summary>
@@ -146,7 +146,7 @@ internal sealed class Counters
     /// <summary>Leases that ran out.</summary>
     public long LeasesEnded { get; set; }
 
-    /// <summary>Changes that watches were told.</summary>
+    /// <summary>Changes that watches received.</summary>
     public long Changes { get; set; }
 
     /// <summary>Sessions opened.</summary>

@@ -40,7 +40,7 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
     /// <summary>The state of forming that is durable; null on an empty disk.</summary>
     public DiskState? DurableState { get; private set; }
 
-    /// <summary>What an acceptor was told of the other acceptors' disks, as far as it is durable.</summary>
+    /// <summary>The journal positions of the other acceptors that this one has made durable.</summary>
     public IReadOnlyList<JournalPosition> DurableMarks { get; private set; } = [];
 
     /// <summary>Whether a copy of it is kept.</summary>
@@ -49,7 +49,7 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
     /// <summary>Whether it came back with an older state of itself.</summary>
     public bool IsPutBack { get; private set; }
 
-    /// <summary>The newest durable group of records that the role was not told of yet; null when there is none.</summary>
+    /// <summary>The newest durable group of records that was not reported to the role yet; null when there is none.</summary>
     public ulong? UntoldGroup
     {
         get
@@ -135,13 +135,13 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
     public void KeepCopy() => kept = Blocks.Copy(new Prng(world.Random.NextBits()));
 
     /// <summary>
-    /// The disk comes back as it was when the copy was kept: if there is one, and it is older than what <paramref name="told"/> says.
+    /// The disk comes back as it was when the copy was kept: if there is one, and it is older than what <paramref name="reported"/> says.
     /// </summary>
-    /// <param name="told">A group that the copy must not hold.</param>
-    public bool TryPutBack(ulong told)
+    /// <param name="reported">A group that the copy must not hold.</param>
+    public bool TryPutBack(ulong reported)
     {
         Invariant.Check(journal is null, $"S5: {role} runs and its disk is put back");
-        if (kept is null || JournalMap.NewestGroup(kept) >= told)
+        if (kept is null || JournalMap.NewestGroup(kept) >= reported)
         {
             return false;
         }

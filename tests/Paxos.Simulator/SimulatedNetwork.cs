@@ -31,10 +31,10 @@ internal sealed class SimulatedNetwork
         connection = new int[processes, processes];
     }
 
-    /// <summary>Non-null when somebody decides over every message by hand; then nothing travels by itself.</summary>
+    /// <summary>Non-null when a test delivers every message itself; then nothing is delivered automatically.</summary>
     public Action<Parcel>? Custody { get; set; }
 
-    /// <summary>The name of a learner whose hashes are wrong, by its own word only; null for none.</summary>
+    /// <summary>The name of a learner that reports wrong hashes although its state is right; null for none.</summary>
     public string? Liar { get; set; }
 
     /// <summary>Cuts or heals one direction between two processes.</summary>
@@ -79,10 +79,10 @@ internal sealed class SimulatedNetwork
     /// <summary>Takes a message that has left its sender.</summary>
     public void Send(Envelope envelope)
     {
-        if (envelope.Message is StateReport told && envelope.From.Name == Liar)
+        if (envelope.Message is StateReport reported && envelope.From.Name == Liar)
         {
             world.Counters.WrongHashes++;
-            envelope = envelope with { Message = told with { Hash = new ChainHash(~told.Hash.Value) } };
+            envelope = envelope with { Message = reported with { Hash = new ChainHash(~reported.Hash.Value) } };
         }
 
         var bytes = MessageCodec.Encode(envelope.Message);

@@ -123,7 +123,7 @@ internal sealed class SimulatedProcess
             }
         }
 
-        // A role knows what time it is before it hears anything.
+        // A role gets a tick before its first message.
         Tick(Incarnation);
     }
 
@@ -270,8 +270,8 @@ internal sealed class SimulatedProcess
             return;
         }
 
-        var told = new Instant(clockOffset + (long)((world.Agenda.Now - bornAt) * clockRate) - frozenFor);
-        newest = told.HasReached(newest) ? told : newest;
+        var reported = new Instant(clockOffset + (long)((world.Agenda.Now - bornAt) * clockRate) - frozenFor);
+        newest = reported.HasReached(newest) ? reported : newest;
         foreach (var host in roles)
         {
             host.Tick(newest);

@@ -67,16 +67,16 @@ public sealed class DotnetEtcdTests : IAsyncLifetime
     [Fact]
     public async Task A_watch_tells_what_happens()
     {
-        var told = new TaskCompletionSource<WatchEvent>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var reported = new TaskCompletionSource<WatchEvent>(TaskCreationOptions.RunContinuationsAsynchronously);
         var request = new WatchRequest
         {
             CreateRequest = new WatchCreateRequest { Key = ByteString.CopyFromUtf8("door"), StartRevision = 1 },
         };
-        await Client.WatchAsync(request, (WatchEvent[] events) => Array.ForEach(events, happened => told.TrySetResult(happened)));
+        await Client.WatchAsync(request, (WatchEvent[] events) => Array.ForEach(events, happened => reported.TrySetResult(happened)));
 
         await Client.PutAsync("door", "open");
 
-        Assert.Equal("open", (await told.Task.WaitAsync(Timeout)).Value);
+        Assert.Equal("open", (await reported.Task.WaitAsync(Timeout)).Value);
     }
 
     [Fact]

@@ -5,7 +5,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Etcd.Tests.Differential;
 
-/// <summary>All that ever changed, as the reference tells it: by it is known how many events any watch must be told.</summary>
+/// <summary>All changes according to the reference, which determine how many events each watch must receive.</summary>
 internal sealed class History : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
@@ -41,7 +41,7 @@ internal sealed class History : IDisposable
         }
     }
 
-    /// <summary>How many events a watch must have been told by now.</summary>
+    /// <summary>How many events a watch must have received by now.</summary>
     /// <param name="watch">The watch's request.</param>
     /// <param name="current">The store's revision at that time.</param>
     public int CountFor(WatchCreateRequest watch, long current)

@@ -2,7 +2,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Etcd.Tests.Differential;
 
-/// <summary>What one watch was told: how events are spread over answers may differ, but never within one revision.</summary>
+/// <summary>What one watch received: how events are spread over responses may differ, but never within one revision.</summary>
 internal sealed class WatchLog
 {
     private readonly List<string> lines = [];

@@ -3,7 +3,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Etcd.Tests.Differential;
 
-/// <summary>Several watches on one stream, each with all that it was told.</summary>
+/// <summary>Several watches on one stream, each with all that it received.</summary>
 /// <param name="call">The stream.</param>
 internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchResponse> call) : IDisposable
 {
@@ -31,7 +31,7 @@ internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchRe
         }
     }
 
-    /// <summary>Waits until a watch was told so many events, or was ended by the server.</summary>
+    /// <summary>Waits until a watch has received this many events, or was ended by the server.</summary>
     /// <returns>Whether it was.</returns>
     public async Task<bool> WaitForEventsAsync(WatchLog log, int events)
     {

@@ -60,14 +60,14 @@ internal sealed class DecidedOrder
 
         wrong ??= replay.Pass(decidedUntil, lease => PlaceEnd(lease, replay.Store.Revision));
         wrong ??= reads
-            .Where(call => ReportedRevisions.Place(call)?.Revision is { } told
-                && (told > replay.Store.Revision || told < ModelStore.FirstRevision))
+            .Where(call => ReportedRevisions.Place(call)?.Revision is { } reported
+                && (reported > replay.Store.Revision || reported < ModelStore.FirstRevision))
             .Select(call => $"{call} is from a revision that never was; the last one is {replay.Store.Revision}")
             .FirstOrDefault();
         return wrong is null ? null : Verdict.Violation(Rule.Answers, wrong);
     }
 
-    // Nobody calls for it: time does, at any time.
+    // No client calls this: it may happen at any time.
     private void PlaceEnd(long lease, long revision) => Writes.Add(new Placed(
         new StoreCall
         {

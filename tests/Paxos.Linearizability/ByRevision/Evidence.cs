@@ -19,19 +19,19 @@ internal sealed class Evidence
         {
             switch (call.Operation, call.Result)
             {
-                case (RangeOperation range, RangeResult told):
-                    var at = range.Revision > 0 ? range.Revision : told.Revision;
-                    foreach (var pair in told.KeyValues)
+                case (RangeOperation range, RangeResult reported):
+                    var at = range.Revision > 0 ? range.Revision : reported.Revision;
+                    foreach (var pair in reported.KeyValues)
                     {
                         Note(ModelStore.Text(pair.Key), pair.ModRevision, at);
                     }
 
                     break;
-                case (CompareAndSetOperation, CompareAndSetResult { Current: { } current } told):
-                    Note(ModelStore.Text(current.Key), current.ModRevision, told.Revision);
+                case (CompareAndSetOperation, CompareAndSetResult { Current: { } current } reported):
+                    Note(ModelStore.Text(current.Key), current.ModRevision, reported.Revision);
                     break;
-                case (CompareAndSetOperation { ExpectedModRevision: > 0 } compare, CompareAndSetResult { Succeeded: true } told):
-                    Note(ModelStore.Text(compare.Key), compare.ExpectedModRevision, told.Revision - 1);
+                case (CompareAndSetOperation { ExpectedModRevision: > 0 } compare, CompareAndSetResult { Succeeded: true } reported):
+                    Note(ModelStore.Text(compare.Key), compare.ExpectedModRevision, reported.Revision - 1);
                     break;
             }
         }

@@ -51,8 +51,8 @@ internal sealed class Replay(ILookup<long, StoreCall> observers)
         {
             case RangeOperation range:
                 return Compare(call, Store.ReadUncompacted(range));
-            case ChangesOperation changes when call.Result is ChangesResult told:
-                return Store.Complaint(changes, told) is { } wrong ? $"{call}: {wrong}" : null;
+            case ChangesOperation changes when call.Result is ChangesResult reported:
+                return Store.Complaint(changes, reported) is { } wrong ? $"{call}: {wrong}" : null;
             case CompactOperation compact:
                 return compact.Revision <= Store.Revision
                     ? null

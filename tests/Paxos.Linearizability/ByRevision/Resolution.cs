@@ -35,9 +35,9 @@ internal sealed class Resolution
         pending = new UnansweredWrites(calls, Outcome.Unknown);
         refused = new UnansweredWrites(calls, Outcome.Refused);
         evidence = new Evidence(calls);
-        var told = calls.Select(ReportedRevisions.Place).OfType<Placed>().ToArray();
-        replay = new Replay(told.Where(place => !place.IsMaker).ToLookup(place => place.Revision, place => place.Call));
-        foreach (var maker in told.Where(place => place.IsMaker))
+        var reported = calls.Select(ReportedRevisions.Place).OfType<Placed>().ToArray();
+        replay = new Replay(reported.Where(place => !place.IsMaker).ToLookup(place => place.Revision, place => place.Call));
+        foreach (var maker in reported.Where(place => place.IsMaker))
         {
             Claim(maker);
         }
@@ -47,8 +47,8 @@ internal sealed class Resolution
             shown.TryAdd(keyValue.ModRevision, keyValue);
         }
 
-        highest = told.Select(place => place.Revision).Concat(shown.Keys).Append(ModelStore.FirstRevision).Max();
-        IndexReturns(told);
+        highest = reported.Select(place => place.Revision).Concat(shown.Keys).Append(ModelStore.FirstRevision).Max();
+        IndexReturns(reported);
     }
 
     /// <summary>Steps so far.</summary>
@@ -108,10 +108,10 @@ internal sealed class Resolution
     }
 
     // For each revision at which something answered stands, the earliest return there or later.
-    private void IndexReturns(Placed[] told)
+    private void IndexReturns(Placed[] reported)
     {
         var earliest = Call.Never;
-        foreach (var group in told.GroupBy(place => place.Revision).OrderByDescending(group => group.Key))
+        foreach (var group in reported.GroupBy(place => place.Revision).OrderByDescending(group => group.Key))
         {
             earliest = Math.Min(earliest, group.Min(place => place.Call.ReturnedAt));
             earliestReturns.Add((group.Key, earliest));

@@ -31,17 +31,17 @@ internal sealed partial class ModelStore
     /// range from the revision asked for up to the one it names as next, in that order, and nothing else.
     /// </summary>
     /// <returns>Null when nothing is.</returns>
-    public string? Complaint(ChangesOperation asked, ChangesResult told)
+    public string? Complaint(ChangesOperation asked, ChangesResult reported)
     {
-        if (told.Next < asked.From || told.Next > Math.Max(asked.From, told.Revision + 1) || told.NextOrder != 0)
+        if (reported.Next < asked.From || reported.Next > Math.Max(asked.From, reported.Revision + 1) || reported.NextOrder != 0)
         {
-            return $"it goes on at revision {told.Next}";
+            return $"it goes on at revision {reported.Next}";
         }
 
-        var expected = Happened(asked, told.Next).ToArray();
-        for (var index = 0; index < Math.Max(expected.Length, told.Changes.Count); index++)
+        var expected = Happened(asked, reported.Next).ToArray();
+        for (var index = 0; index < Math.Max(expected.Length, reported.Changes.Count); index++)
         {
-            if (index == expected.Length || index == told.Changes.Count || !Matches(expected[index], told.Changes[index], asked))
+            if (index == expected.Length || index == reported.Changes.Count || !Matches(expected[index], reported.Changes[index], asked))
             {
                 return index == expected.Length
                     ? $"there should be no change {index + 1}"
@@ -52,12 +52,13 @@ internal sealed partial class ModelStore
         return null;
     }
 
-    private static bool Matches(Change expected, Change told, ChangesOperation asked) =>
-        AreSame(expected.Current, told.Current)
-        && (asked.ReturnsPrevious ? AreSame(expected.Previous, told.Previous) || MayLack(told, asked) : told.Previous is null);
+    private static bool Matches(Change expected, Change reported, ChangesOperation asked) =>
+        AreSame(expected.Current, reported.Current)
+        && (asked.ReturnsPrevious ? AreSame(expected.Previous, reported.Previous) || MayLack(reported, asked) : reported.Previous is null);
 
     // What was before the compacted revision is given up, and that is never above the revision asked for.
-    private static bool MayLack(Change told, ChangesOperation asked) => told.Previous is null && told.Current.ModRevision == asked.From;
+    private static bool MayLack(Change reported, ChangesOperation asked) =>
+        reported.Previous is null && reported.Current.ModRevision == asked.From;
 
     private static bool AreSame(KeyValue? one, KeyValue? other) => one is null || other is null
         ? one is null && other is null

@@ -39,7 +39,7 @@ internal sealed partial class ModelStore
             var newestBelow = versions.FindLastIndex(version => version.ModRevision <= CompactRevision);
             foreach (var (index, version) in versions.Index())
             {
-                // A deletion exactly at the revision stays: a watch from there must still be told of it.
+                // A deletion exactly at the revision stays: a watch from there must still receive it.
                 var isSpent = version.IsTombstone && version.ModRevision < CompactRevision;
                 if (index > newestBelow || (index == newestBelow && !isSpent))
                 {

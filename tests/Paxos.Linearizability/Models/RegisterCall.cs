@@ -17,10 +17,10 @@ internal sealed record RegisterCall : Call
     /// <summary>What a comparison expects; null for an empty register.</summary>
     public string? Expected { get; init; }
 
-    /// <summary>What a read was told; null for an empty register.</summary>
+    /// <summary>What a read returned; null for an empty register.</summary>
     public string? ReadValue { get; init; }
 
-    /// <summary>Whether a comparison was told that it held.</summary>
+    /// <summary>Whether a comparison succeeded according to its response.</summary>
     public bool Succeeded { get; init; }
 
     /// <inheritdoc/>

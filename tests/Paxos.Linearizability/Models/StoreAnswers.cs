@@ -15,14 +15,14 @@ internal static class StoreAnswers
     /// Whether an answer says what it should. The wording of a refusal is free, and a long current value may be left out of the
     /// answer to a failed comparison: what a session remembers for a repeated call is bounded.
     /// </summary>
-    public static bool AreAlike(OperationResult told, OperationResult expected)
+    public static bool AreAlike(OperationResult reported, OperationResult expected)
     {
-        if (told is FailedResult refused)
+        if (reported is FailedResult refused)
         {
             return expected is FailedResult failed && failed.Error == refused.Error;
         }
 
-        return Encode(told).SequenceEqual(Encode(expected)) || Encode(told).SequenceEqual(Encode(Remembered(expected)));
+        return Encode(reported).SequenceEqual(Encode(expected)) || Encode(reported).SequenceEqual(Encode(Remembered(expected)));
     }
 
     private static OperationResult Remembered(OperationResult result) =>

@@ -25,8 +25,8 @@ internal static partial class StoreText
             + $"({string.Join("; ", transaction.Results.Select(Format))})",
         LeaseResult lease => Invariant($"leased {lease.Revision} {lease.Lease} for {lease.TimeToLiveSeconds} s"),
         RevokedResult revoked => Invariant($"revoked {revoked.Revision}"),
-        TimeToLiveResult told => Invariant(
-            $"lives {told.Revision} for {told.RemainingSeconds} of {told.GrantedSeconds} s with {told.Keys.Count} keys"),
+        TimeToLiveResult reported => Invariant(
+            $"lives {reported.Revision} for {reported.RemainingSeconds} of {reported.GrantedSeconds} s with {reported.Keys.Count} keys"),
         ChangesResult changes => Invariant($"changed {changes.Revision} next {changes.Next} : ")
             + string.Join(" : ", changes.Changes.Select(change => Format(change.Current))),
         _ => throw new UnreachableException($"A result of an unknown type: {result.GetType().Name}."),

@@ -160,7 +160,7 @@ internal sealed class GossipNetwork(ulong seed)
     {
         // As a shell does: where the member says, else where the settings say, which here is an address equal to the
         // name.
-        var address = from.Membership.AddressOf(to) is { Length: > 0 } told ? told : to;
+        var address = from.Membership.AddressOf(to) is { Length: > 0 } reported ? reported : to;
         sent++;
         Hash(System.Text.Encoding.UTF8.GetBytes($"{Now} {from.Address} {address} "));
         Hash(bytes);

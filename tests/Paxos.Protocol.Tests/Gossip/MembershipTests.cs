@@ -79,8 +79,8 @@ public class MembershipTests : MembershipFixture
         {
             Receive(new Ping(sequence, Alive("b"), []));
 
-            var told = Assert.Single(Sent<Ack>()).Message.Rumours[0];
-            Assert.Equal(("b", state, "c"), (told.Member.Name, told.Member.State, told.Accuser));
+            var reported = Assert.Single(Sent<Ack>()).Message.Rumours[0];
+            Assert.Equal(("b", state, "c"), (reported.Member.Name, reported.Member.State, reported.Accuser));
         }
     }
 
@@ -182,8 +182,8 @@ public class MembershipTests : MembershipFixture
 
         Receive(new Ping(5, later, []));
 
-        var told = Assert.Single(Assert.Single(Sent<Ack>()).Message.Rumours).Member;
-        Assert.Equal(("b", Alive("b").IncarnationId), (told.Name, told.IncarnationId));
+        var reported = Assert.Single(Assert.Single(Sent<Ack>()).Message.Rumours).Member;
+        Assert.Equal(("b", Alive("b").IncarnationId), (reported.Name, reported.IncarnationId));
         Assert.Equal("elsewhere:7000", Membership.AddressOf("b"));
         Receive(new Ping(6, later with { IncarnationNumber = 2 }, []));
         Assert.Equal(99UL, Membership.Find("b")!.IncarnationId);

@@ -24,7 +24,7 @@ public class RumourQueueTests
         var rumours = new RumourQueue();
         rumours.Add("a");
 
-        for (var told = 0; told < 4; told++)
+        for (var reported = 0; reported < 4; reported++)
         {
             Assert.Equal(["a"], rumours.Take(10, except: "", transmitsMax: 4));
         }

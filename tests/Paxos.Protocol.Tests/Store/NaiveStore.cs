@@ -265,11 +265,11 @@ internal sealed class NaiveStore
 
     private string TellChanges(ChangesOperation asked)
     {
-        var told = changes
+        var reported = changes
             .Where(change => change.ModRevision >= asked.From && IsWithin(change.Key, asked.Key, asked.RangeEnd))
             .Where(change => change.IsTombstone ? !asked.SkipsDeletions : !asked.SkipsPuts)
             .Select(change => Line(change) + (asked.ReturnsPrevious && PreviousOf(change) is { } old ? $" was {Line(old)}" : ""));
-        return $"changes {Revision} next={Math.Max(asked.From, Revision + 1)}.0: {string.Join(' ', told)}";
+        return $"changes {Revision} next={Math.Max(asked.From, Revision + 1)}.0: {string.Join(' ', reported)}";
     }
 
     private KeyValue? PreviousOf(KeyValue change) => change.ModRevision <= CompactRevision

@@ -53,8 +53,8 @@ internal static class StoreTexts
             + $"[{string.Join("; ", transaction.Results.Select(Line))}]",
         LeaseResult lease => $"lease {lease.Revision} {lease.Lease} {lease.TimeToLiveSeconds}",
         RevokedResult revoked => $"revoked {revoked.Revision}",
-        TimeToLiveResult told => $"left {told.Revision} {told.Lease} {told.RemainingSeconds} of {told.GrantedSeconds}: "
-            + string.Join(' ', told.Keys.Select(Text)),
+        TimeToLiveResult reported => $"left {reported.Revision} {reported.Lease} {reported.RemainingSeconds} of {reported.GrantedSeconds}: "
+            + string.Join(' ', reported.Keys.Select(Text)),
         LeasesResult leases => $"leases {leases.Revision}: {string.Join(' ', leases.Leases)}",
         AlarmResult alarms => $"alarms {alarms.Revision}: {string.Join(' ', alarms.Alarms)}",
         ChangesResult changes => $"changes {changes.Revision} next={changes.Next}.{changes.NextOrder}: "

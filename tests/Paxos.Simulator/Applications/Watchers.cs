@@ -33,10 +33,10 @@ internal sealed class Watchers
         }
     }
 
-    /// <summary>Whether nobody asks anything new.</summary>
+    /// <summary>Whether the applications have stopped sending new requests.</summary>
     public bool IsOver { get; set; }
 
-    /// <summary>Whether all were told everything that has happened.</summary>
+    /// <summary>Whether every watch has received all changes.</summary>
     public bool HaveEverything => watchers.TrueForAll(watcher =>
         world.Find(watcher.Client)!.IsLeftDead || watcher.Question.From > Stores().Max(store => store.Revision));
 
@@ -91,9 +91,9 @@ internal sealed class Watchers
 
     private void OnOver(Watcher watcher, HistoryEntry entry)
     {
-        if (entry.Result is ChangesResult told)
+        if (entry.Result is ChangesResult reported)
         {
-            watcher.Question = watcher.Question with { From = told.Next };
+            watcher.Question = watcher.Question with { From = reported.Next };
         }
         else if (entry.Result is FailedResult { Error: StoreError.Compacted })
         {

@@ -4,12 +4,12 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Simulator.Checkers;
 
-/// <summary>All checkers of a run. What happens is told to each of them, in a fixed order, at the moment it happens.</summary>
+/// <summary>All checkers of a run. Each is notified of what happens, in a fixed order, at the moment it happens.</summary>
 internal sealed class CheckerSet
 {
     private readonly Checker[] checkers;
     private readonly ConfigurationChecker configurations = new();
-    private readonly TrimWordChecker trimWords;
+    private readonly TrimReportChecker trimWords;
 
     /// <summary>Every checker that needs nothing but to watch.</summary>
     /// <param name="counters">Where checkers count.</param>
@@ -18,7 +18,7 @@ internal sealed class CheckerSet
     public CheckerSet(Counters counters, Func<long> now, int trimCopies)
     {
         Votes = new VoteCountChecker(this, counters);
-        trimWords = new TrimWordChecker(trimCopies);
+        trimWords = new TrimReportChecker(trimCopies);
         checkers =
         [
             configurations,

@@ -50,8 +50,8 @@ internal sealed class DurabilityChecker : Checker
     {
         switch (envelope.Message)
         {
-            case IdentityResponse told:
-                RequireState(envelope.From, told);
+            case IdentityResponse reported:
+                RequireState(envelope.From, reported);
                 break;
             case Promise promise:
                 RequirePromise(envelope.From, promise.Acceptor, promise.Ballot);
@@ -69,11 +69,11 @@ internal sealed class DurabilityChecker : Checker
     private void Raise(DiskId disk, Ballot ballot) =>
         promises[disk] = Ballot.Max(promises.GetValueOrDefault(disk), ballot);
 
-    private void RequireState(NodeId from, IdentityResponse told)
+    private void RequireState(NodeId from, IdentityResponse reported)
     {
-        if (!states.TryGetValue(told.Disk, out var state) || state < told.State)
+        if (!states.TryGetValue(reported.Disk, out var state) || state < reported.State)
         {
-            throw Violation($"{from} says that disk {told.Disk} is {told.State}, which is not durable");
+            throw Violation($"{from} says that disk {reported.Disk} is {reported.State}, which is not durable");
         }
     }
 
@@ -85,9 +85,9 @@ internal sealed class DurabilityChecker : Checker
         }
     }
 
-    private void RequireVotes(NodeId from, DiskId disk, IReadOnlyList<Vote> told)
+    private void RequireVotes(NodeId from, DiskId disk, IReadOnlyList<Vote> reported)
     {
-        foreach (var vote in told)
+        foreach (var vote in reported)
         {
             var held = vote.IsChosen
                 ? chosen.GetValueOrDefault((disk, vote.Slot))

@@ -29,8 +29,8 @@ internal sealed class LearnerChecker(ChosenBatches log) : Checker
         var (slot, hash) = envelope.Message switch
         {
             ProgressReport progress => (progress.AppliedTo, progress.Hash),
-            SnapshotStatusResponse told => (told.Slot, told.Hash),
-            StateReport told => (told.AppliedTo, told.Hash),
+            SnapshotStatusResponse reported => (reported.Slot, reported.Hash),
+            StateReport reported => (reported.AppliedTo, reported.Hash),
             _ => (Slot.None, ChainHash.Empty),
         };
         if (slot <= log.Prefix && hash != log.HashTo(slot))

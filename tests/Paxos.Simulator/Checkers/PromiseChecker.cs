@@ -34,8 +34,8 @@ internal sealed class PromiseChecker : Checker
             case NoSpace noSpace:
                 NotBelow(envelope.From, noSpace.Acceptor, noSpace.Ballot, "confirms without space");
                 break;
-            case PreElectionResponse told:
-                NotBelow(envelope.From, told.Acceptor, told.Promised, "says its promise is");
+            case PreElectionResponse reported:
+                NotBelow(envelope.From, reported.Acceptor, reported.Promised, "says its promise is");
                 break;
             case Nack nack:
                 NotBelow(envelope.From, nack.Acceptor, nack.Promised, "says its promise is");

@@ -7,12 +7,12 @@ namespace Paxos.Simulator.Checkers;
 /// <summary>
 /// Trimming never removes the last durable copy (rule T1). Judged by the learners' disks: when a leader tells acceptors to forget, enough
 /// learners hold the slots in durable snapshots; when an acceptor forgets, at least one still does. A copy that was lost a moment ago
-/// counts for the leader's word, because word of the loss needs its time; a leader that counts it for longer is wrong.
+/// counts for the leader's decision, because news of the loss takes time; a leader that counts it for longer is wrong.
 /// </summary>
 internal sealed class TrimChecker(ChosenBatches log, Counters counters, Func<long> now, int trimCopies) : Checker
 {
     /// <summary>
-    /// For how long a leader may count a copy that was lost. A learner's word counts for two seconds after the question; the rest is a
+    /// For how long a leader may count a copy that was lost. A learner's report counts for two seconds after the request; the rest is a
     /// leader that stood still meanwhile.
     /// </summary>
     public const long LossMilliseconds = 8_000;

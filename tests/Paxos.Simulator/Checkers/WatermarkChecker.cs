@@ -5,7 +5,7 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Simulator.Checkers;
 
 /// <summary>
-/// Chosen is a fact and no guess (rule L1): every watermark that anybody states, and every slot that is told as chosen or applied, is
+/// Checks rule L1: every watermark that a node states, and every slot that is reported as chosen or applied, is
 /// covered by durable votes of a phase-2 quorum by then.
 /// </summary>
 internal sealed class WatermarkChecker(ChosenBatches log) : Checker
@@ -25,11 +25,11 @@ internal sealed class WatermarkChecker(ChosenBatches log) : Checker
             Promise promise => Slot.Max(promise.ChosenTo, promise.TrimmedTo),
             VotesResponse read => read.TrimmedTo,
             Trimmed trimmed => trimmed.TrimmedTo,
-            SnapshotStatusResponse told => told.Slot,
-            StateReport told => told.AppliedTo,
+            SnapshotStatusResponse reported => reported.Slot,
+            StateReport reported => reported.AppliedTo,
             ProgressReport progress => progress.AppliedTo,
             SubscribeResponse attached => attached.AppliedTo,
-            ReadIndexResponse told => told.Slot,
+            ReadIndexResponse reported => reported.Slot,
             _ => Slot.None,
         };
         if (stated > log.Prefix)

@@ -45,7 +45,7 @@ internal sealed class BlockDisk(string path) : IDisk
     public long UsedBytes => files.Values.Sum(file => file.Length);
 
     /// <summary>
-    /// Whether everything that was to be written to the superblock and the journal in this incarnation is on the disk; files that only prepare
+    /// Whether all writes of this incarnation to the superblock and the journal are on the disk; files that only prepare
     /// for later do not matter.
     /// </summary>
     public bool IsClean => !hasRefused && files

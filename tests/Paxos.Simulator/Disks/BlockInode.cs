@@ -151,7 +151,7 @@ internal sealed class BlockInode
         return copy;
     }
 
-    /// <summary>A block changes behind everybody's back.</summary>
+    /// <summary>Corrupts a block silently.</summary>
     public void Damage(long block, byte[] bytes)
     {
         durable[block] = bytes;

@@ -37,7 +37,7 @@ internal sealed class Ambush(World world, DiskDamage damage, NetworkFaults netwo
             return;
         }
 
-        // First votes that nobody else hears of: the leader keeps one acceptor, and the rest elect another one.
+        // First come votes that no other node learns of: the leader keeps one acceptor, and the rest elect another leader.
         var only = laggards[0];
         var hidden = Links([leader, only], Except(leader, only).Where(process => !process.Plan.Has(Role.Client)));
         var milliseconds = Random.Next(900, 1_800);

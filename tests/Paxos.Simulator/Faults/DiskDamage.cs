@@ -179,7 +179,7 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
     }
 
     // The newest group that every acceptor whose disk is safe has written down, so that whoever is asked, one of them among them, knows
-    // better. What was told later may be forgotten, and then nobody can tell that the disk was put back: that is not promised.
+    // better. Later reports may be forgotten, and then the rollback cannot be detected: that is not promised.
     private ulong HighestReportedGroup(SimulatedDisk disk) => world.Topology.Acceptors
         .Where(name => !Fragile.Contains(name))
         .Select(name => world.Find(name)!.DiskOf(Role.Acceptor).DurableMarks

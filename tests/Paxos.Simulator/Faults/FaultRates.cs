@@ -87,7 +87,7 @@ internal sealed record FaultRates
     /// <summary>Mean time between times in which gossip, and only gossip, is split in two.</summary>
     public long GossipSplitInterval { get; init; }
 
-    /// <summary>Mean time between client nodes that hear nothing until their sessions have expired.</summary>
+    /// <summary>Mean time between client nodes that receive nothing until their sessions have expired.</summary>
     public long ForsakeInterval { get; init; }
 
     /// <summary>Mean time between pauses.</summary>
@@ -108,7 +108,7 @@ internal sealed record FaultRates
     /// <summary>Mean time between requests to transfer the leadership.</summary>
     public long LeadershipTransferInterval { get; init; }
 
-    /// <summary>Mean time between strikes at whoever leads.</summary>
+    /// <summary>Mean time between faults aimed at the leader.</summary>
     public long LeaderInterval { get; init; }
 
     /// <summary>Mean time between ambushes: several faults in a row.</summary>

@@ -5,7 +5,7 @@ using Paxos.Protocol.Roles;
 namespace Paxos.Simulator.Faults;
 
 /// <summary>
-/// Strikes whoever leads, where chance alone seldom does: what a leader leaves half done is what the next one must get right. Uses what a
+/// Aims faults at the leader, which random ones seldom hit: the next leader must finish what this one leaves half done. Uses what a
 /// proposer says of itself, as an operator with bad luck would.
 /// </summary>
 internal sealed class LeaderHunt(World world, Action<SimulatedProcess> crash, Action<IReadOnlyList<(int From, int To)>, long> cut)
@@ -70,7 +70,7 @@ internal sealed class LeaderHunt(World world, Action<SimulatedProcess> crash, Ac
         cut([.. links], milliseconds);
     }
 
-    // What it proposes is voted for, and it never hears of it.
+    // Acceptors vote for its proposals, but their responses are lost.
     private void Deafen(SimulatedProcess leader, long milliseconds)
     {
         world.Counters.Partitions++;

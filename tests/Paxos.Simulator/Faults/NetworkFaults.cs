@@ -103,7 +103,7 @@ internal sealed class NetworkFaults(World world, FaultRates rates)
         world.Network.Clog(PickIndex(), PickIndex(), Random.Next(100, 2_500));
     }
 
-    // Nobody knows how much of what was on its way has arrived; both ends notice, sooner or later.
+    // It is unknown how many of the messages under way have arrived; both ends notice the break sooner or later.
     private void Reset()
     {
         var (left, right) = (PickIndex(), PickIndex());
@@ -129,7 +129,7 @@ internal sealed class NetworkFaults(World world, FaultRates rates)
         world.Network.SplitGossip(Random.NextBits(), Random.Next(2_000, 8_000));
     }
 
-    // A client node hears no answer to what it asked, and then nothing at all until its sessions have expired.
+    // A client node gets no response to its requests, and then no message at all until its sessions have expired.
     private void Forsake()
     {
         var names = world.Topology.NamesOf(Role.Client);

@@ -7,7 +7,7 @@ using Paxos.Protocol.Log;
 namespace Paxos.Simulator.History;
 
 /// <summary>
-/// Judges what the applications were told against what the chosen log did: every effect once, nothing that nobody asked for, and, by the
+/// Compares the applications' responses with what the chosen log did: every effect once, none without a request, and, by the
 /// common checker, no effect of a denied request, every answer the model's, and everything linearizable.
 /// </summary>
 internal static class HistoryChecker

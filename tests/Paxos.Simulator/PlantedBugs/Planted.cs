@@ -22,7 +22,7 @@ internal enum PlantedBug
 
     // The acceptor.
 
-    /// <summary>A promise is told and not asked to be made durable.</summary>
+    /// <summary>A promise is sent but not persisted.</summary>
     PromiseNotLogged,
 
     /// <summary>S4: a repeated Promise does not wait for the disk write of the first.</summary>
@@ -34,7 +34,7 @@ internal enum PlantedBug
     /// <summary>S4: a heartbeat raises the promise, so that the promise is never logged.</summary>
     HeartbeatRaisesPromise,
 
-    /// <summary>S3: votes are told to a learner before they are durable.</summary>
+    /// <summary>S3: votes are sent to a learner before they are durable.</summary>
     VotesReadBeforeDurable,
 
     /// <summary>A Promise leaves out the highest slot's vote.</summary>
@@ -58,13 +58,13 @@ internal enum PlantedBug
     /// <summary>A disk that was emptied takes the place of the one that its name had in the formed cluster.</summary>
     ReformatRejoins,
 
-    /// <summary>An acceptor does not look at what others were told of its disk: one that was put back goes on.</summary>
+    /// <summary>An acceptor ignores the journal positions that others remember of its disk, so it goes on after a rollback.</summary>
     RollbackNotNoticed,
 
-    /// <summary>An acceptor promises and votes before others have said what they were told of its disk.</summary>
+    /// <summary>An acceptor promises and votes before others have confirmed its journal position.</summary>
     VotesUnconfirmed,
 
-    /// <summary>What an acceptor was told of other disks is forgotten with its process.</summary>
+    /// <summary>An acceptor forgets the journal positions of other disks when it restarts.</summary>
     MarksNotRestored,
 
     /// <summary>L3: an acceptor that refuses a pre-election does not tell the ballot to beat.</summary>
@@ -90,7 +90,7 @@ internal enum PlantedBug
     /// <summary>Phase 1 counts a damaged vote as the absence of one.</summary>
     FaultyCountsAsNoVote,
 
-    /// <summary>Phase 1 does not look at slots in which every vote it hears of is damaged.</summary>
+    /// <summary>Phase 1 skips slots in which every reported vote is damaged.</summary>
     FaultySlotsOverlooked,
 
     /// <summary>Where no vote lies above the watermark, the next slot begins at 1 again.</summary>
@@ -108,7 +108,7 @@ internal enum PlantedBug
     /// <summary>What got no answer is not proposed again.</summary>
     AcceptsNotRepeated,
 
-    /// <summary>A read index is told without asking the acceptors.</summary>
+    /// <summary>A read index is sent without the acceptors' confirmation.</summary>
     ReadIndexNotConfirmed,
 
     /// <summary>S7: an answer to a frame sent before the read confirms it.</summary>
@@ -129,7 +129,7 @@ internal enum PlantedBug
     /// <summary>L7: a leader that offered its leadership never takes it back.</summary>
     LeadershipTransferNeverEnds,
 
-    /// <summary>Acceptors are told to forget what one learner less than needed holds.</summary>
+    /// <summary>Acceptors trim slots that are held by one learner too few.</summary>
     TrimsWithTooFewCopies,
 
     /// <summary>S6: what a learner said of a disk that it has lost goes on counting.</summary>
@@ -187,7 +187,7 @@ internal enum PlantedBug
 
     // Watches.
 
-    /// <summary>A watch is told that a revision is over before that has happened.</summary>
+    /// <summary>A watch's response reports a revision as complete before it is.</summary>
     ProgressBeforeChanges,
 
     /// <summary>An answer ends in the middle of a revision.</summary>

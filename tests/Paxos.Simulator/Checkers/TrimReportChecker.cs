@@ -5,11 +5,11 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Simulator.Checkers;
 
 /// <summary>
-/// A leader lets acceptors forget more only by what enough learners have told it (rule T1), and each learner's last word is the one that
-/// counts: one that has lost its disk says so, whatever it said before. When a leader has counted its words nobody sees, so what it orders
+/// A leader lets acceptors trim only by what enough learners have reported (rule T1), and each learner's last report is the one that
+/// counts: one that has lost its disk says so, whatever it said before. When a leader counted the reports is unknown, so what it orders
 /// must have been covered by the words of one moment, that of the order or an earlier one.
 /// </summary>
-internal sealed class TrimWordChecker(int trimCopies) : Checker
+internal sealed class TrimReportChecker(int trimCopies) : Checker
 {
     private readonly Dictionary<Ballot, SortedDictionary<NodeId, SnapshotStatusResponse>> words = [];
     private readonly Dictionary<Ballot, Slot> covered = [];
@@ -23,24 +23,24 @@ internal sealed class TrimWordChecker(int trimCopies) : Checker
     /// <inheritdoc/>
     public override void Received(NodeId to, Envelope envelope)
     {
-        if (envelope.Message is not SnapshotStatusResponse told)
+        if (envelope.Message is not SnapshotStatusResponse reported)
         {
             return;
         }
 
-        if (!words.TryGetValue(told.Ballot, out var heard))
+        if (!words.TryGetValue(reported.Ballot, out var heard))
         {
-            words[told.Ballot] = heard = [];
+            words[reported.Ballot] = heard = [];
         }
 
         // Two answers from one disk may overtake each other.
         var isNews = !heard.TryGetValue(envelope.From, out var before)
-            || (before.Learner == told.Learner ? before.Slot < told.Slot : before.Sequence <= told.Sequence);
+            || (before.Learner == reported.Learner ? before.Slot < reported.Slot : before.Sequence <= reported.Sequence);
         if (isNews)
         {
-            heard[envelope.From] = told;
+            heard[envelope.From] = reported;
             var held = heard.Values.Select(word => word.Slot).OrderDescending().ElementAtOrDefault(trimCopies - 1);
-            covered[told.Ballot] = Slot.Max(covered.GetValueOrDefault(told.Ballot), held);
+            covered[reported.Ballot] = Slot.Max(covered.GetValueOrDefault(reported.Ballot), held);
         }
     }
 
