@@ -12,8 +12,6 @@ internal sealed class DiskException(string operation, string path, Errno errno, 
 {
     public string Operation { get; } = operation;
 
-    public string Path { get; } = path;
-
     public Errno Errno { get; } = errno;
 
     /// <summary>What is at fault.</summary>

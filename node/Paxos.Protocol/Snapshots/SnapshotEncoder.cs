@@ -1,7 +1,6 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
 
@@ -30,9 +29,6 @@ internal sealed class SnapshotEncoder
         writer = NewWriter();
         items = Items().GetEnumerator();
     }
-
-    /// <summary>The last slot included.</summary>
-    public Slot Slot => source.Slot;
 
     /// <summary>The index of the next chunk.</summary>
     public int NextIndex => hashes.Count;
@@ -97,7 +93,7 @@ internal sealed class SnapshotEncoder
         var item = Begin(SnapshotItemKind.Header);
         WriteHeader();
         yield return End(item);
-        foreach (var session in SessionsToWrite())
+        foreach (var session in source.Sessions)
         {
             sessions++;
             item = Begin(SnapshotItemKind.Session);
@@ -111,7 +107,7 @@ internal sealed class SnapshotEncoder
             }
         }
 
-        foreach (var lease in LeasesToWrite())
+        foreach (var lease in source.Store.Leases)
         {
             leases++;
             item = Begin(SnapshotItemKind.Lease);
@@ -130,16 +126,6 @@ internal sealed class SnapshotEncoder
         item = Begin(SnapshotItemKind.End);
         writer.Varint(sessions).Varint(leases).Varint(versions);
         yield return End(item);
-    }
-
-    private IEnumerable<Lease> LeasesToWrite()
-    {
-        return source.Store.Leases;
-    }
-
-    private IEnumerable<SessionSnapshot> SessionsToWrite()
-    {
-        return source.Sessions;
     }
 
     // An item consists of its length, its kind, and its fields.
