@@ -96,9 +96,10 @@ internal static class LocalVerb
             throw report.ToCommandFailure(directory, commands);
         }
 
+        await GossipWait.UntilClientsKnowAsync(location.Layout, cancellationToken);
         if (location.Path != DefaultDirectory.InWorkingFolder)
         {
-            context.Environment.Error.WriteLine($"Data and logs are in {location.Path}.");
+            context.Printer.PrintMessage($"Data and logs are in {location.Path}.");
         }
 
         context.Printer.PrintMessage(

@@ -1,0 +1,33 @@
+using System.Diagnostics;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Connections;
+using Paxos.Node.Protos;
+
+namespace Paxos.Cli.Local;
+
+/// <summary>
+/// Client nodes judge the cluster by gossip, which is a second or two old. Right after a start they would tell <c>status</c> that a cluster
+/// of ready nodes does not serve.
+/// </summary>
+internal static class GossipWait
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Waits until each client node knows of a spare node in every role, as both layouts have; at most for ten seconds.</summary>
+    public static async Task UntilClientsKnowAsync(IReadOnlyList<LocalNode> layout, CancellationToken cancellationToken)
+    {
+        var clock = Stopwatch.StartNew();
+        foreach (var port in layout.Select(node => node.ClientPort).OfType<int>())
+        {
+            using var connection = new StoreConnection([new Endpoint("127.0.0.1", port)], Timeout);
+            while (clock.Elapsed < Timeout && await ReadNodesAsync(connection, cancellationToken) is { Service.MayFail: 0 })
+            {
+                await Task.Delay(Interval, cancellationToken);
+            }
+        }
+    }
+
+    private static Task<NodesResponse> ReadNodesAsync(StoreConnection connection, CancellationToken cancellationToken) =>
+        connection.CallAsync(Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
+}
