@@ -42,11 +42,8 @@ source "$root/build/image.sh"
 check_engine "$docker"
 build_programs "$root"
 paxosctl=$PROGRAMS/paxosctl/paxosctl
-# Read from the stack, because a resource can name the image in several ways. The deployment repeats the warnings.
-image=$("$paxosctl" swarm generate -f "$file" 2> /dev/null | sed -nE 's/^    image: "?([^"]*)"?$/\1/p' | head -n 1) || true
-if [[ -z $image ]]; then
-  exec "$paxosctl" swarm generate -f "$file"
-fi
+# Warnings are left to the deployment; an error is shown by asking again.
+image=$("$paxosctl" swarm generate -f "$file" --images 2> /dev/null) || exec "$paxosctl" swarm generate -f "$file"
 start_swarm
 build_image "$root" paxos-node "$image" "$docker"
 check_image_is_everywhere "$docker" "$image"

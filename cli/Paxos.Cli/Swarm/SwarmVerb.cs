@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Paxos.Cli.Docker;
+using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
 using Paxos.Swarm;
 
@@ -36,9 +37,10 @@ internal static class SwarmVerb
             Description = "Where to write the stack. [default: standard output]",
             HelpName = "FILE",
         };
-        var command = new Command("generate", "Makes a stack for 'docker stack deploy' of a PaxosCluster.") { file, outputFile };
+        var images = new Option<bool>("--images") { Description = "Prints only the image that the stack runs." };
+        var command = new Command("generate", "Makes a stack for 'docker stack deploy' of a PaxosCluster.") { file, outputFile, images };
         return binder.Bind(command, async (parsed, context, cancellationToken) => await GenerateAsync(
-            context, parsed.GetRequiredValue(file), parsed.GetValue(outputFile), cancellationToken));
+            context, parsed.GetRequiredValue(file), parsed.GetValue(outputFile), parsed.GetValue(images), cancellationToken));
     }
 
     private static Command Deploy(VerbBinder binder)
@@ -108,9 +110,21 @@ internal static class SwarmVerb
             cancellationToken));
     }
 
-    private static async Task GenerateAsync(CommandContext context, string file, string? outputFile, CancellationToken cancellationToken)
+    private static async Task GenerateAsync(
+        CommandContext context, string file, string? outputFile, bool imagesOnly, CancellationToken cancellationToken)
     {
+        if (imagesOnly && outputFile is not null)
+        {
+            throw CommandFailure.Usage($"--images writes no stack to '{outputFile}'. Leave out --images or --output-file.");
+        }
+
         var stack = ResourceFile.GenerateStack(context, file, await ResourceFile.ReadAsync(context, file, cancellationToken));
+        if (imagesOnly)
+        {
+            context.Printer.PrintItem(stack.Services[0].Image, stack.Services[0].Image);
+            return;
+        }
+
         if (outputFile is null)
         {
             context.Printer.Print(ComposeFile.ToJson(stack), output => output.Write(ComposeFile.ToYaml(stack)));

@@ -14,6 +14,14 @@ public sealed class SwarmVerbTests : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [Fact]
+    public async Task The_image_alone_is_printed_on_request()
+    {
+        var (exitCode, output, _) = await RunAsync("swarm", "generate", "-f", Sample, "--images");
+
+        Assert.Equal((0, "paxos-node:0.2.0\n"), (exitCode, output));
+    }
+
+    [Fact]
     public async Task The_stack_goes_to_standard_output_and_the_warnings_to_standard_error()
     {
         var (exitCode, output, error) = await RunAsync("swarm", "generate", "-f", Sample);
