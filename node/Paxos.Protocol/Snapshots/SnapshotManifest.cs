@@ -97,7 +97,8 @@ public sealed class SnapshotManifest
         if (format > CurrentFormat)
         {
             throw new UnsupportedFormatException(
-                $"A snapshot has format version {format}. This program knows versions up to {CurrentFormat}.");
+                $"A snapshot has format version {format}. This program knows versions up to {CurrentFormat}. "
+                + "Use the version that wrote it.");
         }
 
         if (format < CurrentFormat)

@@ -128,7 +128,8 @@ public sealed class JournalSegmentTests
 
         var failure = Assert.Throws<DataFolderException>(() => Open(disk, Options() with { SyncEachGroup = isSynced }));
 
-        Assert.Equal($"disk/{newest} has format version 9. This program knows versions up to 1.", failure.Message);
+        Assert.Equal(
+            $"disk/{newest} has format version 9. This program knows versions up to 1. Use the version that wrote it.", failure.Message);
         Assert.Equal(before, disk.ContentOf(newest));
     }
 

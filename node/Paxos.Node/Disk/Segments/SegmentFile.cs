@@ -26,7 +26,7 @@ internal sealed class SegmentFile : IDisposable
             file.Dispose();
             throw new DataFolderException(
                 $"{file.Path} has format version {Header.FormatVersion}. "
-                + $"This program knows versions up to {SegmentHeader.CurrentFormat}.");
+                + $"This program knows versions up to {SegmentHeader.CurrentFormat}. Use the version that wrote it.");
         }
     }
 

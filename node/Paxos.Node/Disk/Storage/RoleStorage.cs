@@ -195,7 +195,7 @@ internal sealed class RoleStorage
             case SuperblockReadResult.NewerFormat { FormatVersion: var version }:
                 throw new DataFolderException(
                     $"The data folder {disk.Path} has format version {version}. "
-                    + $"This program knows versions up to {SuperblockFile.FormatVersion}.");
+                    + $"This program knows versions up to {SuperblockFile.FormatVersion}. Use the version that wrote it.");
             default:
                 var created = new Superblock
                 {
