@@ -2,7 +2,7 @@
 # Installs what the tests need, builds everything, runs every suite, and ends with the line "N passed, N failed".
 # A suite that leaves no result counts as one failed. The exit code is 0 only when something passed and nothing failed.
 # --all adds what takes too long for every change: the operator's image on a real engine, an operator that dies after each of its writes,
-# and etcdctl's minute of load.
+# etcdctl's minute of load, and builds from a git URL.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
 
@@ -60,11 +60,6 @@ computing_suites() {
   find tests -maxdepth 1 -name '*.Tests' -printf '%f\n' | sort | grep -vxF "$(printf '%s\n' "${PROCESS_SUITES[@]}")"
 }
 
-# Builds the operator as it is in its image, for the end-to-end tests. They would build it themselves, and all wait for it.
-build_operator_beside() {
-  (renice -n 19 "$BASHPID" && build_program "$PWD" paxos-operator) > "$RESULTS/operator-build.txt" 2>&1 &
-}
-
 run_all() {
   local computing
   mapfile -t computing < <(computing_suites)
@@ -75,10 +70,15 @@ run_all() {
   run_program simulator Paxos.Simulator --seeds "$SEEDS"
   run_program mutations Paxos.Simulator --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   finish swarm-engine
+  # The suites with processes leave much of the machine idle. The packages are compiled meanwhile, beginning with the operator, which the
+  # end-to-end tests need.
+  start packaging tests/packages/prepare.sh
   priority=()
-  build_operator_beside
   run_tests "${PROCESS_SUITES[@]}"
+  finish packaging
+  start packages tests/packages/packages.sh
   run_program chaos Paxos.Chaos --duration "$CHAOS"
+  finish packages
   if [[ $scope == --all ]]; then
     run operator-image tests/operator/image.sh
   fi

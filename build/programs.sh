@@ -67,7 +67,9 @@ program_sources() {
   for program in "$@"; do
     case $program in
       paxos-node) echo node ;;
-      paxosctl) printf '%s\n' cli node/Paxos.Node/{Protos,Settings} operator/Paxos.{Operator.Api,Operator.Planning,Kubernetes} swarm/Paxos.Swarm ;;
+      paxosctl)
+        printf '%s\n' cli swarm/Paxos.Swarm node/Paxos.Node/{Protos,Settings} operator/Paxos.{Operator.Api,Operator.Planning,Kubernetes}
+        ;;
       paxos-operator) printf '%s\n' operator node/Paxos.Node/{Protos,Settings} ;;
     esac
   done

@@ -17,6 +17,7 @@ as_user() {
 runs_ten_nodes() {
   local paxosctl=(as_user /tmp/home ./paxosctl)
   as_user / mkdir /tmp/home && prints 'in /tmp/home/.local/state/paxos' "${paxosctl[@]}" local up && serves "${paxosctl[@]}" \
+    && prints '"value":"Ymx1ZQ=="' "${paxosctl[@]}" get colour -w json && prints '"Value" : "blue"' "${paxosctl[@]}" get colour -w fields \
     && prints 'Stopped 10 nodes' "${paxosctl[@]}" local down
 }
 

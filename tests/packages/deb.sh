@@ -71,13 +71,14 @@ cluster_serves() {
     address=$(on "$host" hostname -i)
     endpoints+=${endpoints:+,}$address:6001
     on "$host" dpkg -i "$OLDER_DEB" && on "$host" sed -i -e "s/^name: .*/name: $host/" -e 's/^listenAddress: .*/listenAddress: 0.0.0.0/' \
-      -e "s/^# advertiseAddress:/advertiseAddress: $host/" -e 's/^acceptors: .*/acceptors: node1=node1:7000,node2=node2:7000,node3=node3:7000/' \
+      -e "s/^# advertiseAddress:/advertiseAddress: $host/" \
+      -e 's/^acceptors: .*/acceptors: node1=node1:7000,node2=node2:7000,node3=node3:7000/' \
       /etc/paxos/node.yaml && on "$host" systemctl enable --now --no-block paxos-node || return 1
   done
   for host in "${HOSTS[@]}"; do
     within 60 on "$host" paxos-node --check-ready || return 1
   done
-  serves on node3 paxosctl
+  serves_soon on node3 paxosctl
 }
 
 upgrade_once_writers_run() {

@@ -57,7 +57,7 @@ compose_up() {
 }
 
 compose_serves() {
-  grep "paxos-node:$VERSION}" "$PACKAGES/compose.yaml" && compose_up && serves at_home "$UNPACKED/paxosctl" --endpoints localhost:6001
+  grep "paxos-node:$VERSION}" "$PACKAGES/compose.yaml" && compose_up && serves_soon at_home "$UNPACKED/paxosctl" --endpoints localhost:6001
 }
 
 compose_keeps_data() {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs each package as a user does, from an empty home outside the sources, and writes, reads and asks for the status with it. prepare.sh
-# comes first. Arguments: the parts to run; all by default. The last line is "N passed, N failed".
+# Installs each package as a user does, from an empty home outside the sources, and writes, reads and asks for the status with it.
+# prepare.sh comes first. Arguments: the parts to run; all by default. The last line is "N passed, N failed".
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
@@ -17,10 +17,7 @@ source tests/packages/kubernetes.sh
 source tests/packages/sources.sh
 
 [[ $# -gt 0 ]] || set -- archive shell deb images kubernetes sources
-if [[ ! -f $PACKAGES/SHA256SUMS || ! -f artifacts/debian.tar ]]; then
-  echo "The packages are missing. Run tests/packages/prepare.sh first." >&2
-  exit 1
-fi
+[[ -f $PACKAGES/SHA256SUMS && -f artifacts/debian.tar ]] || skip "the packages are missing; tests/packages/prepare.sh makes them"
 # shellcheck disable=SC2119 # The engine needs no further options here.
 start_engine
 trap clean EXIT

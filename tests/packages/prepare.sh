@@ -4,6 +4,10 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 rm -rf artifacts/test-packages
+if [[ -z ${CI:-} ]] && ! grep -qx ID=debian /etc/os-release; then
+  echo "skipped: the packages are made on Debian"
+  exit
+fi
 build/package --output artifacts/test-packages
 if [[ ! -f artifacts/debian.tar ]]; then
   mmdebstrap --quiet --variant=essential --include=systemd,passwd,libssl3 --dpkgopt=force-unsafe-io \

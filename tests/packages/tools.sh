@@ -77,6 +77,11 @@ serves() {
   prints OK "$@" --timeout 30s put colour blue && has_data "$@" && prints 'The cluster serves' "$@" --timeout 30s status
 }
 
+# The status of several nodes follows gossip, so it lags behind their readiness. 'paxosctl local up' waits for it by itself.
+serves_soon() {
+  within 30 prints 'The cluster serves, and 1 may fail' "$@" status && serves "$@"
+}
+
 has_data() {
   prints blue "$@" --timeout 30s get colour
 }
