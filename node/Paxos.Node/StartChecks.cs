@@ -7,8 +7,8 @@ using Paxos.Node.Settings;
 namespace Paxos.Node;
 
 /// <summary>
-/// Checks that come before a node's first write. The first start binds the data folder to the node's name, so one that is going to fail must
-/// not get that far.
+/// Checks that come before a node's first write. The first start binds the data folder to the node's name, so one that is going to fail
+/// must not get that far.
 /// </summary>
 internal static class StartChecks
 {

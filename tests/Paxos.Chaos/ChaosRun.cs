@@ -19,15 +19,15 @@ internal sealed class ChaosRun
 
     private readonly ChaosArguments arguments;
     private readonly Progress progress;
-    private readonly Site site;
+    private readonly Testbed testbed;
     private readonly CallRecorder recorder = new();
     private readonly Report report;
 
-    private ChaosRun(ChaosArguments arguments, Progress progress, Site site)
+    private ChaosRun(ChaosArguments arguments, Progress progress, Testbed testbed)
     {
         this.arguments = arguments;
         this.progress = progress;
-        this.site = site;
+        this.testbed = testbed;
         report = new Report(progress);
     }
 
@@ -45,7 +45,7 @@ internal sealed class ChaosRun
                 Directory.Delete(folder, recursive: true);
                 return Task.CompletedTask;
             });
-            var run = new ChaosRun(arguments, progress, await Site.MakeAsync(folder, undo, progress));
+            var run = new ChaosRun(arguments, progress, await Testbed.MakeAsync(folder, undo, progress));
             report = run.report;
             await run.RunAsync(folder, cancellationToken);
         }
@@ -61,13 +61,13 @@ internal sealed class ChaosRun
     private async Task RunAsync(string folder, CancellationToken cancellationToken)
     {
         var random = new Prng(arguments.Seed);
-        site.Cluster.StartMissing();
-        await site.Cluster.UntilReadyAsync();
+        testbed.Cluster.StartMissing();
+        await testbed.Cluster.UntilReadyAsync();
         progress.Say($"Ten nodes are ready. Seed {arguments.Seed}, faults for {arguments.Duration}.");
 
-        await using var applications = new Applications(recorder, site.Cluster.Clients, new Prng(random.NextBits()));
-        var source = new FaultSource(new Prng(random.NextBits()), site.Kinds, site.Targets, applications.SetLarge);
-        var schedule = new Schedule(new Prng(random.NextBits()), source, site.Targets, progress);
+        await using var applications = new Applications(recorder, testbed.Cluster.Clients, new Prng(random.NextBits()));
+        var source = new FaultSource(new Prng(random.NextBits()), testbed.Kinds, testbed.Targets, applications.SetLarge);
+        var schedule = new Schedule(new Prng(random.NextBits()), source, testbed.Targets, progress);
         using var saying = new Timer(_ => progress.Say(Report.Describe(recorder.Calls)), null, SayInterval, SayInterval);
         try
         {
@@ -79,7 +79,7 @@ internal sealed class ChaosRun
             await applications.StopAsync();
         }
 
-        report.Faults(schedule.Counts, site.Kinds, arguments.Duration);
+        report.Faults(schedule.Counts, testbed.Kinds, arguments.Duration);
         report.Check(
             "nodes end only when they are made to",
             schedule.Complaints.Count == 0 ? null : string.Join('\n', schedule.Complaints));
@@ -101,10 +101,10 @@ internal sealed class ChaosRun
         try
         {
             var clock = Stopwatch.StartNew();
-            await site.Cluster.UntilReadyAsync();
+            await testbed.Cluster.UntilReadyAsync();
             progress.Say($"Healed, and all ready after {clock.Elapsed.TotalSeconds:f1} s.");
             report.Check("every node is ready within a minute of healing", null);
-            await new ReadBack(recorder, site.Cluster.Clients[0]).RunAsync();
+            await new ReadBack(recorder, testbed.Cluster.Clients[0]).RunAsync();
             report.Check("what is stored can be read", null);
         }
         catch (Exception failure) when (failure is TimeoutException or InvalidOperationException)

@@ -49,7 +49,7 @@ internal sealed record ClusterShape(int Proposers = 3, int Acceptors = 3, int Le
             for (var number = 1; number <= count; number++)
             {
                 var hasData = role is "acceptor" or "learner";
-                nodes.Add(new LocalNode($"{role}{number}", role, port, port + 1, HasData: hasData));
+                nodes.Add(new LocalNode($"{role}{number}", role, port, port + 1, HasDisk: hasData));
                 port += 2;
                 if (role == "client")
                 {

@@ -36,7 +36,7 @@ internal sealed class Counters
     public long ClockFaults { get; set; }
 
     /// <summary>Several faults in a row, laid against a new leader.</summary>
-    public long Ambushes { get; set; }
+    public long RecoveryFaults { get; set; }
 
     /// <summary>Partitions made.</summary>
     public long Partitions { get; set; }
@@ -54,7 +54,7 @@ internal sealed class Counters
     public long GossipSplits { get; set; }
 
     /// <summary>Client nodes that received nothing until their sessions had expired.</summary>
-    public long Forsaken { get; set; }
+    public long ClientsIsolated { get; set; }
 
     /// <summary>Messages delivered between processes.</summary>
     public long Delivered { get; set; }

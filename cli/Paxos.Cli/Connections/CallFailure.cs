@@ -32,7 +32,7 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
     private const string NodeTimeoutPrefix = "Not answered in time";
 
     /// <summary>The state of the whole cluster, as the end of a sentence; null where it is unknown.</summary>
-    public string? ServiceSentence { get; init; }
+    public string? ClusterHealth { get; init; }
 
     /// <summary>What to do about the failure, in whole sentences; null where the reason is enough.</summary>
     public string? Advice { get; init; }
@@ -81,7 +81,7 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
         };
         return failure with
         {
-            ServiceSentence = exception.Trailers.GetValue(ServiceTrailer)?.TrimEnd('.', ' '),
+            ClusterHealth = exception.Trailers.GetValue(ServiceTrailer)?.TrimEnd('.', ' '),
             Advice = Array.Find(KnownAdvice, advice => detail.Contains(advice.Words, StringComparison.Ordinal)).Advice,
         };
     }

@@ -120,7 +120,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
             if (rejection is not null)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                throw CreateFailure(effect, [rejection], rejection.ServiceSentence);
+                throw CreateFailure(effect, [rejection], rejection.ClusterHealth);
             }
 
             MarkHealthy(chosen);
@@ -199,7 +199,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
     private async Task<CommandFailure> CreateFailureAsync(Effect effect, CallFailure?[] failures)
     {
         var known = failures.OfType<CallFailure>().ToArray();
-        var service = known.Select(failure => failure.ServiceSentence).FirstOrDefault(service => service is not null);
+        var service = known.Select(failure => failure.ClusterHealth).FirstOrDefault(service => service is not null);
         for (var index = 0; index < failures.Length && service is null; index++)
         {
             if (failures[index] is { IsConnected: true, ExitCode: PaxosctlExitCode.Unreachable })

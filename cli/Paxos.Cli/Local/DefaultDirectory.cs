@@ -25,8 +25,8 @@ internal static class DefaultDirectory
         };
     }
 
-    // Another user may have made the folder first. One that only its owner may write, and that we may write, is ours; this does not hold for
-    // root, who may write everywhere.
+    // Another user may have made the folder first. One that only its owner may write, and that we may write, is ours; this does not hold
+    // for root, who may write everywhere.
     private static string CreatePrivate(string path) =>
         !OperatingSystem.IsWindows() && !Environment.IsPrivilegedProcess
         && Directory.CreateDirectory(path, OwnerOnly) is { LinkTarget: null, UnixFileMode: OwnerOnly } && NativeMethods.IsWritable(path)

@@ -11,11 +11,11 @@ internal static class LocalLayout
         new("proposer1", "proposer", 8001, 7001),
         new("proposer2", "proposer", 8002, 7002),
         new("proposer3", "proposer", 8003, 7003),
-        new("acceptor1", "acceptor", 8004, 7004, HasData: true),
-        new("acceptor2", "acceptor", 8005, 7005, HasData: true),
-        new("acceptor3", "acceptor", 8006, 7006, HasData: true),
-        new("learner1", "learner", 8007, 7007, HasData: true),
-        new("learner2", "learner", 8008, 7008, HasData: true),
+        new("acceptor1", "acceptor", 8004, 7004, HasDisk: true),
+        new("acceptor2", "acceptor", 8005, 7005, HasDisk: true),
+        new("acceptor3", "acceptor", 8006, 7006, HasDisk: true),
+        new("learner1", "learner", 8007, 7007, HasDisk: true),
+        new("learner2", "learner", 8008, 7008, HasDisk: true),
         new("client1", "client", 8009, 7009, ClientPort: 6001),
         new("client2", "client", 8010, 7010, ClientPort: 6002),
     ];
@@ -23,9 +23,9 @@ internal static class LocalLayout
     /// <summary>Three nodes that each have all four roles.</summary>
     public static IReadOnlyList<LocalNode> Combined { get; } =
     [
-        new("node1", AllRoles, 8001, 7001, ClientPort: 6001, HasData: true),
-        new("node2", AllRoles, 8002, 7002, ClientPort: 6002, HasData: true),
-        new("node3", AllRoles, 8003, 7003, ClientPort: 6003, HasData: true),
+        new("node1", AllRoles, 8001, 7001, ClientPort: 6001, HasDisk: true),
+        new("node2", AllRoles, 8002, 7002, ClientPort: 6002, HasDisk: true),
+        new("node3", AllRoles, 8003, 7003, ClientPort: 6003, HasDisk: true),
     ];
 
     /// <summary>
@@ -45,7 +45,7 @@ internal static class LocalLayout
 /// <param name="Roles">The value of <c>--role</c>: one role, or several separated by commas.</param>
 /// <param name="ClientPort">Null for a node without the client role.</param>
 internal sealed record LocalNode(
-    string Name, string Roles, int WebPort, int PeerPort, int? ClientPort = null, bool HasData = false)
+    string Name, string Roles, int WebPort, int PeerPort, int? ClientPort = null, bool HasDisk = false)
 {
     public string Page => $"http://localhost:{WebPort}/view-logs";
 

@@ -79,7 +79,7 @@ internal sealed class NodeProcesses(string binary, LocalDirectory directory)
             yield return $"{port}";
         }
 
-        if (node.HasData)
+        if (node.HasDisk)
         {
             yield return "--data";
             yield return directory.DataOf(node);

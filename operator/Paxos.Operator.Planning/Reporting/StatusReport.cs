@@ -31,9 +31,9 @@ public static class StatusReport
                 : null,
             Version = BuildVersion(view, reports),
             Acceptors = BuildAcceptors(view),
-            Proposers = Fill(new RoleStatus(), view, NodeNames.Proposer),
+            Proposers = WithCounts(new RoleStatus(), view, NodeNames.Proposer),
             Learners = BuildLearners(view),
-            Clients = Fill(new RoleStatus(), view, NodeNames.Client),
+            Clients = WithCounts(new RoleStatus(), view, NodeNames.Client),
             Members = [.. view.Nodes.Select(node => MemberReport.Build(view, node))],
             Rollout = BuildRollout(view, plan),
             Service = ServiceSummary.Find(view),
@@ -65,10 +65,10 @@ public static class StatusReport
     private static AcceptorsStatus BuildAcceptors(ClusterView view)
     {
         var voting = view.Acceptors.Count(node => node.IsVoting);
-        return Fill(new AcceptorsStatus(), view, NodeNames.Acceptor) with
+        return WithCounts(new AcceptorsStatus(), view, NodeNames.Acceptor) with
         {
             Voting = voting,
-            Claimed = ClaimedBy(view, NodeNames.Acceptor),
+            Claimed = LargestClaimSize(view, NodeNames.Acceptor),
             FaultTolerance = Math.Max(0, voting - view.Majority),
         };
     }
@@ -76,21 +76,21 @@ public static class StatusReport
     private static LearnersStatus BuildLearners(ClusterView view)
     {
         var lags = view.OfRole(NodeNames.Learner).Where(node => node.IsReady).Select(node => MemberReport.LagOf(view, node)).ToList();
-        return Fill(new LearnersStatus(), view, NodeNames.Learner) with
+        return WithCounts(new LearnersStatus(), view, NodeNames.Learner) with
         {
             LagMax = lags.Max(),
-            Claimed = ClaimedBy(view, NodeNames.Learner),
+            Claimed = LargestClaimSize(view, NodeNames.Learner),
             Selector = $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name},{ClusterLabels.Role}={NodeNames.Learner}",
         };
     }
 
-    private static string? ClaimedBy(ClusterView view, string role) => view.OfRole(role)
+    private static string? LargestClaimSize(ClusterView view, string role) => view.OfRole(role)
         .Select(node => node.Claim?.Spec?.Resources?.Requests?.TryGetValue("storage", out var size) == true ? size : null)
         .OfType<ResourceQuantity>()
         .MaxBy(size => size.ToDecimal())?.ToString();
 
     // Current includes pods that are not ready: an autoscaler multiplies it, and would otherwise request too few learners.
-    private static T Fill<T>(T status, ClusterView view, string role)
+    private static T WithCounts<T>(T status, ClusterView view, string role)
         where T : RoleStatus
     {
         var nodes = view.OfRole(role).ToList();

@@ -40,7 +40,7 @@ internal sealed class PaxosCluster : ISystem
     public static async Task<PaxosCluster> StartCombinedAsync(string name, string program)
     {
         var nodes = Enumerable.Range(1, 3).Select(number => new NodePlace(
-            new LocalNode($"node{number}", AllRoles, FreePorts.Take(), FreePorts.Take(), FreePorts.Take(), HasData: true),
+            new LocalNode($"node{number}", AllRoles, FreePorts.Take(), FreePorts.Take(), FreePorts.Take(), HasDisk: true),
             Loopback,
             program));
         return await StartAsync(name, new ProcessCluster(SystemStart.NewFolder(), [.. nodes]));

@@ -27,7 +27,7 @@ internal sealed class PaxosServer : IServer
     public static async Task<PaxosServer> StartAsync(int processes = 1)
     {
         var server = new PaxosServer([.. Enumerable.Range(1, processes).Select(number => new LocalNode(
-            $"node{number}", AllRoles, FreePorts.Take(), FreePorts.Take(), FreePorts.Take(), HasData: true))]);
+            $"node{number}", AllRoles, FreePorts.Take(), FreePorts.Take(), FreePorts.Take(), HasDisk: true))]);
         try
         {
             server.cluster.StartMissing();

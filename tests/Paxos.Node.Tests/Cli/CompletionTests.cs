@@ -37,6 +37,7 @@ public sealed class CompletionTests
 
         var exitCode = await new Paxosctl(environment).RunAsync(words[1..], CancellationToken.None);
 
-        Assert.Equal((0, expected), (exitCode, string.Join(' ', output.ToString().TrimEnd().Split('\n').Select(row => row.Split('\t')[0]))));
+        var candidates = output.ToString().TrimEnd().Split('\n').Select(row => row.Split('\t')[0]);
+        Assert.Equal((0, expected), (exitCode, string.Join(' ', candidates)));
     }
 }

@@ -30,8 +30,8 @@ public sealed class LocalClusterTests : IAsyncLifetime
         var ports = FreePorts(6);
         layout =
         [
-            new("acceptor1", "acceptor", ports[0], ports[1], HasData: true),
-            new("learner1", "learner", ports[2], ports[3], HasData: true),
+            new("acceptor1", "acceptor", ports[0], ports[1], HasDisk: true),
+            new("learner1", "learner", ports[2], ports[3], HasDisk: true),
             new("client1", "client", ports[4], ports[5], ClientPort: FreePorts(1)[0]),
         ];
         directory = new LocalDirectory(Root, layout);

@@ -59,7 +59,7 @@ public sealed class ReleasedDataTests
         const string AllRoles = "proposer,acceptor,learner,client";
         var nodes = new ClusterShape(Proposers: 1, Acceptors: 2, Learners: 1, Clients: 1).Place()
             .Where(node => node.Roles != "proposer")
-            .Select(node => node.Roles == "client" ? node with { Name = "node1", Roles = AllRoles, HasData = true } : node);
+            .Select(node => node.Roles == "client" ? node with { Name = "node1", Roles = AllRoles, HasDisk = true } : node);
         return new ProcessCluster(
             Directory.CreateTempSubdirectory("paxos-released-").FullName,
             [.. nodes.Select(node => new NodePlace(node, "127.0.0.1", NodeUnderTest.Path))],

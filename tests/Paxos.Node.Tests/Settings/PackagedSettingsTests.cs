@@ -40,7 +40,8 @@ public sealed partial class PackagedSettingsTests
         var options = NodeOptionsReader.Read(["--config", file.Path], new Dictionary<string, string>(), out var mistakes);
 
         Assert.Empty(mistakes);
-        Assert.Equal(("node1", 4, "127.0.0.1:6001", 1), (options!.Name, options.Roles.Count, options.ClientAddress, options.Protocol.TrimCopies));
+        Assert.Equal(
+            ("node1", 4, "127.0.0.1:6001", 1), (options!.Name, options.Roles.Count, options.ClientAddress, options.Protocol.TrimCopies));
     }
 
     private static string Explain(Setting setting)

@@ -88,7 +88,7 @@ internal sealed record FaultRates
     public long GossipSplitInterval { get; init; }
 
     /// <summary>Mean time between client nodes that receive nothing until their sessions have expired.</summary>
-    public long ForsakeInterval { get; init; }
+    public long ClientIsolationInterval { get; init; }
 
     /// <summary>Mean time between pauses.</summary>
     public long PauseInterval { get; init; }
@@ -111,8 +111,8 @@ internal sealed record FaultRates
     /// <summary>Mean time between faults aimed at the leader.</summary>
     public long LeaderInterval { get; init; }
 
-    /// <summary>Mean time between ambushes: several faults in a row.</summary>
-    public long AmbushInterval { get; init; }
+    /// <summary>Mean time between series of faults against phase 1.</summary>
+    public long RecoveryFaultInterval { get; init; }
 
     /// <summary>Mean time between crashes of acceptors whose disks may be damaged.</summary>
     public long FragileInterval { get; init; }
@@ -187,7 +187,7 @@ internal sealed record FaultRates
         ClogInterval = Interval(random, 0.3, 500, 3_000),
         ResetInterval = Interval(random, 0.3, 500, 3_000),
         GossipSplitInterval = Interval(random, 0.15, 2_000, 6_000),
-        ForsakeInterval = Interval(random, 0.4, 1_500, 5_000),
+        ClientIsolationInterval = Interval(random, 0.4, 1_500, 5_000),
         PauseInterval = Interval(random, 0.4, 500, 4_000),
         PauseMilliseconds = random.Next(100, 3_000),
         SlowInterval = Interval(random, 0.2, 1_000, 4_000),
@@ -195,7 +195,7 @@ internal sealed record FaultRates
         LinkLossInterval = Interval(random, 0.3, 500, 4_000),
         LeadershipTransferInterval = Interval(random, 0.3, 500, 4_000),
         LeaderInterval = Interval(random, 0.7, 600, 3_000),
-        AmbushInterval = Interval(random, 0.7, 800, 3_000),
+        RecoveryFaultInterval = Interval(random, 0.7, 800, 3_000),
         FragileInterval = Interval(random, 0.4, 500, 2_500),
         FullDiskInterval = Interval(random, 0.15, 1_000, 5_000),
         ReadOnlyInterval = Interval(random, 0.15, 1_500, 5_000),

@@ -44,7 +44,7 @@ internal sealed class Nemesis
         Every(rates.FullDiskInterval, FillDisk);
         Every(rates.ReadOnlyInterval, MakeReadOnly);
         Every(rates.LeaderInterval, new LeaderHunt(world, Crash, network.Cut).Strike);
-        Every(rates.AmbushInterval, new Ambush(world, Damage, network, Crash).Begin);
+        Every(rates.RecoveryFaultInterval, new RecoveryFault(world, Damage, network, Crash).Begin);
         Every(rates.FragileInterval, CrashFragile);
         Every(rates.CopyInterval, KeepCopies);
         Every(rates.CopyLossInterval, new CopyLoss(world, Damage, Crash).Begin);

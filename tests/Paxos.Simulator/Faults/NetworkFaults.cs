@@ -6,7 +6,7 @@ namespace Paxos.Simulator.Faults;
 internal sealed class NetworkFaults(World world, FaultRates rates)
 {
     // Runs in which sessions live longer are not long enough for one to expire.
-    private const int ForsakenMillisecondsMax = 10_000;
+    private const int IsolationMillisecondsMax = 10_000;
 
     private bool isOver;
 
@@ -21,7 +21,7 @@ internal sealed class NetworkFaults(World world, FaultRates rates)
         every(rates.ResetInterval, Reset);
         every(rates.GossipSplitInterval, SplitGossip);
         every(rates.LinkLossInterval, LoseLink);
-        every(rates.ForsakeInterval, Forsake);
+        every(rates.ClientIsolationInterval, IsolateClient);
     }
 
     /// <summary>Heals everything for good.</summary>
@@ -130,18 +130,18 @@ internal sealed class NetworkFaults(World world, FaultRates rates)
     }
 
     // A client node gets no response to its requests, and then no message at all until its sessions have expired.
-    private void Forsake()
+    private void IsolateClient()
     {
         var names = world.Topology.NamesOf(Role.Client);
         var client = world.Find(names[(int)Random.Next(0, names.Count - 1)])!.Index;
         var others = Enumerable.Range(0, world.Processes.Count).Where(other => other != client).ToArray();
         var timeToLive = world.Options.SessionTimeToLiveMilliseconds;
-        if (timeToLive > ForsakenMillisecondsMax)
+        if (timeToLive > IsolationMillisecondsMax)
         {
             return;
         }
 
-        world.Counters.Forsaken++;
+        world.Counters.ClientsIsolated++;
         var deaf = Random.Next(50, 400);
         Cut([.. others.Select(other => (other, client))], deaf);
         world.Agenda.After(deaf, () => Cut(

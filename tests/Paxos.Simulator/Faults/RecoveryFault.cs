@@ -9,9 +9,9 @@ namespace Paxos.Simulator.Faults;
 /// <summary>
 /// Several faults in a row that chance alone seldom puts together, for the cases in which a new leader must find a chosen batch that is
 /// known in few places only: two leaders' votes for one slot, a quorum of which one member was away, damage where a copy is left, learners
-/// that know nothing or one that does and is gone. It breaks no rule of the atlas.
+/// that know nothing or one that does and is gone. It stays within the faults that the protocol tolerates.
 /// </summary>
-internal sealed class Ambush(World world, DiskDamage damage, NetworkFaults network, Action<SimulatedProcess, long> crash)
+internal sealed class RecoveryFault(World world, DiskDamage damage, NetworkFaults network, Action<SimulatedProcess, long> crash)
 {
     private Prng Random => world.Random;
 
@@ -23,7 +23,7 @@ internal sealed class Ambush(World world, DiskDamage damage, NetworkFaults netwo
             return;
         }
 
-        world.Counters.Ambushes++;
+        world.Counters.RecoveryFaults++;
         if (Random.Chance(0.25))
         {
             AwaitPromise();

@@ -5,7 +5,7 @@ using Paxos.Processes;
 namespace Paxos.Chaos.Machine;
 
 /// <summary>The ten nodes, with networks and disks of their own where this machine allows them.</summary>
-internal sealed class Site
+internal sealed class Testbed
 {
     private const int WebPort = 8000;
     private const int PeerPort = 7000;
@@ -18,7 +18,7 @@ internal sealed class Site
 
     private static readonly FaultKind[] DiskFaults = [FaultKind.FullDisk, FaultKind.SlowDisk];
 
-    private Site(ProcessCluster cluster, IReadOnlyList<Target> targets, IReadOnlyList<FaultKind> kinds)
+    private Testbed(ProcessCluster cluster, IReadOnlyList<Target> targets, IReadOnlyList<FaultKind> kinds)
     {
         Cluster = cluster;
         Targets = targets;
@@ -38,7 +38,7 @@ internal sealed class Site
     /// <param name="folder">An empty folder.</param>
     /// <param name="undo">Records how to remove it.</param>
     /// <param name="progress">Reports what is not possible here.</param>
-    public static async Task<Site> MakeAsync(string folder, Undo undo, Progress progress)
+    public static async Task<Testbed> MakeAsync(string folder, Undo undo, Progress progress)
     {
         var noNetworks = await Networks.ObstacleAsync();
         progress.Say(noNetworks is null
@@ -83,7 +83,7 @@ internal sealed class Site
             .. disks.Count == 0 ? [] : DiskFaults,
             .. canBreak ? [FaultKind.FailingDisk] : Array.Empty<FaultKind>(),
         ];
-        return new Site(cluster, targets, kinds);
+        return new Testbed(cluster, targets, kinds);
     }
 
     // The ten documented nodes. Each has its own address, so all use the same ports.
@@ -98,7 +98,7 @@ internal sealed class Site
                 WebPort,
                 PeerPort,
                 role.Role == "client" ? ClientPort : null,
-                HasData: role.Role is "acceptor" or "learner"))),
+                HasDisk: role.Role is "acceptor" or "learner"))),
         ];
     }
 
