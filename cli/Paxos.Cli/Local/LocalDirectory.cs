@@ -48,12 +48,11 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
             throw CommandFailure.Rejected($"'{root}' is read-only or another user's, so it is left alone. {NextStep}");
         }
 
-        // A start that was interrupted before it wrote the cluster file has left its lock. Nodes check their data folders themselves.
-        var wasLocked = File.Exists(Path.Combine(root, "lock")) && Directory.Exists(Path.Combine(root, "pids"));
-        string[] allowed = [.. layout.Select(DataOf), Path.Combine(root, "lost+found")];
+        // The cluster file is missing after a start that was interrupted, and where only the nodes' data folders were copied.
+        var wasUsed = HasData || (File.Exists(Path.Combine(root, "lock")) && Directory.Exists(Path.Combine(root, "pids")));
         var foreign = File.Exists(ClusterFile) ? (IsWrittenByPaxosctl(ClusterFile) ? null : ClusterFile)
-            : wasLocked ? null
-            : Directory.EnumerateFileSystemEntries(root).Except(allowed).FirstOrDefault();
+            : wasUsed ? null
+            : Directory.EnumerateFileSystemEntries(root).FirstOrDefault(entry => Path.GetFileName(entry) != "lost+found");
         if (foreign is not null)
         {
             throw CommandFailure.Rejected($"'{foreign}' was not written by paxosctl, so '{root}' is left alone. {NextStep}");

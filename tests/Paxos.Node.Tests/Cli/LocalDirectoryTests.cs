@@ -39,6 +39,15 @@ public sealed class LocalDirectoryTests : IDisposable
     }
 
     [Fact]
+    public void Copied_data_folders_are_taken_with_whatever_is_beside_them()
+    {
+        var copy = new LocalDirectory(folder, layout);
+        Directory.CreateDirectory(Path.Combine(folder, "acceptor1"));
+
+        Assert.Null(Record.Exception(copy.CheckIsOurs));
+    }
+
+    [Fact]
     public void A_folder_in_a_suggested_command_is_quoted_for_the_shell() =>
         Assert.EndsWith(@" --directory '/Ana'\''s data'", new LocalCommands("/Ana's data").Down, StringComparison.Ordinal);
 
