@@ -132,7 +132,11 @@ public sealed class OperatorPodTests : IAsyncLifetime
         Assert.Empty(reading.Errors);
         foreach (var made in DesiredObjects.ToList(DesiredObjects.Build(reading.Cluster!))["items"]!.AsArray())
         {
-            if (startupTries is { } tries && made!["spec"]?["template"]?["spec"]?["containers"]?[0]?["startupProbe"] is { } probe)
+            var container = made!["spec"]?["template"]?["spec"]?["containers"]?[0];
+
+            // A pod's own /tmp would hide the program of a checkout that is in this machine's /tmp.
+            container?["volumeMounts"]?.AsArray().RemoveAll(mount => (string?)mount!["mountPath"] == "/tmp");
+            if (startupTries is { } tries && container?["startupProbe"] is { } probe)
             {
                 probe["failureThreshold"] = tries;
             }
