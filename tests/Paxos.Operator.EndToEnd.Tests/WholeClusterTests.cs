@@ -37,8 +37,8 @@ public sealed class WholeClusterTests(TestbedFixture fixture, ITestOutputHelper 
 
         await cluster.ApplyAsync(manifest);
         await cluster.KubectlAsync("wait", "--for=condition=Ready", $"pxc/{name}", "--timeout=170s");
-        var formed = await cluster.UntilReadyAsync();
-        await ShowsAsync(cluster, formed);
+        var (formed, table) = await ReadWithTableAsync(cluster);
+        await ShowsAsync(cluster, formed, table);
         await StoresAsync(cluster, "novo valor");
 
         var clock = Stopwatch.StartNew();
@@ -67,13 +67,25 @@ public sealed class WholeClusterTests(TestbedFixture fixture, ITestOutputHelper 
         await Rights.CheckAsync(testbed);
     }
 
+    // The resource and its table are two requests, between which a new cluster on a busy machine may elect another leader. They belong
+    // together only if the resource has not changed meanwhile.
+    private static async Task<(JsonObject Resource, string Table)> ReadWithTableAsync(TestCluster cluster)
+    {
+        (JsonObject Resource, string Table) read = ([], "");
+        await cluster.EventuallyAsync("the resource and its table are of one version", async () =>
+        {
+            read = (await cluster.UntilReadyAsync(), await cluster.KubectlAsync("get", "pxc", cluster.Name));
+            return JsonNode.DeepEquals(read.Resource, await cluster.FindAsync());
+        });
+        return read;
+    }
+
     // What 'kubectl get pxc' shows, and what the status says of each node.
-    private static async Task ShowsAsync(TestCluster cluster, JsonObject resource)
+    private static async Task ShowsAsync(TestCluster cluster, JsonObject resource, string shown)
     {
         var status = resource["status"]!;
         var leader = (string)status["leader"]!["name"]!;
         var (acceptors, learners) = (Replicas(resource, "acceptors"), Replicas(resource, "learners"));
-        var shown = await cluster.KubectlAsync("get", "pxc", cluster.Name);
         Assert.Matches(@"NAME\s+READY\s+LEADER\s+ACCEPTORS\s+LEARNERS\s+VERSION\s+PHASE\s+AGE", shown);
         Assert.Matches($@"{cluster.Name}\s+True\s+{leader}\s+{acceptors}/{acceptors}\s+{learners}/{learners}\s+\S+\s+Ready\s+\d+", shown);
 
