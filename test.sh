@@ -11,7 +11,9 @@ readonly RESULTS=artifacts/test-results
 readonly SEEDS=1000
 readonly CHAOS=2m
 # Suites with real processes, networks and disks, which need the machine to themselves. All others only compute.
-readonly PROCESS_SUITES=(Paxos.ApiServer.Tests Paxos.Etcd.Tests Paxos.Node.Tests Paxos.Operator.EndToEnd.Tests)
+readonly PROCESS_SUITES=(Paxos.ApiServer.Tests Paxos.Etcd.Tests Paxos.Node.Tests)
+# It comes after the packages, whose operator it runs.
+readonly END_TO_END=Paxos.Operator.EndToEnd.Tests
 
 readonly scope=${1:-}
 if [[ $# -gt 1 || ($# -eq 1 && $scope != --all) ]]; then
@@ -57,7 +59,7 @@ run_program() {
 }
 
 computing_suites() {
-  find tests -maxdepth 1 -name '*.Tests' -printf '%f\n' | sort | grep -vxF "$(printf '%s\n' "${PROCESS_SUITES[@]}")"
+  find tests -maxdepth 1 -name '*.Tests' -printf '%f\n' | sort | grep -vxF "$(printf '%s\n' "${PROCESS_SUITES[@]}" "$END_TO_END")"
 }
 
 run_all() {
@@ -65,17 +67,18 @@ run_all() {
   mapfile -t computing < <(computing_suites)
   # The stack on a real engine mostly waits for its nodes, so the suites that only compute run beside it, at a lower priority.
   start swarm-engine tests/swarm/engine.sh
+  # The packages are compiled in the time that the suites leave idle.
+  priority=(chrt --idle 0)
+  start packaging tests/packages/prepare.sh
   priority=(nice -n 19)
   run_tests "${computing[@]}"
   run_program simulator Paxos.Simulator --seeds "$SEEDS"
   run_program mutations Paxos.Simulator --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   finish swarm-engine
-  # The suites with processes leave much of the machine idle. The packages are compiled meanwhile, beginning with the operator, which the
-  # end-to-end tests need.
-  start packaging tests/packages/prepare.sh
   priority=()
   run_tests "${PROCESS_SUITES[@]}"
   finish packaging
+  run_tests "$END_TO_END"
   start packages tests/packages/packages.sh
   run_program chaos Paxos.Chaos --duration "$CHAOS"
   finish packages
@@ -95,8 +98,11 @@ rm -rf "$RESULTS"
 mkdir -p "$RESULTS" "$HOME"
 trap 'kill "${running[@]}" 2> /dev/null' EXIT
 install_what_is_missing
-run checks tests/checks/checks.sh
-if build; then
+start checks tests/checks/checks.sh
+build
+built=$?
+finish checks
+if [[ $built -eq 0 ]]; then
   run_all
 else
   fail_suite "the build"

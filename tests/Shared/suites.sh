@@ -106,7 +106,7 @@ start() {
   shift
   say "Running $name"
   : > "$RESULTS/$name.txt"
-  timeout --kill-after=30 1800 "${priority[@]}" "$@" < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
+  timeout --kill-after=30 2400 "${priority[@]}" "$@" < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
   running[$name]=$!
 }
 

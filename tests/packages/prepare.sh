@@ -8,10 +8,11 @@ if [[ -z ${CI:-} ]] && ! grep -qx ID=debian /etc/os-release; then
   echo "skipped: the packages are made on Debian"
   exit
 fi
-build/package --output artifacts/test-packages
+# This comes first, because it writes much, and the later suites need a quiet disk.
 if [[ ! -f artifacts/debian.tar ]]; then
   mmdebstrap --quiet --variant=essential --include=systemd,passwd,libssl3 --dpkgopt=force-unsafe-io \
     "$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" artifacts/debian.new.tar
   mv artifacts/debian.new.tar artifacts/debian.tar
 fi
+build/package --output artifacts/test-packages
 echo "1 passed, 0 failed"
