@@ -25,6 +25,7 @@ internal sealed class SimulatedProcess
     private long tickMilliseconds = 10;
     private long pausedUntil;
     private long frozenFor;
+    private bool isClockRepaired;
     private Instant newest;
 
     // Most events of a run are one of these two, so they are made once for each incarnation.
@@ -165,7 +166,14 @@ internal sealed class SimulatedProcess
     public void JumpClock(long milliseconds) => clockOffset += milliseconds;
 
     /// <summary>Its clock stands still for a while, though it works, and is behind from then on.</summary>
-    public void FreezeClock(long milliseconds) => frozenFor += milliseconds;
+    public void FreezeClock(long milliseconds) => frozenFor += isClockRepaired ? 0 : milliseconds;
+
+    /// <summary>Its clock goes on from where it stands, for good. Standstills add up, and could outlast the faults by seconds.</summary>
+    public void RepairClock()
+    {
+        frozenFor -= Math.Max(0, newest.Milliseconds - ReadClock().Milliseconds);
+        isClockRepaired = true;
+    }
 
     /// <summary>A message arrives. Gossip is taken by whichever role speaks for the process.</summary>
     public void Arrive(Envelope envelope)
@@ -274,6 +282,8 @@ internal sealed class SimulatedProcess
 
     private void PlanTick(long delay) => world.Agenda.After(delay, tick!);
 
+    private Instant ReadClock() => new(clockOffset + (long)((world.Agenda.Now - bornAt) * clockRate) - frozenFor);
+
     private void Tick(int incarnation)
     {
         if (incarnation != Incarnation)
@@ -287,7 +297,7 @@ internal sealed class SimulatedProcess
             return;
         }
 
-        var reported = new Instant(clockOffset + (long)((world.Agenda.Now - bornAt) * clockRate) - frozenFor);
+        var reported = ReadClock();
         newest = reported.HasReached(newest) ? reported : newest;
         foreach (var host in roles)
         {

@@ -86,6 +86,7 @@ internal sealed class Nemesis
             }
 
             process.Slowness = 1;
+            process.RepairClock();
             process.IsLeftDead = dead.Contains(process.Name);
         }
 
