@@ -30,6 +30,8 @@ internal sealed partial class NodeRuntime : IDisposable
     /// <summary>How often the acceptor gets news of its disk, and the links learn to which cluster this process belongs.</summary>
     private const int ReportIntervalMilliseconds = 100;
 
+    private const int SmallHeapBytes = 32 << 20;
+
     private readonly NodeOptions options;
     private readonly Inbox inbox;
     private readonly PeerLinks links;
@@ -95,6 +97,7 @@ internal sealed partial class NodeRuntime : IDisposable
         var router = new MessageRouter(options.Name, inbox, links, requests.Complete) { OnAcceptorsResponse = acceptors.Complete };
         membership = factory.Membership;
         roles = factory.Create(router, failure.EndForDisk);
+        ReturnFreeMemory();
         requests.OnDisksRead();
         reporter = new StatusReporter(
             options, roles, membership, addresses, peerEvents, requests, meters, eventLog, security, timeProvider);
@@ -144,6 +147,15 @@ internal sealed partial class NodeRuntime : IDisposable
     }
 
     public void Dispose() => stopping.Dispose();
+
+    // The journals were read whole, with what a snapshot covers, and an idle node would never collect that. Nobody waits for the node yet.
+    private static void ReturnFreeMemory()
+    {
+        if (GC.GetTotalMemory(forceFullCollection: false) > SmallHeapBytes)
+        {
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        }
+    }
 
     private void Run() => Guard(() =>
     {

@@ -29,6 +29,7 @@ internal sealed partial class PeerService(
     public override async Task<FramesEnd> Frames(IAsyncStreamReader<Frame> requestStream, ServerCallContext context)
     {
         Frame? last = null;
+        var batches = new BatchDeduplicator();
         var http = context.GetHttpContext();
         var caller = http.Features.Get<RemoteIdentity>();
         var senderCheck = caller is null ? null : new SenderCheck(caller, self.ClusterName, AuditLog.From(http), audit);
@@ -44,7 +45,7 @@ internal sealed partial class PeerService(
             CheckToken(context);
             while (await requestStream.MoveNext(ending.Token))
             {
-                Receive(requestStream.Current, senderCheck);
+                Receive(requestStream.Current, senderCheck, batches);
                 last = requestStream.Current;
             }
 
@@ -83,7 +84,7 @@ internal sealed partial class PeerService(
         }
     }
 
-    private void Receive(Frame frame, SenderCheck? senderCheck)
+    private void Receive(Frame frame, SenderCheck? senderCheck, BatchDeduplicator batches)
     {
         WireMapping.CheckHead(frame);
         senderCheck?.Check(frame);
@@ -102,7 +103,7 @@ internal sealed partial class PeerService(
             else
             {
                 meter.OnReceived(envelope.Message, parcel.Message.Length);
-                losses += inbox.TryPost(envelope, parcel.Message.Length) ? 0 : 1;
+                losses += inbox.TryPost(batches.Pass(envelope), parcel.Message.Length) ? 0 : 1;
             }
         }
 

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 
 namespace Paxos.Protocol.Encoding;
 
@@ -14,13 +15,16 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
     // An array for a longer list is only allocated as its items are read, so that a false count costs no more than the bytes received.
     private const int ListCapacityMax = 1_024;
 
+    private readonly ReadOnlyMemory<byte> source = source;
+    private readonly ReadOnlySpan<byte> bytes = source.Span;
     private int position;
 
     /// <summary>The number of bytes not yet read.</summary>
     public readonly int Remaining => source.Length - position;
 
     /// <summary>Reads one byte.</summary>
-    public byte Byte() => Take(1)[0];
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public byte Byte() => (uint)position < (uint)bytes.Length ? bytes[position++] : throw TooShort(1);
 
     /// <summary>Reads a byte that is 0 or 1.</summary>
     /// <exception cref="EncodingException">The source ends, or the byte is another one.</exception>
@@ -77,7 +81,7 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
         var count = Varint();
         return count <= (ulong)Remaining
             ? (int)count
-            : throw new EncodingException($"A count says {count}, and only {Remaining} bytes are left.");
+            : throw TooMany(count);
     }
 
     /// <summary>Reads a byte string with its length in front.</summary>
@@ -126,13 +130,19 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
     {
         if (Remaining < length)
         {
-            throw new EncodingException($"{length} bytes are needed at offset {position}, and {Remaining} are left.");
+            throw TooShort(length);
         }
 
         var start = position;
         position += length;
-        return source.Span.Slice(start, length);
+        return bytes.Slice(start, length);
     }
+
+    // Building a text in a method makes each of its calls slower, also when nothing is thrown.
+    private readonly EncodingException TooMany(ulong count) => new($"A count says {count}, and only {Remaining} bytes are left.");
+
+    private readonly EncodingException TooShort(int length) =>
+        new($"{length} bytes are needed at offset {position}, and {Remaining} are left.");
 }
 
 /// <summary>Bytes are not a valid encoding of the expected type. The sender or the disk is at fault, never this process.</summary>

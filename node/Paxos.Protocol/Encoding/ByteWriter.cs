@@ -133,13 +133,17 @@ public sealed class ByteWriter(int capacity = 256)
     {
         if (buffer.Length - length < size)
         {
-            var least = checked(length + size);
-            var larger = ArrayPool<byte>.Shared.Rent(Math.Max(least, (int)Math.Min(2L * buffer.Length, Array.MaxLength)));
-            Written.CopyTo(larger);
-            ArrayPool<byte>.Shared.Return(buffer);
-            buffer = larger;
+            Grow(checked(length + size));
         }
 
         return buffer.AsSpan(length);
+    }
+
+    private void Grow(int least)
+    {
+        var larger = ArrayPool<byte>.Shared.Rent(Math.Max(least, (int)Math.Min(2L * buffer.Length, Array.MaxLength)));
+        Written.CopyTo(larger);
+        ArrayPool<byte>.Shared.Return(buffer);
+        buffer = larger;
     }
 }

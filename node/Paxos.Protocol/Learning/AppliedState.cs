@@ -28,6 +28,9 @@ internal sealed class AppliedState(ProtocolOptions options)
     public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch)
     {
         Invariant.Check(slot == AppliedTo.Next, $"L3: slot {slot} would be applied after {AppliedTo}");
+
+        // The store keeps the bytes that commands point to. A leader's commands point into the messages that brought them, not the batch.
+        batch.ForgetCommands();
         var results = Machine.Apply(slot, batch);
         batch.ForgetCommands();
         AppliedTo = slot;

@@ -63,7 +63,7 @@ public sealed class Batch : IEquatable<Batch>
     {
         ArgumentNullException.ThrowIfNull(commands);
         Invariant.Check(commands.Count is > 0 and <= CommandsMax, $"B1: a batch holds 1 to {CommandsMax} commands, not {commands.Count}");
-        var writer = new ByteWriter(64 + (commands.Count * 64));
+        var writer = new ByteWriter(commands.Sum(command => 64 + ((command as Execute)?.Payload.Length ?? 0)));
         writer.Byte(CommandsKind).SignedVarint(clusterTime).List(commands, WriteCommand);
         return new Batch(writer.Finish(), clusterTime, false, commands);
     }

@@ -187,6 +187,7 @@ public sealed class Learner : AdoptingNode
 
         transfer.Tick();
         snapshots.Tick();
+        Store.Repack();
         leader.DropSilent();
         catchUp.RequestMissing();
         passTime.Tick(leader.Node);

@@ -56,31 +56,24 @@ internal sealed class SnapshotDecoder
     /// <summary>Whether every chunk was added.</summary>
     public bool IsComplete => NextIndex == manifest.Chunks.Count;
 
-    /// <summary>Adds the next chunk.</summary>
+    /// <summary>Adds the next chunk, which must not change afterwards: the store may keep parts of it.</summary>
     /// <exception cref="EncodingException">It is damaged, or its content is invalid.</exception>
     public void Add(ReadOnlyMemory<byte> chunk)
     {
         manifest.Check(NextIndex, chunk.Span);
         NextIndex++;
-        var bytes = pending.IsEmpty ? chunk : (byte[])[.. pending.Span, .. chunk.Span];
-        while (bytes.Length >= sizeof(uint))
+        while (!chunk.IsEmpty)
         {
-            var size = BinaryPrimitives.ReadUInt32LittleEndian(bytes.Span);
-            if (size > ItemBytesMax)
+            // Only an item that lies in several chunks is copied.
+            var taken = Math.Min(chunk.Length, CountMissing(pending.IsEmpty ? chunk.Span : pending.Span, pending.Length));
+            pending = pending.IsEmpty ? chunk[..taken] : (byte[])[.. pending.Span, .. chunk.Span[..taken]];
+            chunk = chunk[taken..];
+            if (CountMissing(pending.Span, pending.Length) == 0)
             {
-                throw new EncodingException($"An item of a snapshot has at most {ItemBytesMax} bytes. One says {size}.");
+                Take(pending[sizeof(uint)..]);
+                pending = default;
             }
-
-            if (bytes.Length - sizeof(uint) < size)
-            {
-                break;
-            }
-
-            Take(bytes.Slice(sizeof(uint), (int)size));
-            bytes = bytes[(sizeof(uint) + (int)size)..];
         }
-
-        pending = bytes.ToArray();
     }
 
     /// <summary>Returns the state, after every chunk was added.</summary>
@@ -95,6 +88,14 @@ internal sealed class SnapshotDecoder
 
         var machine = new StateMachine(sessionTimeToLiveMilliseconds, store!.Finish(), sessions) { Reconfiguration = reconfiguration };
         return new RestoredState(manifest, configuration!, growth, machine);
+    }
+
+    // The bytes that an item lacks; those that its length lacks, as long as that is incomplete.
+    private static int CountMissing(ReadOnlySpan<byte> start, int present)
+    {
+        var size = BinaryPrimitives.TryReadUInt32LittleEndian(start, out var stated) ? stated : 0;
+        Require(size <= ItemBytesMax, $"An item of a snapshot has at most {ItemBytesMax} bytes. One says {size}.");
+        return sizeof(uint) + (int)size - present;
     }
 
     private void Take(ReadOnlyMemory<byte> item)

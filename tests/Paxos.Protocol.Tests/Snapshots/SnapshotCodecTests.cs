@@ -102,6 +102,19 @@ public sealed class SnapshotCodecTests
     }
 
     [Fact]
+    public void Chunks_may_end_anywhere_in_an_item_or_its_length()
+    {
+        var machine = Machine(3);
+        machine.Store.Apply(new PutOperation("k"u8.ToArray(), new byte[100]));
+
+        Assert.All(Enumerable.Range(1, 150), chunkBytes =>
+        {
+            var (manifest, chunks) = Encode(Source(machine), chunkBytes);
+            Assert.Equal(DigestOf(machine), DigestOf(Decode(manifest, chunks).Machine));
+        });
+    }
+
+    [Fact]
     public void Every_flipped_byte_of_a_chunk_is_found()
     {
         var (manifest, chunks) = Encode(Source(Machine(5)));

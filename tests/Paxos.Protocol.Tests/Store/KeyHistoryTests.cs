@@ -1,10 +1,13 @@
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 using static Paxos.Protocol.Tests.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 
 public class KeyHistoryTests
 {
+    private readonly VersionArena arena = new();
+
     [Fact]
     public void A_key_is_read_as_the_newest_version_at_or_below_the_revision()
     {
@@ -36,25 +39,17 @@ public class KeyHistoryTests
     {
         var history = Build(before);
 
-        var compacted = history.Compact(revision);
+        var compacted = history.CountCompacted(revision);
 
-        Assert.Equal(after, compacted is null ? "" : Describe(compacted));
+        Assert.Equal(after, compacted == history.VersionCount ? "" : Describe(history with { Ids = history.Ids.Skip(compacted) }));
         Assert.Equal(before, Describe(history));
-    }
-
-    [Fact]
-    public void A_compaction_that_frees_nothing_gives_the_same_history()
-    {
-        var history = Build("p10 d20 p30");
-
-        Assert.Same(history, history.Compact(15));
     }
 
     [Fact]
     public void A_history_does_not_see_what_is_appended_later_though_they_share_memory()
     {
         var short1 = Build("p10 p20 p30");
-        var long1 = short1.Append(new KeyVersion(10, 40, 4, Bytes("40")));
+        var long1 = Append(short1, new KeyVersion(10, 40, 4, Bytes("40")));
 
         Assert.Equal("p10 p20 p30", Describe(short1));
         Assert.Equal("p10 p20 p30 p40", Describe(long1));
@@ -65,10 +60,10 @@ public class KeyHistoryTests
     [Fact]
     public void A_history_cannot_go_on_in_two_ways()
     {
-        var history = Build("p10 p20 p30 p40");
-        history.Append(new KeyVersion(10, 50, 5, Bytes("50")));
+        var history = Build("p10 p20 p30");
+        Append(history, new KeyVersion(10, 50, 5, Bytes("50")));
 
-        Assert.Throws<InvariantException>(() => history.Append(new KeyVersion(10, 51, 5, Bytes("51"))));
+        Assert.Throws<InvariantException>(() => Append(history, new KeyVersion(10, 51, 5, Bytes("51"))));
     }
 
     [Fact]
@@ -78,7 +73,9 @@ public class KeyHistoryTests
         Assert.Throws<InvariantException>(() => Build("p10 p10"));
     }
 
-    private static KeyHistory Build(string versions)
+    private KeyHistory Append(KeyHistory? history, KeyVersion next) => KeyHistory.Append(arena, history, Bytes("k"), next);
+
+    private KeyHistory Build(string versions)
     {
         KeyHistory? history = null;
         foreach (var version in versions.Split(' '))
@@ -87,10 +84,10 @@ public class KeyHistoryTests
             var next = version[0] == 'd'
                 ? KeyVersion.Tombstone(revision)
                 : new KeyVersion(revision, revision, 1, Bytes(version[1..]));
-            history = history is null ? KeyHistory.Create(Bytes("k"), next) : history.Append(next);
+            history = Append(history, next);
         }
 
-        return history!;
+        return history!.Value;
     }
 
     private static string Describe(KeyHistory history) => string.Join(

@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 using static Paxos.Protocol.Tests.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
@@ -8,13 +9,41 @@ public class KeyTreeTests
 {
     private static readonly Comparer<string> ByBytes = Comparer<string>.Create(string.CompareOrdinal);
 
+    private readonly VersionArena arena = new();
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(120)]
+    [InlineData(300)]
+    public void Keys_with_common_prefixes_equal_heads_and_zero_bytes_stay_apart(int commonBytes)
+    {
+        var (prng, editor, model) = (new Prng(3), new KeyTreeEditor(arena), new SortedDictionary<string, KeyHistory>(ByBytes));
+        string[] parts = ["", "\0", "a", "aaaaaaaaa", "b"];
+        for (var step = 0; step < 4_000; step++)
+        {
+            var key = new string('k', commonBytes) + string.Concat(Enumerable.Range(0, 5).Select(_ => parts[prng.NextBits() % 5]));
+            Assert.Equal(model.ContainsKey(key), editor.Current.Find(Bytes(key).Span) is not null);
+            if (model.Remove(key))
+            {
+                editor.Remove(Bytes(key).Span);
+            }
+            else
+            {
+                Set(editor, model, key, step + 2, isLive: true);
+            }
+        }
+
+        editor.Current.CheckShape();
+        Assert.Equal(model.Keys, Walk(editor.Current, ""));
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
     public void Random_edits_give_what_a_sorted_dictionary_gives_and_keep_the_shape(ulong seed)
     {
         var prng = new Prng(seed);
-        var editor = new KeyTreeEditor();
+        var editor = new KeyTreeEditor(arena);
         var model = new SortedDictionary<string, KeyHistory>(ByBytes);
         for (var step = 0; step < 4_000; step++)
         {
@@ -47,11 +76,11 @@ public class KeyTreeTests
     [InlineData(-1)]
     public void Keys_in_order_and_in_reverse_order_can_be_put_in_and_taken_out(int direction)
     {
-        var editor = new KeyTreeEditor();
+        var editor = new KeyTreeEditor(arena);
         var keys = Enumerable.Range(0, 1_500).Select(i => $"{(direction * i) + 5_000:D5}").ToList();
         foreach (var key in keys)
         {
-            editor.Set(KeyHistory.Create(Bytes(key), new KeyVersion(2, 2, 1, default)));
+            editor.Set(KeyHistory.Append(arena, null, Bytes(key), new KeyVersion(2, 2, 1, default)));
             editor.Current.CheckShape();
         }
 
@@ -70,11 +99,11 @@ public class KeyTreeTests
     [Fact]
     public void A_tree_emptied_from_its_right_edge_keeps_its_shape()
     {
-        var editor = new KeyTreeEditor();
+        var editor = new KeyTreeEditor(arena);
         var keys = Enumerable.Range(0, 1_500).Select(i => $"{i:D5}").ToList();
         foreach (var key in keys)
         {
-            editor.Set(KeyHistory.Create(Bytes(key), new KeyVersion(2, 2, 1, default)));
+            editor.Set(KeyHistory.Append(arena, null, Bytes(key), new KeyVersion(2, 2, 1, default)));
         }
 
         foreach (var key in Enumerable.Reverse(keys))
@@ -90,7 +119,7 @@ public class KeyTreeTests
     public void A_frozen_tree_does_not_change_while_the_writer_goes_on()
     {
         var prng = new Prng(7);
-        var editor = new KeyTreeEditor();
+        var editor = new KeyTreeEditor(arena);
         var model = new SortedDictionary<string, KeyHistory>(ByBytes);
         var frozen = new List<(KeyTree Tree, List<string> Keys, int Live)>();
         for (var step = 0; step < 3_000; step++)
@@ -122,11 +151,11 @@ public class KeyTreeTests
     [Fact]
     public void Keys_are_ordered_by_their_bytes_as_unsigned_numbers_and_a_prefix_comes_first()
     {
-        var editor = new KeyTreeEditor();
+        var editor = new KeyTreeEditor(arena);
         byte[][] keys = [[0xFF], [0x7F], [0x80], [0x7F, 0x00], [0x00], [0x7F, 0xFF]];
         foreach (var key in keys)
         {
-            editor.Set(KeyHistory.Create(key, new KeyVersion(2, 2, 1, default)));
+            editor.Set(KeyHistory.Append(arena, null, key, new KeyVersion(2, 2, 1, default)));
         }
 
         var walked = editor.Current.From(default).Select(history => Convert.ToHexString(history.Key.Span));
@@ -134,7 +163,7 @@ public class KeyTreeTests
         Assert.Equal(["00", "7F", "7F00", "7FFF", "80", "FF"], walked);
     }
 
-    private static void Set(
+    private void Set(
         KeyTreeEditor editor,
         SortedDictionary<string, KeyHistory> model,
         string key,
@@ -142,9 +171,7 @@ public class KeyTreeTests
         bool isLive)
     {
         var version = isLive ? new KeyVersion(revision, revision, 1, default) : KeyVersion.Tombstone(revision);
-        var history = model.TryGetValue(key, out var before)
-            ? before.Append(version)
-            : KeyHistory.Create(Bytes(key), version);
+        var history = KeyHistory.Append(arena, model.TryGetValue(key, out var before) ? before : null, Bytes(key), version);
         model[key] = history;
         editor.Set(history);
     }
@@ -157,7 +184,7 @@ public class KeyTreeTests
     {
         var from = $"k{prng.Next(0, 2_000)}";
         var end = $"k{prng.Next(0, 2_000)}";
-        Assert.Same(model.GetValueOrDefault(from), tree.Find(Bytes(from).Span));
+        Assert.Equal(model.TryGetValue(from, out var known) ? known : null, tree.Find(Bytes(from).Span));
         if (!isWholeWalk)
         {
             return;

@@ -29,21 +29,12 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         disk.DeleteIfPossible(NewName);
         foreach (var name in Names().AsEnumerable().Reverse())
         {
-            if (FindDamage(name) is { } reason)
+            if (Replay(name, recover) is { } reason)
             {
                 recover(new UnusableSnapshotRecord(reason));
                 disk.DeleteIfPossible(name);
-                continue;
             }
-
-            using var file = SnapshotFile.Open(disk, name);
-            recover(new SnapshotRecord(file.Manifest));
-            for (var index = 0; index < file.Manifest.Chunks.Count; index++)
-            {
-                recover(new SnapshotChunkRecord(file.ReadChunk(index)));
-            }
-
-            if (isUsed())
+            else if (isUsed())
             {
                 return;
             }
@@ -141,15 +132,16 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         }
     }
 
-    /// <summary>Reads a whole file and returns what is damaged in it; null when it is whole.</summary>
-    private string? FindDamage(string name)
+    /// <summary>Passes on a file up to its first damage, and returns what that is; null when the file is whole.</summary>
+    private string? Replay(string name, Action<DurableRecord> recover)
     {
         try
         {
             using var file = SnapshotFile.Open(disk, name);
+            recover(new SnapshotRecord(file.Manifest));
             for (var index = 0; index < file.Manifest.Chunks.Count; index++)
             {
-                file.ReadChunk(index);
+                recover(new SnapshotChunkRecord(file.ReadChunk(index)));
             }
 
             return null;

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -113,16 +113,16 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
     {
         // The compacted revision itself can still be watched.
         var isChange = entry.ModRevision == keys.Revision;
-        var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, entry.Value.ToArray())
+        var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, entry.Value)
         {
             Lease = entry.Lease,
             Order = isChange ? keys.Changes.Count : 0,
         };
-        var history = KeyHistory.Create(entry.Key, version);
+        var history = keys.Append(history: null, entry.Key, version);
         keys.Restore(history);
         if (isChange)
         {
-            keys.Changes.Add(keys.Revision, history.KeyBytes);
+            keys.Changes.Add(history.Ids.Newest);
         }
     }
 }

@@ -1,19 +1,21 @@
+using Paxos.Protocol.Store.Versions;
+
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// The keys that changed since the compacted revision, each with its revision, in the order of the changes. With it, watches read changes
-/// without a scan of all keys. The key's history has the change itself. Snapshots omit the log, because it can be rebuilt from the keys.
+/// The versions since the compacted revision, in the order of the changes. With it, watches read changes without a scan of all keys.
+/// Snapshots omit the log, because it can be rebuilt from the keys.
 /// </summary>
 /// <remarks>
-/// It takes 16 bytes for each change, far less than the version that the change wrote, and a compaction frees both. So it needs no other
+/// It takes 8 bytes for each change, far less than the version that the change wrote, and a compaction frees both. So it needs no other
 /// bound.
 /// </remarks>
-internal sealed class ChangeLog
+internal sealed class ChangeLog(VersionPages pages)
 {
-    // 64 KiB, which is below the size of large objects for the garbage collector.
+    // 32 KiB, which is below the size of large objects for the garbage collector.
     private const int SegmentLength = 4_096;
 
-    private readonly List<(long Revision, byte[] Key)[]> segments = [];
+    private readonly List<VersionId[]> segments = [];
 
     // The number of deleted entries in the first segment.
     private int start;
@@ -21,18 +23,21 @@ internal sealed class ChangeLog
     public int Count { get; private set; }
 
     /// <summary>The change at <paramref name="index"/>, from 0, the oldest.</summary>
-    public (long Revision, byte[] Key) this[int index] => segments[(start + index) / SegmentLength][(start + index) % SegmentLength];
+    public KeyVersion Read(int index, out ReadOnlyMemory<byte> key) =>
+        pages.Read(segments[(start + index) / SegmentLength][(start + index) % SegmentLength], out key);
+
+    public long RevisionAt(int index) => Read(index, out _).ModRevision;
 
     /// <summary>Adds a change, which must be the newest one.</summary>
-    public void Add(long revision, byte[] key)
+    public void Add(VersionId id)
     {
         var end = start + Count;
         if (end == segments.Count * SegmentLength)
         {
-            segments.Add(new (long, byte[])[SegmentLength]);
+            segments.Add(new VersionId[SegmentLength]);
         }
 
-        segments[^1][end % SegmentLength] = (revision, key);
+        segments[^1][end % SegmentLength] = id;
         Count++;
     }
 
@@ -43,7 +48,7 @@ internal sealed class ChangeLog
         while (low < high)
         {
             var middle = (low + high) >>> 1;
-            (low, high) = this[middle].Revision < revision ? (middle + 1, high) : (low, middle);
+            (low, high) = RevisionAt(middle) < revision ? (middle + 1, high) : (low, middle);
         }
 
         return low;
@@ -58,10 +63,5 @@ internal sealed class ChangeLog
         var freed = start / SegmentLength;
         segments.RemoveRange(0, freed);
         start -= freed * SegmentLength;
-        if (start > 0)
-        {
-            // Deleted entries must not keep their keys in memory.
-            Array.Clear(segments[0], 0, start);
-        }
     }
 }

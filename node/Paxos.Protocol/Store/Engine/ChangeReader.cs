@@ -1,3 +1,5 @@
+using Paxos.Protocol.Store.Versions;
+
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
@@ -24,12 +26,12 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
         while (index < log.Count)
         {
             // The changes of one revision follow each other in the order of the revision.
-            var revision = log[index].Revision;
+            var revision = log.RevisionAt(index);
             var (countBefore, begin) = (changes.Count, index);
             var skipped = revision == request.From ? request.FromOrder : 0;
-            for (; index < log.Count && log[index].Revision == revision; index++)
+            for (; index < log.Count && log.RevisionAt(index) == revision; index++)
             {
-                if (index - begin >= skipped && !TryAdd(revision, log[index].Key))
+                if (index - begin >= skipped && !TryAdd(index))
                 {
                     return countBefore == 0 ? ToResult(revision, index - begin) : ToResult(revision, 0, countBefore);
                 }
@@ -37,7 +39,7 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
 
             if (index - first >= StoreLimits.ChangesVisitedMax && index < log.Count)
             {
-                return ToResult(log[index].Revision, 0);
+                return ToResult(log.RevisionAt(index), 0);
             }
         }
 
@@ -55,16 +57,18 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
     }
 
     /// <returns>False if there is no room for the change. There always is for the first.</returns>
-    private bool TryAdd(long revision, byte[] key)
+    private bool TryAdd(int index)
     {
-        if (!range.Contains(key) || keys.Keys.Find(key) is not { } history || !history.TryFindChange(revision, out var now, out var before)
-            || (now.IsTombstone ? request.SkipsDeletions : request.SkipsPuts))
+        var now = keys.Changes.Read(index, out var key);
+        if (!range.Contains(key.Span) || (now.IsTombstone ? request.SkipsDeletions : request.SkipsPuts))
         {
             return true;
         }
 
         // The version before the compacted revision is compacted, even if the sweep has not freed it yet.
-        var hasPrevious = request.ReturnsPrevious && !before.IsTombstone && revision > keys.CompactRevision;
+        var before = default(KeyVersion);
+        var hasPrevious = request.ReturnsPrevious && now.ModRevision > keys.CompactRevision
+            && keys.Keys.Find(key.Span)!.Value.TryReadAt(now.ModRevision - 1, out before);
         var size = StoreLimits.ChangeOverheadBytes + key.Length + now.Value.Length + (hasPrevious ? key.Length + before.Value.Length : 0);
         if (changes.Count > 0 && bytes + size > StoreLimits.ChangesBytesMax)
         {
@@ -72,7 +76,7 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
         }
 
         bytes += size;
-        changes.Add(new Change(StoreView.ToKeyValue(history, now), hasPrevious ? StoreView.ToKeyValue(history, before) : null));
+        changes.Add(new Change(StoreView.ToKeyValue(key, now), hasPrevious ? StoreView.ToKeyValue(key, before) : null));
         return true;
     }
 }

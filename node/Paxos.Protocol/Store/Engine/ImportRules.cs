@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -33,7 +33,7 @@ internal sealed class ImportRules
     /// <summary>Checks that every revision has all its changes, each once.</summary>
     /// <param name="changes">All changes from the compacted revision on, in their order.</param>
     /// <exception cref="EncodingException">A change is missing or repeated.</exception>
-    public static void Check(IReadOnlyList<(long Revision, int Order, byte[] Key)> changes)
+    public static void Check(IReadOnlyList<(long Revision, int Order, long Id)> changes)
     {
         for (var index = 0; index < changes.Count; index++)
         {

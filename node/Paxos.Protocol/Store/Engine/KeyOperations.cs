@@ -133,15 +133,15 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     {
         puts++;
         var history = keys.Keys.Find(put.Key.Span);
-        var before = history?.Newest ?? default;
+        var before = put.KeepsValue || put.KeepsLease || put.ReturnsPrevious ? history?.Newest ?? default : default;
         keys.Put(
             put.Key,
             history,
-            put.KeepsValue ? before.Value : put.Value.ToArray(),
+            put.KeepsValue ? before.Value : put.Value,
             put.KeepsLease ? before.Lease : put.Lease);
         var written = new WrittenResult(keys.Revision, put.Key);
-        return put.ReturnsPrevious && !before.IsTombstone && HasRoom(history!)
-            ? written with { Previous = StoreView.ToKeyValue(history!, before) }
+        return put.ReturnsPrevious && !before.IsTombstone && HasRoom(history!.Value)
+            ? written with { Previous = StoreView.ToKeyValue(put.Key, before) }
             : written;
     }
 
@@ -158,7 +158,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         var previous = new List<KeyValue>();
         for (var index = 0; index < deleted.Count && HasRoom(deleted[index]); index++)
         {
-            previous.Add(StoreView.ToKeyValue(deleted[index], deleted[index].Newest));
+            previous.Add(StoreView.ToKeyValue(deleted[index].Key, deleted[index].Newest));
         }
 
         return result with { Previous = previous };

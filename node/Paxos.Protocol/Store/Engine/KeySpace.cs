@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -6,17 +7,15 @@ namespace Paxos.Protocol.Store.Engine;
 /// The keys with all their versions, for the single writer. All changes between two calls of <see cref="EndRevision"/> share a revision,
 /// in which each key changes at most once.
 /// </summary>
-internal sealed class KeySpace(LeaseTable leases)
+internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
 {
-    /// <summary>
-    /// The approximate memory of an index entry and its history beside the key, in bytes.
-    /// </summary>
+    /// <summary>What a key counts beside its bytes. Learners of all releases must count alike to snapshot the same slots.</summary>
     public const int KeyOverheadBytes = 160;
 
-    /// <summary>The approximate memory of a version beside its value, in bytes.</summary>
+    /// <summary>What a version counts beside its value, likewise.</summary>
     private const int VersionOverheadBytes = 80;
 
-    private readonly KeyTreeEditor tree = new();
+    private readonly KeyTreeEditor tree = new(arena);
 
     // The number of changes in the current revision.
     private int order;
@@ -28,7 +27,7 @@ internal sealed class KeySpace(LeaseTable leases)
     public KeyTree Keys => tree.Current;
 
     /// <summary>The changes from the compacted revision on.</summary>
-    public ChangeLog Changes { get; } = new();
+    public ChangeLog Changes { get; } = new(arena.Pages);
 
     /// <summary>The revision of the last change.</summary>
     public long Revision { get; private set; } = KeyValueStore.FirstRevision;
@@ -53,21 +52,27 @@ internal sealed class KeySpace(LeaseTable leases)
         Sweep = metadata.Sweep;
     }
 
+    /// <summary>Stores a version, and returns its key's history, which is not in the index yet.</summary>
+    public KeyHistory Append(KeyHistory? history, ReadOnlyMemory<byte> key, in KeyVersion version)
+    {
+        count += history is null ? 1 : 0;
+        Bytes += BytesOf(version) + (history is null ? BytesOf(key) : 0);
+        return KeyHistory.Append(arena, history, key, version);
+    }
+
     /// <summary>Adds one key of an export with all its versions.</summary>
     public void Restore(KeyHistory history)
     {
-        count++;
-        Bytes += BytesOf(history);
         tree.Set(history);
         if (history.Newest.Lease != 0)
         {
-            leases.Move(history.KeyBytes, 0, history.Newest.Lease);
+            leases.Move(history.Key, 0, history.Newest.Lease);
         }
     }
 
     /// <summary>Writes a key.</summary>
     /// <param name="history">Its history in <see cref="Keys"/>; null if it has none.</param>
-    /// <param name="value">The value. It must be a copy, because a slice would keep the whole batch in memory.</param>
+    /// <param name="value">The value; see <see cref="VersionArena.Add"/>.</param>
     /// <param name="lease">The lease that the key is attached to; 0 for none.</param>
     public void Put(ReadOnlyMemory<byte> key, KeyHistory? history, ReadOnlyMemory<byte> value, long lease)
     {
@@ -78,21 +83,10 @@ internal sealed class KeySpace(LeaseTable leases)
             Lease = lease,
             Order = changeOrder,
         };
-        if (history is null)
-        {
-            count++;
-            Bytes += BytesOf(key);
-            history = KeyHistory.Create(key, version);
-        }
-        else
-        {
-            history = history.Append(version);
-        }
-
-        Write(history);
+        Write(Append(history, key, version));
         if (before.Lease != lease)
         {
-            leases.Move(history.KeyBytes, before.Lease, lease);
+            leases.Move(key, before.Lease, lease);
         }
     }
 
@@ -100,10 +94,10 @@ internal sealed class KeySpace(LeaseTable leases)
     public void Delete(KeyHistory history)
     {
         var changeOrder = BeginChange();
-        Write(history.Append(KeyVersion.Tombstone(Revision, changeOrder)));
+        Write(Append(history, history.Key, KeyVersion.Tombstone(Revision, changeOrder)));
         if (history.Newest.Lease != 0)
         {
-            leases.Move(history.KeyBytes, history.Newest.Lease, 0);
+            leases.Move(history.Key, history.Newest.Lease, 0);
         }
     }
 
@@ -151,14 +145,19 @@ internal sealed class KeySpace(LeaseTable leases)
                 break;
             }
 
-            if (!ReferenceEquals(history.Compact(CompactRevision), history))
+            if (history.CountCompacted(CompactRevision) > 0)
             {
                 spent.Add(history);
             }
         }
 
         spent.ForEach(Free);
-        Sweep = next is not null ? sweep with { From = next.Key }
+        if (next is null)
+        {
+            arena.BeginRepacking();
+        }
+
+        Sweep = next is { Key: var from } ? sweep with { From = from.ToArray() }
             : sweep.IsRepeated ? new SweepPosition(ReadOnlyMemory<byte>.Empty, IsRepeated: false)
             : null;
     }
@@ -166,17 +165,6 @@ internal sealed class KeySpace(LeaseTable leases)
     private static long BytesOf(ReadOnlyMemory<byte> key) => key.Length + KeyOverheadBytes;
 
     private static long BytesOf(KeyVersion version) => version.Value.Length + VersionOverheadBytes;
-
-    private static long BytesOf(KeyHistory history)
-    {
-        var bytes = BytesOf(history.Key);
-        for (var i = 0; i < history.VersionCount; i++)
-        {
-            bytes += BytesOf(history[i]);
-        }
-
-        return bytes;
-    }
 
     private int BeginChange()
     {
@@ -190,23 +178,27 @@ internal sealed class KeySpace(LeaseTable leases)
 
     private void Write(KeyHistory history)
     {
-        Bytes += BytesOf(history.Newest);
         tree.Set(history);
-        Changes.Add(Revision, history.KeyBytes);
+        Changes.Add(history.Ids.Newest);
     }
 
     private void Free(KeyHistory history)
     {
-        Bytes -= BytesOf(history);
-        if (history.Compact(CompactRevision) is { } kept)
+        var compacted = history.CountCompacted(CompactRevision);
+        if (compacted < history.VersionCount)
         {
-            Bytes += BytesOf(kept);
-            tree.Set(kept);
+            tree.Set(history with { Ids = history.Ids.Skip(compacted) });
         }
         else
         {
             count--;
-            tree.Remove(history.KeyBytes);
+            Bytes -= BytesOf(history.Key);
+            tree.Remove(history.Key.Span);
+        }
+
+        for (var index = 0; index < compacted; index++)
+        {
+            Bytes -= BytesOf(arena.Release(history.Ids[index]));
         }
     }
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Unicode;
-using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -20,6 +20,7 @@ public sealed class KeyValueStore
 
     private readonly LeaseTable leases = new();
     private readonly AlarmTable alarms = new();
+    private readonly VersionArena arena = new();
     private readonly KeySpace keys;
     private readonly KeyOperations operations;
     private AccessCheck access;
@@ -27,7 +28,7 @@ public sealed class KeyValueStore
     /// <summary>An empty store.</summary>
     public KeyValueStore()
     {
-        keys = new KeySpace(leases);
+        keys = new KeySpace(leases, arena);
         operations = new KeyOperations(keys, leases);
         access = new AccessCheck(AccessTable.Empty, leases);
     }
@@ -49,6 +50,9 @@ public sealed class KeyValueStore
 
     /// <summary>As <see cref="ChangesResult.AccessVersion"/>.</summary>
     internal long AccessVersion => Access.State.IsEnabled ? Access.State.Version : 0;
+
+    /// <summary>The keys, for whoever builds the store from an export.</summary>
+    internal KeySpace KeySpace => keys;
 
     /// <summary>Whether memory of compacted revisions is still to be freed.</summary>
     public bool IsSweeping => keys.Sweep is not null;
@@ -132,7 +136,14 @@ public sealed class KeyValueStore
     /// <summary>
     /// Frees a part of the memory of compacted revisions. It is part of applying a batch, so that all learners hold the same versions.
     /// </summary>
-    public void Sweep() => keys.SweepSlice();
+    public void Sweep()
+    {
+        keys.SweepSlice();
+        Repack();
+    }
+
+    /// <summary>Frees a part of the gaps that a sweep has left in memory. It changes no state, and may be called at any time.</summary>
+    public void Repack() => arena.RepackSlice();
 
     /// <summary>
     /// The keys that changed after <paramref name="revision"/>, in the order of the changes. A key may be repeated.
@@ -141,12 +152,13 @@ public sealed class KeyValueStore
     {
         for (var index = keys.Changes.IndexOf(revision + 1); index < keys.Changes.Count; index++)
         {
-            yield return keys.Changes[index].Key;
+            keys.Changes.Read(index, out var key);
+            yield return key;
         }
     }
 
     /// <summary>
-    /// The present state, for readers on other threads. Taken once for each batch, because the next write must copy what it changes.
+    /// The present state, for readers on other threads. Taken seldom, because the next write must copy what it changes.
     /// </summary>
     public StoreView Snapshot() => new(keys.Freeze(), ToMetadata(), leases.Leases);
 
@@ -167,18 +179,6 @@ public sealed class KeyValueStore
 
     /// <summary>Adds a lease of an export.</summary>
     internal void Restore(Lease lease) => leases.Set(lease);
-
-    /// <summary>Adds one key of an export with all its versions.</summary>
-    internal void Restore(KeyHistory history) => keys.Restore(history);
-
-    /// <summary>Adds the changes of an export, in their order.</summary>
-    internal void Restore(IEnumerable<(long Revision, int Order, byte[] Key)> changes)
-    {
-        foreach (var (revision, _, key) in changes)
-        {
-            keys.Changes.Add(revision, key);
-        }
-    }
 
     private StoreMetadata ToMetadata() => new(Revision, CompactRevision)
     {
@@ -207,20 +207,20 @@ public sealed class KeyValueStore
         // If a client has written this key before, it gets a new version like any other.
         var key = new byte["values/".Length + 20];
         Utf8.TryWrite(key, $"values/{Revision + 1:D20}", out _);
-        keys.Put(key, keys.Keys.Find(key), append.Value.ToArray(), lease: 0);
+        keys.Put(key, keys.Keys.Find(key), append.Value, lease: 0);
         return new WrittenResult(Revision, key);
     }
 
     private CompareAndSetResult CompareAndSet(CompareAndSetOperation compare)
     {
         var history = keys.Keys.Find(compare.Key.Span);
-        var current = history is { IsLive: true } ? StoreView.ToKeyValue(history, history.Newest) : null;
+        var current = history is { IsLive: true } ? StoreView.ToKeyValue(compare.Key, history.Value.Newest) : null;
         if ((current?.ModRevision ?? 0) != compare.ExpectedModRevision)
         {
             return new CompareAndSetResult(false, Revision, current);
         }
 
-        keys.Put(compare.Key, history, compare.Value.ToArray(), lease: 0);
+        keys.Put(compare.Key, history, compare.Value, lease: 0);
         return new CompareAndSetResult(true, Revision, null);
     }
 
@@ -319,7 +319,7 @@ public sealed class KeyValueStore
     {
         foreach (var key in leases.KeysOf(lease.Id).ToArray())
         {
-            keys.Delete(keys.Keys.Find(key)!);
+            keys.Delete(keys.Keys.Find(key)!.Value);
         }
 
         keys.EndRevision();

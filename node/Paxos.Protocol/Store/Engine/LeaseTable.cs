@@ -51,11 +51,12 @@ internal sealed class LeaseTable
     public SortedSet<byte[]> KeysOf(long id) => keys.TryGetValue(id, out var own) ? own : [];
 
     /// <summary>Moves a key from one lease to another.</summary>
-    /// <param name="key">The key, as the index holds it.</param>
+    /// <param name="moved">The key. It is copied, because a slice would keep its whole page in memory.</param>
     /// <param name="before">The previous lease; 0 for none.</param>
     /// <param name="now">The new lease; 0 for none.</param>
-    public void Move(byte[] key, long before, long now)
+    public void Move(ReadOnlyMemory<byte> moved, long before, long now)
     {
+        var key = moved.ToArray();
         if (before != 0 && keys.TryGetValue(before, out var left) && left.Remove(key) && left.Count == 0)
         {
             keys.Remove(before);

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -74,7 +75,7 @@ internal readonly struct RangeReader(KeyTree keys, long current)
             walked++;
             if (!page.More && IsWanted(range, version))
             {
-                page.Add(history, version);
+                page.Add(history.Key, version);
             }
         }
 
@@ -84,7 +85,7 @@ internal readonly struct RangeReader(KeyTree keys, long current)
     private long FillSorted(RangePage page, RangeOperation range, KeyRange keyRange, long at)
     {
         var count = 0L;
-        var wanted = new List<(KeyHistory History, KeyVersion Version)>();
+        var wanted = new List<(ReadOnlyMemory<byte> Key, KeyVersion Version)>();
         foreach (var history in keys.Within(keyRange))
         {
             if (history.TryReadAt(at, out var version))
@@ -92,7 +93,7 @@ internal readonly struct RangeReader(KeyTree keys, long current)
                 count++;
                 if (IsWanted(range, version))
                 {
-                    wanted.Add((history, version));
+                    wanted.Add((history.Key, version));
                 }
             }
         }
@@ -102,11 +103,11 @@ internal readonly struct RangeReader(KeyTree keys, long current)
         wanted.Sort((one, other) =>
         {
             var order = direction * Compare(range.SortBy, one.Version, other.Version);
-            return order != 0 ? order : keyDirection * KeyComparer.Instance.Compare(one.History.KeyBytes, other.History.KeyBytes);
+            return order != 0 ? order : keyDirection * KeyComparer.Instance.Compare(one.Key, other.Key);
         });
         for (var index = 0; index < wanted.Count && !page.More; index++)
         {
-            page.Add(wanted[index].History, wanted[index].Version);
+            page.Add(wanted[index].Key, wanted[index].Version);
         }
 
         return count;
@@ -127,14 +128,14 @@ internal sealed class RangePage(RangeOperation range, long bytesMax)
     public bool More { get; private set; }
 
     /// <summary>Adds a key if there is room.</summary>
-    public void Add(KeyHistory history, KeyVersion version)
+    public void Add(ReadOnlyMemory<byte> key, KeyVersion version)
     {
         if (range.HasKeysOnly)
         {
             version = version with { Value = default };
         }
 
-        var size = history.Key.Length + version.Value.Length + StoreLimits.KeyOverheadBytes;
+        var size = key.Length + version.Value.Length + StoreLimits.KeyOverheadBytes;
         var isFull = range.Limit > 0 && keyValues.Count >= range.Limit;
         if (isFull || Bytes + size > bytesMax)
         {
@@ -143,6 +144,6 @@ internal sealed class RangePage(RangeOperation range, long bytesMax)
         }
 
         Bytes += size;
-        keyValues.Add(StoreView.ToKeyValue(history, version));
+        keyValues.Add(StoreView.ToKeyValue(key, version));
     }
 }

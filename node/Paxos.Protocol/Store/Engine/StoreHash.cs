@@ -1,6 +1,6 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
-using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 

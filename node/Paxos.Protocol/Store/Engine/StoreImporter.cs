@@ -1,16 +1,17 @@
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
 /// Builds a store from an export, one version at a time, so that a large one need not be in memory at once. The entries come from a disk or
-/// another node; they are checked and copied.
+/// another node; they are checked.
 /// </summary>
 internal sealed class StoreImporter
 {
     private readonly ImportRules rules;
     private readonly KeyValueStore store = new();
-    private readonly List<(long Revision, int Order, byte[] Key)> changes = [];
+    private readonly List<(long Revision, int Order, long Id)> changes = [];
     private KeyHistory? history;
 
     /// <summary>Starts with an empty store.</summary>
@@ -67,24 +68,20 @@ internal sealed class StoreImporter
     public void Add(KeyValue entry)
     {
         var isSameKey = rules.Check(entry);
-        var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, entry.Value.ToArray())
+        var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, entry.Value)
         {
             Lease = entry.Lease,
             Order = entry.Order,
         };
-        if (history is not null && isSameKey)
-        {
-            history = history.Append(version);
-        }
-        else
+        if (!isSameKey)
         {
             EndKey();
-            history = KeyHistory.Create(entry.Key, version);
         }
 
+        history = store.KeySpace.Append(history, entry.Key, version);
         if (version.ModRevision >= store.CompactRevision)
         {
-            changes.Add((version.ModRevision, version.Order, history.KeyBytes));
+            changes.Add((version.ModRevision, version.Order, history.Value.Ids.Newest.Bits));
         }
     }
 
@@ -93,19 +90,19 @@ internal sealed class StoreImporter
     public KeyValueStore Finish()
     {
         EndKey();
-        history = null;
-        changes.Sort((one, other) => (one.Revision, one.Order).CompareTo((other.Revision, other.Order)));
+        changes.Sort();
         ImportRules.Check(changes);
-        store.Restore(changes);
+        changes.ForEach(change => store.KeySpace.Changes.Add(new VersionId(change.Id)));
         return store;
     }
 
     private void EndKey()
     {
-        if (history is not null)
+        if (history is { } ended)
         {
-            rules.CheckNewest(history.Newest);
-            store.Restore(history);
+            rules.CheckNewest(ended.Newest);
+            store.KeySpace.Restore(ended);
+            history = null;
         }
     }
 }

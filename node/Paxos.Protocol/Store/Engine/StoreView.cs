@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -54,34 +55,13 @@ public sealed class StoreView
     /// <summary>
     /// Every version that is not compacted, including deletions, by key and then by revision, oldest first.
     /// </summary>
-    public IEnumerable<KeyValue> Export()
-    {
-        foreach (var held in keys.From(ReadOnlyMemory<byte>.Empty))
-        {
-            if (held.Compact(CompactRevision) is { } kept)
-            {
-                for (var index = 0; index < kept.VersionCount; index++)
-                {
-                    yield return ToExportedKeyValue(kept, kept[index]);
-                }
-            }
-        }
-    }
+    public IEnumerable<KeyValue> Export() => ReadVersions(withCompacted: false);
 
     /// <summary>
     /// The same as <see cref="Export"/>, but with compacted versions that the sweep has not freed yet, so that a learner that starts from
     /// it holds the same versions as the others.
     /// </summary>
-    public IEnumerable<KeyValue> ExportAll()
-    {
-        foreach (var held in keys.From(ReadOnlyMemory<byte>.Empty))
-        {
-            for (var index = 0; index < held.VersionCount; index++)
-            {
-                yield return ToExportedKeyValue(held, held[index]);
-            }
-        }
-    }
+    public IEnumerable<KeyValue> ExportAll() => ReadVersions(withCompacted: true);
 
     /// <summary>
     /// A hash of all versions up to a revision. It is equal on all learners with the same compacted revision.
@@ -99,27 +79,29 @@ public sealed class StoreView
         var hash = default(StoreHash);
         foreach (var held in keys.From(ReadOnlyMemory<byte>.Empty))
         {
-            if (held.Compact(CompactRevision) is { } kept)
+            for (var index = held.CountCompacted(CompactRevision); index < held.VersionCount && held[index].ModRevision <= until; index++)
             {
-                for (var index = 0; index < kept.VersionCount && kept[index].ModRevision <= until; index++)
-                {
-                    hash.Add(kept.Key.Span, kept[index]);
-                }
+                hash.Add(held.Key.Span, held[index]);
             }
         }
 
         return new HashResult(Revision, until, CompactRevision, hash.Value);
     }
 
-    internal static KeyValue ToKeyValue(KeyHistory history, KeyVersion version) =>
-        new(history.Key, version.Value, version.CreateRevision, version.ModRevision, version.Version) { Lease = version.Lease };
+    internal static KeyValue ToKeyValue(ReadOnlyMemory<byte> key, in KeyVersion version, int order = 0) =>
+        new(key, version.Value, version.CreateRevision, version.ModRevision, version.Version) { Lease = version.Lease, Order = order };
 
-    private static KeyValue ToExportedKeyValue(KeyHistory history, KeyVersion version) =>
-        new(history.Key, version.Value, version.CreateRevision, version.ModRevision, version.Version)
+    private IEnumerable<KeyValue> ReadVersions(bool withCompacted)
+    {
+        foreach (var held in keys.From(ReadOnlyMemory<byte>.Empty))
         {
-            Lease = version.Lease,
-            Order = version.Order,
-        };
+            for (var index = withCompacted ? 0 : held.CountCompacted(CompactRevision); index < held.VersionCount; index++)
+            {
+                var version = held.Pages.Read(held.Ids[index], out var key);
+                yield return ToKeyValue(key, version, version.Order);
+            }
+        }
+    }
 
     private FailedResult? CheckRevision(long revision) =>
         revision > Revision ? StoreFailures.Future(revision, Revision)

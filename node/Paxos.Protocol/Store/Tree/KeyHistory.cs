@@ -1,116 +1,65 @@
+using Paxos.Protocol.Store.Versions;
+
 namespace Paxos.Protocol.Store.Tree;
 
 /// <summary>
 /// The versions of one key, oldest first. It is immutable: a change gives a new history, which readers of the old one do not see.
 /// </summary>
-/// <remarks>
-/// Successive histories of a key share one array of older versions. Appending writes behind the part that the shorter ones use, so a key
-/// that is written a million times is not copied a million times. Therefore only one version may be appended to a history, which holds
-/// because the store has a single sequence of revisions.
-/// </remarks>
-public sealed class KeyHistory
+internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
 {
-    private readonly byte[] key;
-    private readonly KeyVersion[] older;
-    private readonly int olderCount;
+    public ReadOnlyMemory<byte> Key => Pages.ReadKey(Ids.Newest);
 
-    private KeyHistory(byte[] key, KeyVersion[] older, int olderCount, KeyVersion newest)
-    {
-        this.key = key;
-        this.older = older;
-        this.olderCount = olderCount;
-        Newest = newest;
-    }
-
-    /// <summary>The key.</summary>
-    public ReadOnlyMemory<byte> Key => key;
-
-    /// <summary>The newest version.</summary>
-    public KeyVersion Newest { get; }
+    public KeyVersion Newest => Pages.Read(Ids.Newest);
 
     /// <summary>The number of versions, at least 1.</summary>
-    public int VersionCount => olderCount + 1;
+    public int VersionCount => Ids.Count;
 
     /// <summary>Whether the key exists at present.</summary>
-    public bool IsLive => !Newest.IsTombstone;
-
-    /// <summary>The key's array, for the index.</summary>
-    internal byte[] KeyBytes => key;
+    public bool IsLive => !Ids.Newest.IsTombstone;
 
     /// <summary>The version at <paramref name="index"/>, from 0, the oldest.</summary>
-    public KeyVersion this[int index] => index == olderCount ? Newest : older[index];
+    public KeyVersion this[int index] => Pages.Read(Ids[index]);
 
-    /// <summary>
-    /// A history of one version. The key is copied, because a slice would keep the whole batch in memory.
-    /// </summary>
-    public static KeyHistory Create(ReadOnlyMemory<byte> key, KeyVersion first) => new(key.ToArray(), [], 0, first);
-
-    /// <summary>A history with one more version.</summary>
+    /// <summary>Stores a version, and returns a history that ends with it.</summary>
+    /// <param name="history">The key's history so far; null if it has none.</param>
     /// <param name="next">Its mod revision must be above the newest one.</param>
-    public KeyHistory Append(KeyVersion next)
+    public static KeyHistory Append(VersionArena arena, KeyHistory? history, ReadOnlyMemory<byte> key, in KeyVersion next)
     {
-        Invariant.Check(
-            next.ModRevision > Newest.ModRevision,
-            $"M1: a key's version at revision {next.ModRevision} would follow the one at {Newest.ModRevision}");
-        Invariant.Check(
-            olderCount == older.Length || older[olderCount].ModRevision == 0,
-            $"a key's history that ends at revision {Newest.ModRevision} would go on in two ways");
-        var grown = older;
-        if (olderCount == older.Length)
-        {
-            grown = new KeyVersion[Math.Max(1, 2 * older.Length)];
-            older.AsSpan().CopyTo(grown);
-        }
-
-        grown[olderCount] = Newest;
-        return new KeyHistory(key, grown, olderCount + 1, next);
+        var newest = history?.Newest.ModRevision ?? 0;
+        Invariant.Check(next.ModRevision > newest, $"M1: a key's version at revision {next.ModRevision} would follow the one at {newest}");
+        var id = arena.Add(key, next, history?.Ids.Newest);
+        return new KeyHistory(arena.Pages, history?.Ids.Append(id) ?? new VersionIds(id));
     }
 
     /// <summary>Finds the version at <paramref name="revision"/>; false if the key did not exist then.</summary>
     public bool TryReadAt(long revision, out KeyVersion version)
     {
-        var index = IndexAt(revision);
-        version = index < 0 ? default : this[index];
+        version = Newest;
+        if (version.ModRevision > revision)
+        {
+            version = IndexAt(revision) is >= 0 and var index ? this[index] : default;
+        }
+
         return !version.IsTombstone;
     }
 
     /// <summary>
-    /// Finds the version written at <paramref name="revision"/> and the one before it, if that is kept; false if the key did not change
-    /// then.
+    /// The number of versions, from the oldest on, that a compaction at <paramref name="revision"/> removes. All above it remain, and the
+    /// newest one at or below it unless that is a deletion below the revision. A deletion exactly at the revision remains, because a watch
+    /// from there must return it (etcd #18089, #19179).
     /// </summary>
-    public bool TryFindChange(long revision, out KeyVersion now, out KeyVersion before)
+    public int CountCompacted(long revision)
     {
-        var index = IndexAt(revision);
-        now = index < 0 ? default : this[index];
-        before = index < 1 ? default : this[index - 1];
-        return index >= 0 && now.ModRevision == revision;
-    }
-
-    /// <summary>
-    /// The versions that remain after a compaction at <paramref name="revision"/>: all above it, and the newest one at or below it unless
-    /// that is a deletion below the revision. A deletion exactly at the revision remains, because a watch from there must return it (etcd
-    /// #18089, #19179).
-    /// </summary>
-    /// <returns>This history if all versions remain, null if none does, otherwise a new one.</returns>
-    public KeyHistory? Compact(long revision)
-    {
-        var newestBelow = IndexAt(revision);
+        // Most keys of a large store have a single version, and a sweep need not read their pages.
+        var newestBelow = VersionCount == 1 && IsLive ? -1 : IndexAt(revision);
         if (newestBelow < 0)
         {
-            return this;
+            return 0;
         }
 
         var version = this[newestBelow];
         var isSpent = version.IsTombstone && version.ModRevision < revision;
-        var first = isSpent ? newestBelow + 1 : newestBelow;
-        if (first == 0)
-        {
-            return this;
-        }
-
-        return first > olderCount
-            ? null
-            : new KeyHistory(key, older[first..olderCount], olderCount - first, Newest);
+        return isSpent ? newestBelow + 1 : newestBelow;
     }
 
     /// <summary>The index of the newest version at or below <paramref name="revision"/>, -1 if there is none.</summary>
@@ -118,15 +67,15 @@ public sealed class KeyHistory
     {
         if (Newest.ModRevision <= revision)
         {
-            return olderCount;
+            return VersionCount - 1;
         }
 
         var low = 0;
-        var high = olderCount;
+        var high = VersionCount - 1;
         while (low < high)
         {
             var middle = (low + high) >>> 1;
-            if (older[middle].ModRevision <= revision)
+            if (this[middle].ModRevision <= revision)
             {
                 low = middle + 1;
             }
@@ -140,27 +89,48 @@ public sealed class KeyHistory
     }
 }
 
-/// <summary>One version of a key; <see cref="KeyValue"/> without the key.</summary>
-/// <param name="CreateRevision">The revision of the put that created the key; 0 for a deletion.</param>
-/// <param name="ModRevision">The revision of the change that wrote this version.</param>
-/// <param name="Version">The number of changes since the key was created, from 1; 0 for a deletion.</param>
-/// <param name="Value">The value; empty for a deletion.</param>
-public readonly record struct KeyVersion(
-    long CreateRevision,
-    long ModRevision,
-    long Version,
-    ReadOnlyMemory<byte> Value)
+/// <summary>The ids of a key's versions, oldest first: what a leaf holds for a key. A single one needs no array.</summary>
+/// <remarks>
+/// Successive lists of a key share one array. Appending writes behind the part that the shorter ones use, so a key that is written a
+/// million times is not copied a million times. Therefore only one id may be appended to a list, which holds because the store has a single
+/// sequence of revisions.
+/// </remarks>
+internal readonly record struct VersionIds
 {
-    /// <summary>The lease that the key is attached to; 0 for none.</summary>
-    public long Lease { get; init; }
+    private readonly VersionId[]? many;
 
-    /// <summary>The position among the changes of its revision, from 0.</summary>
-    public int Order { get; init; }
+    // The bits of the only id, or the number of ids in the array.
+    private readonly long onlyOrCount;
 
-    /// <summary>Whether this is a deletion.</summary>
-    public bool IsTombstone => Version == 0;
+    public VersionIds(VersionId only)
+    {
+        onlyOrCount = only.Bits;
+    }
 
-    /// <summary>A deletion at <paramref name="revision"/>.</summary>
-    public static KeyVersion Tombstone(long revision, int order = 0) =>
-        new(0, revision, 0, ReadOnlyMemory<byte>.Empty) { Order = order };
+    private VersionIds(VersionId[] many, int count)
+    {
+        (this.many, onlyOrCount) = (many, count);
+    }
+
+    public int Count => many is null ? 1 : (int)onlyOrCount;
+
+    public VersionId Newest => this[Count - 1];
+
+    public VersionId this[int index] => many is null ? new VersionId(onlyOrCount) : many[index];
+
+    public VersionIds Append(VersionId next)
+    {
+        var grown = many ?? [Newest, default];
+        if (grown.Length == Count)
+        {
+            Array.Resize(ref grown, 2 * Count);
+        }
+
+        Invariant.Check(grown[Count] == default, $"a key's history of {Count} versions would go on in two ways");
+        grown[Count] = next;
+        return new VersionIds(grown, Count + 1);
+    }
+
+    /// <summary>The list without its oldest ids. At least one must remain.</summary>
+    public VersionIds Skip(int count) => count == Count - 1 ? new VersionIds(Newest) : new VersionIds(many![count..Count], Count - count);
 }

@@ -1,20 +1,19 @@
+using Paxos.Protocol.Store.Versions;
+
 namespace Paxos.Protocol.Store.Tree;
 
 /// <summary>
 /// The index of the store: a B+tree over keys in the order of their bytes (Comer, "The Ubiquitous B-Tree", 1979). A tree that
 /// <see cref="KeyTreeEditor.Freeze"/> returned never changes, and any thread may read it.
 /// </summary>
-public sealed class KeyTree
+internal sealed class KeyTree(TreeNode root, VersionPages pages)
 {
-    internal KeyTree(TreeNode root)
-    {
-        Root = root;
-    }
-
     /// <summary>The number of keys that exist at present.</summary>
     public int LiveKeys => Root.LiveKeys;
 
-    internal TreeNode Root { get; }
+    public TreeNode Root => root;
+
+    public VersionPages Pages => pages;
 
     /// <summary>The history of <paramref name="key"/>, or null.</summary>
     public KeyHistory? Find(ReadOnlySpan<byte> key)
@@ -22,11 +21,11 @@ public sealed class KeyTree
         var node = Root;
         while (node is InnerNode inner)
         {
-            node = inner.Items[inner.ChildIndex(key)];
+            node = inner.Items[inner.ChildIndex(key, pages)].Node;
         }
 
-        var index = node.Search(key);
-        return index < 0 ? null : ((LeafNode)node).Items[index];
+        var index = node.Search(key, pages);
+        return index < 0 ? null : new KeyHistory(pages, ((LeafNode)node).Items[index]);
     }
 
     /// <summary>
@@ -71,18 +70,18 @@ public sealed class KeyTree
         var range = new KeyRange(key, rangeEnd);
         var path = new Stack<(InnerNode Node, int Next)>();
         var leaf = Descend(Root, key, path);
-        var found = leaf.Search(key.Span);
+        var found = leaf.Search(key.Span, pages);
         var index = found >= 0 ? found : ~found;
         while (true)
         {
             for (; index < leaf.Count; index++)
             {
-                if (!range.EndsAbove(leaf.Keys[index]))
+                if (!range.IsUnbounded && !range.EndsAbove(leaf.KeyAt(index, pages)))
                 {
                     yield break;
                 }
 
-                yield return leaf.Items[index];
+                yield return new KeyHistory(pages, leaf.Items[index]);
             }
 
             while (path.Count > 0 && path.Peek().Next == path.Peek().Node.Count)
@@ -97,19 +96,19 @@ public sealed class KeyTree
 
             var (node, next) = path.Pop();
             path.Push((node, next + 1));
-            leaf = Descend(node.Items[next], ReadOnlyMemory<byte>.Empty, path);
+            leaf = Descend(node.Items[next].Node, ReadOnlyMemory<byte>.Empty, path);
             index = 0;
         }
     }
 
-    private static LeafNode Descend(TreeNode from, ReadOnlyMemory<byte> key, Stack<(InnerNode Node, int Next)> path)
+    private LeafNode Descend(TreeNode from, ReadOnlyMemory<byte> key, Stack<(InnerNode Node, int Next)> path)
     {
         var node = from;
         while (node is InnerNode inner)
         {
-            var index = inner.ChildIndex(key.Span);
+            var index = inner.ChildIndex(key.Span, pages);
             path.Push((inner, index + 1));
-            node = inner.Items[index];
+            node = inner.Items[index].Node;
         }
 
         return (LeafNode)node;
@@ -121,19 +120,20 @@ public sealed class KeyTree
         var node = Root;
         while (node is InnerNode inner)
         {
-            var child = inner.ChildIndex(key);
+            var child = inner.ChildIndex(key, pages);
             for (var i = 0; i < child; i++)
             {
-                count += inner.Items[i].LiveKeys;
+                count += inner.Items[i].Node.LiveKeys;
             }
 
-            node = inner.Items[child];
+            node = inner.Items[child].Node;
         }
 
         var leaf = (LeafNode)node;
-        for (var i = 0; i < leaf.Count && leaf.Keys[i].AsSpan().SequenceCompareTo(key) < 0; i++)
+        var found = leaf.Search(key, pages);
+        for (var i = 0; i < (found >= 0 ? found : ~found); i++)
         {
-            count += leaf.Items[i].IsLive ? 1 : 0;
+            count += leaf.Items[i].Newest.IsTombstone ? 0 : 1;
         }
 
         return count;

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Store.Versions;
+
 namespace Paxos.Protocol.Store.Tree;
 
 /// <summary>
@@ -5,16 +7,19 @@ namespace Paxos.Protocol.Store.Tree;
 /// copying; Driscoll, Sarnak, Sleator and Tarjan, "Making Data Structures Persistent", 1989), so a batch of writes copies each node at
 /// most once.
 /// </summary>
-public sealed class KeyTreeEditor
+internal sealed class KeyTreeEditor
 {
+    private readonly VersionArena arena;
+    private readonly VersionPages pages;
     private object owner = new();
     private TreeNode root;
 
     /// <summary>An empty tree.</summary>
-    public KeyTreeEditor()
+    public KeyTreeEditor(VersionArena arena)
     {
+        (this.arena, pages) = (arena, arena.Pages);
         root = new LeafNode(owner);
-        Current = new KeyTree(root);
+        Current = new KeyTree(root, pages);
     }
 
     /// <summary>The present tree, for the writer's own reads; invalid after the next change.</summary>
@@ -25,18 +30,18 @@ public sealed class KeyTreeEditor
     {
         // Existing nodes no longer have the owner of the next edit, which therefore copies them.
         owner = new object();
-        return Current;
+        return new KeyTree(root, arena.Freeze());
     }
 
     /// <summary>Adds a history, or replaces the one with the same key.</summary>
     public void Set(KeyHistory history)
     {
         var top = ToWritable(root);
-        if (Set(top, history, onRightEdge: true) is { } right)
+        if (Set(top, history.Key.Span, history.Ids, onRightEdge: true) is { } right)
         {
             var above = new InnerNode(owner);
-            above.Insert(0, top.Keys[0], top);
-            above.Insert(1, right.Keys[0], right);
+            above.Insert(0, ToChild(top), pages);
+            above.Insert(1, ToChild(right), pages);
             top = above;
         }
 
@@ -50,13 +55,13 @@ public sealed class KeyTreeEditor
         Remove(top, key);
         while (top is InnerNode { Count: 1 } inner)
         {
-            top = inner.Items[0];
+            top = inner.Items[0].Node;
         }
 
         Replace(top);
     }
 
-    private static TreeNode? SplitIfFull(TreeNode node, int insertAt, bool onRightEdge)
+    private TreeNode? SplitIfFull(TreeNode node, int insertAt, bool onRightEdge)
     {
         if (node.Count < TreeNode.Capacity)
         {
@@ -65,19 +70,23 @@ public sealed class KeyTreeEditor
 
         // Otherwise ascending keys, such as those of appended values, would leave every node half empty.
         var isAppend = onRightEdge && insertAt == node.Count;
-        return node.SplitAt(isAppend ? node.Count : node.Count / 2);
+        var (right, moved) = (node.NewSibling(), isAppend ? 0 : node.Count / 2);
+        right.Take(node, node.Count - moved, 0, moved, pages);
+        return right;
     }
 
-    private static void Insert<TItem>(EntryNode<TItem> node, TreeNode? right, int index, byte[] key, TItem item)
-        where TItem : class
+    private (byte[] Key, TreeNode Node) ToChild(TreeNode node) => (node.KeyAt(0, pages).ToArray(), node);
+
+    private void Insert<TItem>(EntryNode<TItem> node, TreeNode? right, int index, TItem item)
+        where TItem : struct
     {
         if (right is EntryNode<TItem> other && index >= node.Count)
         {
-            other.Insert(index - node.Count, key, item);
+            other.Insert(index - node.Count, item, pages);
         }
         else
         {
-            node.Insert(index, key, item);
+            node.Insert(index, item, pages);
         }
     }
 
@@ -88,42 +97,42 @@ public sealed class KeyTreeEditor
         if (!ReferenceEquals(top, root))
         {
             root = top;
-            Current = new KeyTree(root);
+            Current = new KeyTree(root, pages);
         }
     }
 
     /// <returns>The new node on the right, if the node had to be split.</returns>
-    private TreeNode? Set(TreeNode node, KeyHistory history, bool onRightEdge)
+    private TreeNode? Set(TreeNode node, ReadOnlySpan<byte> key, VersionIds ids, bool onRightEdge)
     {
         if (node is InnerNode inner)
         {
-            return SetBelow(inner, history, onRightEdge);
+            return SetBelow(inner, key, ids, onRightEdge);
         }
 
         var leaf = (LeafNode)node;
-        var found = leaf.Search(history.KeyBytes);
+        var found = leaf.Search(key, pages);
         if (found >= 0)
         {
-            leaf.Replace(found, history);
+            leaf.Replace(found, ids);
             return null;
         }
 
         var right = SplitIfFull(leaf, ~found, onRightEdge);
-        Insert(leaf, right, ~found, history.KeyBytes, history);
+        Insert(leaf, right, ~found, ids);
         return right;
     }
 
-    private TreeNode? SetBelow(InnerNode node, KeyHistory history, bool onRightEdge)
+    private TreeNode? SetBelow(InnerNode node, ReadOnlySpan<byte> key, VersionIds ids, bool onRightEdge)
     {
-        var index = node.ChildIndex(history.KeyBytes);
-        if (index == 0 && history.KeyBytes.AsSpan().SequenceCompareTo(node.Keys[0]) < 0)
+        var index = node.ChildIndex(key, pages);
+        if (index == 0 && key.SequenceCompareTo(node.Items[0].Key) < 0)
         {
-            node.Keys[0] = history.KeyBytes;
+            node.SetKey(0, key, pages);
         }
 
         var child = ToWritableChild(node, index);
         node.LiveKeys -= child.LiveKeys;
-        var newChild = Set(child, history, onRightEdge && index == node.Count - 1);
+        var newChild = Set(child, key, ids, onRightEdge && index == node.Count - 1);
         node.LiveKeys += child.LiveKeys;
         if (newChild is null)
         {
@@ -131,7 +140,7 @@ public sealed class KeyTreeEditor
         }
 
         var right = SplitIfFull(node, index + 1, onRightEdge);
-        Insert(node, right, index + 1, newChild.Keys[0], newChild);
+        Insert(node, right, index + 1, ToChild(newChild));
         return right;
     }
 
@@ -139,14 +148,14 @@ public sealed class KeyTreeEditor
     {
         if (node is LeafNode leaf)
         {
-            var found = leaf.Search(key);
+            var found = leaf.Search(key, pages);
             Invariant.Check(found >= 0, $"the index does not hold the key of {key.Length} bytes to be taken out");
             leaf.Remove(found, 1);
             return;
         }
 
         var inner = (InnerNode)node;
-        var index = inner.ChildIndex(key);
+        var index = inner.ChildIndex(key, pages);
         var child = ToWritableChild(inner, index);
         inner.LiveKeys -= child.LiveKeys;
         Remove(child, key);
@@ -160,7 +169,7 @@ public sealed class KeyTreeEditor
     /// <summary>Fills a child that has too few entries with those of a neighbour.</summary>
     private void Refill(InnerNode node, int index)
     {
-        if (node.Items[index].Count == 0)
+        if (node.Items[index].Node.Count == 0)
         {
             node.Remove(index, 1);
             return;
@@ -178,27 +187,27 @@ public sealed class KeyTreeEditor
         var total = left.Count + right.Count;
         if (total <= TreeNode.Capacity)
         {
-            left.TakeFrom(right, right.Count);
+            left.Take(right, 0, left.Count, right.Count, pages);
             node.Remove(rightIndex, 1);
             return;
         }
 
         if (left.Count < right.Count)
         {
-            left.TakeFrom(right, (total / 2) - left.Count);
+            left.Take(right, 0, left.Count, (total / 2) - left.Count, pages);
         }
         else
         {
-            right.TakeFromEnd(left, (total / 2) - right.Count);
+            right.Take(left, total / 2, 0, left.Count - (total / 2), pages);
         }
 
-        node.Keys[rightIndex] = right.Keys[0];
+        node.SetKey(rightIndex, right.KeyAt(0, pages), pages);
     }
 
     private TreeNode ToWritableChild(InnerNode node, int index)
     {
-        var child = ToWritable(node.Items[index]);
-        node.Items[index] = child;
+        var child = ToWritable(node.Items[index].Node);
+        node.Items[index].Node = child;
         return child;
     }
 }

@@ -1,14 +1,17 @@
+using System.Buffers.Binary;
+using Paxos.Protocol.Store.Versions;
+
 namespace Paxos.Protocol.Store.Tree;
 
-/// <summary>
-/// A node of the index. Only the edit that created it, its owner, may change it in place.
-/// </summary>
+/// <summary>A node of the index. Only the edit that created it, its owner, may change it in place.</summary>
+/// <remarks>
+/// Each key lies elsewhere in memory, so comparing with one misses the processor's cache. A node therefore has the prefix that all its keys
+/// share, and of each key the next eight bytes as a number, its head. A search reads a key only where the heads are equal (Graefe and
+/// Larson, "B-tree Indexes and CPU Caches", 2001).
+/// </remarks>
 internal abstract class TreeNode(object owner)
 {
-    /// <summary>
-    /// The maximum number of entries. Wide nodes make the tree flat; narrow ones make copying a path cheap. One write among 100,000 keys
-    /// copies three nodes of half a kilobyte.
-    /// </summary>
+    /// <summary>The maximum number of entries. Wide nodes make the tree flat; narrow ones make copying a path cheap.</summary>
     public const int Capacity = 32;
 
     /// <summary>
@@ -17,168 +20,106 @@ internal abstract class TreeNode(object owner)
     /// </summary>
     public const int CountMin = Capacity / 4;
 
-    /// <summary>
-    /// The keys of the entries, ascending. That of a child is a lower bound of the child's keys.
-    /// </summary>
-    public readonly byte[][] Keys = new byte[Capacity][];
-
     public int Count;
 
     /// <summary>The number of keys below this node that exist at present.</summary>
     public int LiveKeys;
 
+    private const int PrefixBytesMax = 256;
+
+    private byte[] prefix = [];
+    private Entries<ulong> heads;
+
     /// <summary>The edit that created this node.</summary>
-    public object Owner { get; } = owner;
+    public object Owner { get; private set; } = owner;
+
+    /// <summary>The key of an entry; they ascend. That of a child is a lower bound of the child's keys.</summary>
+    public abstract ReadOnlySpan<byte> KeyAt(int index, VersionPages pages);
 
     /// <summary>The index of the entry with <paramref name="key"/>, or the complement of the index at which to insert it.</summary>
-    public int Search(ReadOnlySpan<byte> key)
+    public int Search(ReadOnlySpan<byte> key, VersionPages pages)
     {
-        var low = 0;
-        var high = Count - 1;
+        if (!key.StartsWith(prefix))
+        {
+            return key.SequenceCompareTo(prefix) < 0 ? ~0 : ~Count;
+        }
+
+        var head = HeadOf(key);
+        var (low, high) = (0, Count - 1);
         while (low <= high)
         {
             var middle = (low + high) >>> 1;
-            var order = key.SequenceCompareTo(Keys[middle]);
+            var order = head == heads[middle] ? key.SequenceCompareTo(KeyAt(middle, pages)) : head.CompareTo(heads[middle]);
             if (order == 0)
             {
                 return middle;
             }
 
-            if (order < 0)
-            {
-                high = middle - 1;
-            }
-            else
-            {
-                low = middle + 1;
-            }
+            (low, high) = order < 0 ? (low, middle - 1) : (middle + 1, high);
         }
 
         return ~low;
     }
 
     /// <summary>A copy that <paramref name="newOwner"/> may change.</summary>
-    public abstract TreeNode Copy(object newOwner);
-
-    /// <summary>
-    /// Moves the entries from <paramref name="index"/> on into a new node, the next one of the same level.
-    /// </summary>
-    public abstract TreeNode SplitAt(int index);
-
-    /// <summary>Takes entries from the start of <paramref name="right"/>, the next node of the same level.</summary>
-    public abstract void TakeFrom(TreeNode right, int count);
-
-    /// <summary>Takes entries from the end of <paramref name="left"/>, the previous node of the same level.</summary>
-    public abstract void TakeFromEnd(TreeNode left, int count);
-}
-
-/// <summary>The common part of leaves and inner nodes: entries with a key and an item.</summary>
-internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
-    where TItem : class
-{
-    /// <summary>The items, in the order of their keys.</summary>
-    public readonly TItem[] Items = new TItem[Capacity];
-
-    /// <summary>Inserts an entry at <paramref name="index"/>.</summary>
-    public void Insert(int index, byte[] key, TItem item)
+    public TreeNode Copy(object newOwner)
     {
-        Array.Copy(Keys, index, Keys, index + 1, Count - index);
-        Array.Copy(Items, index, Items, index + 1, Count - index);
-        Keys[index] = key;
-        Items[index] = item;
-        Count++;
-        LiveKeys += LiveKeysOf(item);
-    }
-
-    /// <summary>Removes <paramref name="count"/> entries from <paramref name="index"/> on.</summary>
-    public void Remove(int index, int count)
-    {
-        for (var i = index; i < index + count; i++)
-        {
-            LiveKeys -= LiveKeysOf(Items[i]);
-        }
-
-        var after = index + count;
-        Array.Copy(Keys, after, Keys, index, Count - after);
-        Array.Copy(Items, after, Items, index, Count - after);
-
-        // Unused entries must not keep objects in memory.
-        Array.Clear(Keys, Count - count, count);
-        Array.Clear(Items, Count - count, count);
-        Count -= count;
-    }
-
-    public override TreeNode Copy(object newOwner)
-    {
-        var copy = New(newOwner);
-        Array.Copy(Keys, copy.Keys, Count);
-        Array.Copy(Items, copy.Items, Count);
-        copy.Count = Count;
-        copy.LiveKeys = LiveKeys;
+        var copy = (TreeNode)MemberwiseClone();
+        copy.Owner = newOwner;
         return copy;
     }
 
-    public override TreeNode SplitAt(int index)
+    /// <summary>An empty node of the same kind and owner.</summary>
+    public abstract TreeNode NewSibling();
+
+    /// <summary>Moves <paramref name="count"/> entries of a neighbour on the same level to <paramref name="index"/>.</summary>
+    public abstract void Take(TreeNode source, int sourceIndex, int index, int count, VersionPages pages);
+
+    /// <summary>Follows the entries, of which <paramref name="count"/> have moved.</summary>
+    protected void MoveHeads(int from, int to, int count) => heads[from..(from + count)].CopyTo(heads[to..]);
+
+    /// <summary>Follows the entry at <paramref name="index"/>, which has a new key.</summary>
+    protected void UpdateHead(int index, VersionPages pages)
     {
-        var right = New(Owner);
-        right.TakeFromEnd(this, Count - index);
-        return right;
+        var key = KeyAt(index, pages);
+        if (key.StartsWith(prefix))
+        {
+            heads[index] = HeadOf(key);
+        }
+        else
+        {
+            UpdateHeads(pages);
+        }
     }
 
-    public override void TakeFrom(TreeNode right, int count) => Move((EntryNode<TItem>)right, 0, Count, count);
-
-    public override void TakeFromEnd(TreeNode left, int count) =>
-        Move((EntryNode<TItem>)left, left.Count - count, 0, count);
-
-    /// <summary>The number of live keys in or below an item.</summary>
-    protected abstract int LiveKeysOf(TItem item);
-
-    /// <summary>An empty node of the same kind.</summary>
-    protected abstract EntryNode<TItem> New(object newOwner);
-
-    private void Move(EntryNode<TItem> source, int sourceIndex, int index, int count)
+    protected void UpdateHeads(VersionPages pages)
     {
-        Array.Copy(Keys, index, Keys, index + count, Count - index);
-        Array.Copy(Items, index, Items, index + count, Count - index);
-        Array.Copy(source.Keys, sourceIndex, Keys, index, count);
-        Array.Copy(source.Items, sourceIndex, Items, index, count);
-        Count += count;
-        for (var i = index; i < index + count; i++)
+        var first = Count == 0 ? [] : KeyAt(0, pages);
+        prefix = Count == 0 ? [] : first[..Math.Min(PrefixBytesMax, first.CommonPrefixLength(KeyAt(Count - 1, pages)))].ToArray();
+        for (var index = 0; index < Count; index++)
         {
-            LiveKeys += LiveKeysOf(Items[i]);
+            heads[index] = HeadOf(KeyAt(index, pages));
+        }
+    }
+
+    private ulong HeadOf(ReadOnlySpan<byte> key)
+    {
+        var rest = key[prefix.Length..];
+        if (!BinaryPrimitives.TryReadUInt64BigEndian(rest, out var head))
+        {
+            for (var index = 0; index < rest.Length; index++)
+            {
+                head |= (ulong)rest[index] << (56 - (8 * index));
+            }
         }
 
-        source.Remove(sourceIndex, count);
+        return head;
     }
 }
 
-/// <summary>A node above the leaves. Each child's key is a lower bound of the keys in it.</summary>
-internal sealed class InnerNode(object owner) : EntryNode<TreeNode>(owner)
+/// <summary>An array inside its node, which is then a single object.</summary>
+[System.Runtime.CompilerServices.InlineArray(TreeNode.Capacity)]
+internal struct Entries<TItem>
 {
-    /// <summary>The index of the child that may contain <paramref name="key"/>.</summary>
-    public int ChildIndex(ReadOnlySpan<byte> key)
-    {
-        var found = Search(key);
-        return found >= 0 ? found : Math.Max(~found - 1, 0);
-    }
-
-    protected override int LiveKeysOf(TreeNode item) => item.LiveKeys;
-
-    protected override EntryNode<TreeNode> New(object newOwner) => new InnerNode(newOwner);
-}
-
-/// <summary>A leaf: keys and their histories.</summary>
-internal sealed class LeafNode(object owner) : EntryNode<KeyHistory>(owner)
-{
-    /// <summary>Replaces the history at <paramref name="index"/>.</summary>
-    public void Replace(int index, KeyHistory history)
-    {
-        LiveKeys += LiveKeysOf(history) - LiveKeysOf(Items[index]);
-        Keys[index] = history.KeyBytes;
-        Items[index] = history;
-    }
-
-    protected override int LiveKeysOf(KeyHistory item) => item.IsLive ? 1 : 0;
-
-    protected override EntryNode<KeyHistory> New(object newOwner) => new LeafNode(newOwner);
+    private TItem first;
 }

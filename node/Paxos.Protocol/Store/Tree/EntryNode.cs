@@ -1,0 +1,96 @@
+using Paxos.Protocol.Store.Versions;
+
+namespace Paxos.Protocol.Store.Tree;
+
+/// <summary>The common part of leaves and inner nodes: items in the order of their keys.</summary>
+internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
+    where TItem : struct
+{
+    public Entries<TItem> Items;
+
+    /// <summary>Inserts an entry at <paramref name="index"/>.</summary>
+    public void Insert(int index, TItem item, VersionPages pages)
+    {
+        Shift(index, index + 1);
+        Items[index] = item;
+        LiveKeys += LiveKeysOf(item);
+        UpdateHead(index, pages);
+    }
+
+    /// <summary>Removes <paramref name="count"/> entries from <paramref name="index"/> on.</summary>
+    public void Remove(int index, int count)
+    {
+        foreach (var item in Items[index..(index + count)])
+        {
+            LiveKeys -= LiveKeysOf(item);
+        }
+
+        Shift(index + count, index);
+
+        // Unused entries must not keep objects in memory.
+        Items[Count..(Count + count)].Clear();
+    }
+
+    public override void Take(TreeNode source, int sourceIndex, int index, int count, VersionPages pages)
+    {
+        var other = (EntryNode<TItem>)source;
+        Shift(index, index + count);
+        other.Items[sourceIndex..(sourceIndex + count)].CopyTo(Items[index..]);
+        LiveKeys += other.LiveKeys;
+        other.Remove(sourceIndex, count);
+        LiveKeys -= other.LiveKeys;
+        UpdateHeads(pages);
+        other.UpdateHeads(pages);
+    }
+
+    /// <summary>The number of live keys in or below an item.</summary>
+    protected abstract int LiveKeysOf(TItem item);
+
+    private void Shift(int from, int to)
+    {
+        Items[from..Count].CopyTo(Items[to..]);
+        MoveHeads(from, to, Count - from);
+        Count += to - from;
+    }
+}
+
+/// <summary>A node above the leaves. Each child's key is a lower bound of the keys in it.</summary>
+internal sealed class InnerNode(object owner) : EntryNode<(byte[] Key, TreeNode Node)>(owner)
+{
+    /// <summary>The index of the child that may contain <paramref name="key"/>.</summary>
+    public int ChildIndex(ReadOnlySpan<byte> key, VersionPages pages)
+    {
+        var found = Search(key, pages);
+        return found >= 0 ? found : Math.Max(~found - 1, 0);
+    }
+
+    /// <summary>Changes the lower bound of a child. It is copied, because it may outlive the key that it was.</summary>
+    public void SetKey(int index, ReadOnlySpan<byte> key, VersionPages pages)
+    {
+        Items[index].Key = key.ToArray();
+        UpdateHead(index, pages);
+    }
+
+    public override ReadOnlySpan<byte> KeyAt(int index, VersionPages pages) => Items[index].Key;
+
+    public override TreeNode NewSibling() => new InnerNode(Owner);
+
+    protected override int LiveKeysOf((byte[] Key, TreeNode Node) item) => item.Node.LiveKeys;
+}
+
+/// <summary>A leaf: the versions of its keys.</summary>
+internal sealed class LeafNode(object owner) : EntryNode<VersionIds>(owner)
+{
+    /// <summary>Replaces the versions of the key at <paramref name="index"/>.</summary>
+    public void Replace(int index, VersionIds ids)
+    {
+        LiveKeys += LiveKeysOf(ids) - LiveKeysOf(Items[index]);
+        Items[index] = ids;
+    }
+
+    public override ReadOnlySpan<byte> KeyAt(int index, VersionPages pages) => pages.ReadKey(Items[index].Newest).Span;
+
+    public override TreeNode NewSibling() => new LeafNode(Owner);
+
+    protected override int LiveKeysOf(VersionIds item) => item.Newest.IsTombstone ? 0 : 1;
+}

@@ -1,0 +1,35 @@
+namespace Paxos.Protocol.Store.Versions;
+
+/// <summary>The versions of all keys by their ids, for readers.</summary>
+internal sealed class VersionPages(List<VersionPage?> pages)
+{
+    public ReadOnlyMemory<byte> ReadKey(VersionId id) => pages[id.Page]!.ReadKey(id.Index);
+
+    public KeyVersion Read(VersionId id) => Read(id, out _);
+
+    public KeyVersion Read(VersionId id, out ReadOnlyMemory<byte> key) => pages[id.Page]!.Read(id.Index, out key);
+}
+
+/// <summary>
+/// Where a version is. It stays the same when the page is repacked. It is no part of the replicated state: learners differ in it.
+/// </summary>
+/// <param name="Bits">The page, the index in it, and in the lowest bit <see cref="IsTombstone"/>; never 0.</param>
+internal readonly record struct VersionId(long Bits)
+{
+    /// <summary>The maximum number of versions in a page: those of a snapshot's chunk, if values have 256 bytes.</summary>
+    public const int IndexesMax = 1 << IndexBits;
+
+    private const int IndexBits = 12;
+
+    public VersionId(int page, int index, bool isTombstone)
+        : this(((((long)page << IndexBits) + index) << 1) + (isTombstone ? 1 : 0))
+    {
+    }
+
+    public int Page => (int)(Bits >> (IndexBits + 1));
+
+    public int Index => (int)(Bits >> 1) & (IndexesMax - 1);
+
+    /// <summary>Whether the version is a deletion. The index counts keys by it, without reading a page.</summary>
+    public bool IsTombstone => (Bits & 1) == 1;
+}
