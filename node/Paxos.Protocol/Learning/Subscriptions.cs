@@ -67,6 +67,11 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     /// <summary>Sends the responses that gathered since the last call, in messages of bounded length.</summary>
     public void Flush()
     {
+        if (responses.Count == 0)
+        {
+            return;
+        }
+
         foreach (var (client, list) in responses)
         {
             var chunk = new List<CommandResponse>();

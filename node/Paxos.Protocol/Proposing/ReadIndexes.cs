@@ -31,7 +31,10 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
     public IEnumerable<(NodeId Learner, ulong Nonce)> Unreleased => early.Concat(waiting.Select(read => (read.Learner, read.Nonce)));
 
     /// <summary>The highest counter that a quorum has answered.</summary>
-    private ulong Confirmed => processed.OrderDescending().ElementAt(quorum - 1);
+    private ulong Confirmed { get; set; }
+
+    /// <summary>The quorum that was the first to answer that counter; empty before any has.</summary>
+    public AcceptorSet Fastest { get; private set; }
 
     /// <summary>The counter for a frame that is about to be sent to every acceptor.</summary>
     public ulong NextCounter() => ++Counter;
@@ -69,20 +72,38 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
     public IReadOnlyList<(NodeId Learner, ReadIndexResponse Response)> OnAcceptorResponse(int acceptor, ulong counter)
     {
         processed[acceptor] = Math.Max(processed[acceptor], counter);
+        AdvanceConfirmed();
         if (waiting.Count == 0)
         {
             return [];
         }
 
-        var confirmed = Confirmed;
         var released = new List<(NodeId, ReadIndexResponse)>();
-        while (waiting.TryPeek(out var read) && read.NeededCounter <= confirmed)
+        while (waiting.TryPeek(out var read) && read.NeededCounter <= Confirmed)
         {
             waiting.Dequeue();
             released.Add((read.Learner, new ReadIndexResponse(read.Nonce, read.Slot)));
         }
 
         return released;
+    }
+
+    private void AdvanceConfirmed()
+    {
+        // One response adds at most one acceptor to those that are ahead, so they are never more than a quorum.
+        var (ahead, lowest) = (default(AcceptorSet), ulong.MaxValue);
+        for (var index = 0; index < processed.Length; index++)
+        {
+            if (processed[index] > Confirmed)
+            {
+                (ahead, lowest) = (ahead.With(index), Math.Min(lowest, processed[index]));
+            }
+        }
+
+        if (ahead.Count >= quorum)
+        {
+            (Fastest, Confirmed) = (ahead, lowest);
+        }
     }
 
     private void Capture(NodeId learner, ulong nonce, Slot chosenTo)

@@ -144,7 +144,7 @@ internal sealed class Leading : ProposerState
 
         if (reads.NeedsConfirm)
         {
-            SendConfirm(reads.NextConfirm());
+            ConfirmReads();
         }
     }
 
@@ -253,7 +253,7 @@ internal sealed class Leading : ProposerState
     private void SendHeartbeats()
     {
         nextHeartbeat = Proposer.Now.Plus(Proposer.Options.HeartbeatMilliseconds);
-        SendConfirm(reads.NextCounter());
+        Proposer.SendToAcceptors(own, new Confirm(ballot, reads.NextCounter(), Phase2.ChosenTo));
         foreach (var other in Proposer.Context.OthersWith(Role.Proposer))
         {
             Proposer.SendAtOnce(other, new Heartbeat(ballot, Phase2.ChosenTo));
@@ -265,7 +265,19 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    private void SendConfirm(ulong counter) => Proposer.SendToAcceptors(own, new Confirm(ballot, counter, Phase2.ChosenTo));
+    // A quorum suffices, and each further acceptor costs two messages. If one of them fails, the next batch or heartbeat confirms the reads
+    // and finds another quorum, because those go to all.
+    private void ConfirmReads()
+    {
+        var confirm = new Confirm(ballot, reads.NextConfirm(), Phase2.ChosenTo);
+        for (var index = 0; index < own.Acceptors.Count; index++)
+        {
+            if (reads.Fastest.Count == 0 || reads.Fastest.Contains(index))
+            {
+                Proposer.SendToAcceptor(own.Acceptors[index], confirm);
+            }
+        }
+    }
 
     private void StepDown(string reason, Instant campaignFrom)
     {

@@ -72,6 +72,11 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
     /// <summary>Gives new writes their session and number, and sends what is due if there is a leader.</summary>
     public void Flush()
     {
+        if (unassigned.Count == 0 && due.Count == 0)
+        {
+            return;
+        }
+
         foreach (var session in sessions.All)
         {
             while (unassigned.Count > 0 && sessions.IsOpenForWrites(session))

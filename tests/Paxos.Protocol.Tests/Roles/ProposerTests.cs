@@ -242,6 +242,30 @@ public sealed class ProposerTests : ProposerFixture
     }
 
     [Fact]
+    [Trait("Rule", "R1")]
+    public void Reads_are_confirmed_by_the_fastest_quorum_and_by_the_next_heartbeat_if_that_fails()
+    {
+        var (proposer, ballot) = Leading();
+        Answer(counter: 1, 2, 0, 1);
+
+        proposer.Receive(LearnerNode, new ReadIndexRequest(5));
+        var asked = proposer.TakeEffects().AtOnce.Where(envelope => envelope.Message is Confirm).ToList();
+        Assert.Equal([AcceptorNode(0), AcceptorNode(2)], asked.Select(envelope => envelope.To));
+        Answer(((Confirm)asked[0].Message).Counter, 0);
+        Assert.Empty(proposer.Sent<ReadIndexResponse>());
+
+        Pass(proposer, 100);
+        var heartbeats = proposer.Sent<Confirm>();
+        Answer(heartbeats[0].Counter, 1);
+
+        Assert.Equal(3, heartbeats.Count);
+        Assert.Equal([new ReadIndexResponse(5, Slot.None)], proposer.Sent<ReadIndexResponse>());
+
+        void Answer(ulong counter, params int[] acceptors) =>
+            Array.ForEach(acceptors, index => proposer.Receive(AcceptorNode(index), new Confirmed(ballot, Disks[index], counter)));
+    }
+
+    [Fact]
     public void Proposer_that_does_not_lead_rejects_commands_and_names_the_leader()
     {
         var proposer = Ready();
