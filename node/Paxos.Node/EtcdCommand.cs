@@ -1,6 +1,8 @@
+using Paxos.Node.Discovery;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
+using Paxos.Node.Tls;
 
 namespace Paxos.Node;
 
@@ -36,8 +38,31 @@ internal static class EtcdCommand
             return NodeExitCode.Done;
         }
 
-        return EtcdOptionsReader.Read(flags, environment) is { } options
-            ? await NodeApplication.RunAsync(options)
-            : NodeApplication.Refuse(flags.Errors.Messages);
+        var discovery = DiscoveryOptions.Read(flags);
+        var options = EtcdOptionsReader.Read(flags, environment);
+
+        // Without OpenSSL the start below says what is missing.
+        if (options is not null && discovery is not null && MembersFile.Read(options.Data!, []).Count == 0 && OpenSsl.IsInstalled)
+        {
+            flags = new GivenFlags(arguments, environment);
+            await DiscoverAsync(flags, discovery, options);
+            options = EtcdOptionsReader.Read(flags, environment);
+        }
+
+        return options is not null ? await NodeApplication.RunAsync(options) : NodeApplication.Refuse(flags.Errors.Messages);
+    }
+
+    private static async Task DiscoverAsync(GivenFlags flags, DiscoveryOptions discovery, NodeOptions alone)
+    {
+        var scheme = alone.HasPeerSockets ? "unix" : alone.Tls.PairOf(PortKind.Peer) is null ? "http" : "https";
+        try
+        {
+            flags.SetDiscovered(await new MemberDiscovery(discovery, Console.Error, TimeProvider.System)
+                .FindAsync(flags.Text("name"), $"{scheme}://{alone.PeerAddress}", CancellationToken.None));
+        }
+        catch (Exception failure) when (failure is DiscoveryException or TlsFileException)
+        {
+            flags.Errors.Add(failure.Message);
+        }
     }
 }

@@ -51,7 +51,7 @@ internal static class AcceptorsMapping
 
     /// <summary>Whether these can be the peer URLs of a member.</summary>
     public static bool AreUrls(IReadOnlyList<string> urls) => urls.Count is > 0 and <= UrlsMax && urls.All(url =>
-        url.Length <= GossipLimits.AddressMax && url.Split("://") is ["http" or "https", var address]
+        url.Length <= GossipLimits.AddressMax && url.Split("://") is ["http" or "https" or "unix", var address]
         && NamedEndpoint.IsAddress(address.TrimEnd('/')));
 
     public static AcceptorsState ToWire(AcceptorsReport report, string leader) => new()

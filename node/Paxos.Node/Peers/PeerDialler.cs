@@ -65,15 +65,19 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
         }
     }
 
-    private static async Task<Stream> OpenAsync(Uri uri, TimeSpan timeout, CancellationToken cancellationToken)
+    private async Task<Stream> OpenAsync(Uri uri, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(timeout);
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var file = certificates.Options.HasPeerSockets ? new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString)) : null;
+        var socket = file is null
+            ? new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true }
+            : new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {
             // The system's resolver cannot be cancelled, so the wait for it has the limit too.
-            await socket.ConnectAsync(uri.IdnHost, uri.Port, limit.Token).AsTask().WaitAsync(limit.Token);
+            var opening = file is null ? socket.ConnectAsync(uri.IdnHost, uri.Port, limit.Token) : socket.ConnectAsync(file, limit.Token);
+            await opening.AsTask().WaitAsync(limit.Token);
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch

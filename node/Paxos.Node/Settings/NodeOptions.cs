@@ -105,6 +105,9 @@ internal sealed record NodeOptions
     /// <summary>Whether the node was started with etcd's flags.</summary>
     public bool IsEtcd { get; init; }
 
+    /// <summary>Whether the peer address of every member is the name of a Unix socket.</summary>
+    public bool HasPeerSockets { get; init; }
+
     /// <summary>The names that etcd's flags give the members, which need not be DNS labels, by the names of their nodes.</summary>
     public IReadOnlyDictionary<string, string> MemberNames { get; init; } = new Dictionary<string, string>();
 

@@ -40,7 +40,7 @@ public sealed class AcceptorsMappingTests
     [InlineData(2, "http://h")]
     [InlineData(2, "http://h:65536")]
     [InlineData(2, "http://h:2/path")]
-    [InlineData(2, "http://h:2", "unix://h:3")]
+    [InlineData(2, "http://h:2", "ftp://h:3")]
     public void An_expected_member_needs_an_id_of_its_own_and_addresses(ulong id, params string[] urls)
     {
         var list = new ExpectedMemberList { Version = 1 };

@@ -35,6 +35,20 @@ public sealed class EtcdCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Members_on_unix_sockets_find_each_other_by_discovery()
+    {
+        await using var service = await ClientApi.Etcd.EtcdPort.StartAsync();
+        await service.PutAsync("/_etcd/registry/t/_config/size", "2");
+
+        await Task.WhenAll(Enumerable.Range(0, 2).Select(index => StartAsync(
+            index, $"--listen-peer-urls=unix://Peer:{index + 1}", "--discovery-token=t", $"--discovery-endpoints={service.Address}")));
+
+        await PostAsync(0, "kv/put", Pair);
+        Assert.Equal("Yg==", (string?)(await PostAsync(1, "kv/range", Key))["kvs"]![0]!["value"]);
+        Assert.Equal("unix://Peer:2", (string?)(await PostAsync(0, "cluster/member/list", "{}"))["members"]![1]!["peerURLs"]![0]);
+    }
+
+    [Fact]
     public async Task A_member_serves_on_each_URL_once_it_says_so()
     {
         var (client, metrics) = (places[0].ClientPort, places[0].WebPort);

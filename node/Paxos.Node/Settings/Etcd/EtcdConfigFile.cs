@@ -13,7 +13,7 @@ internal static class EtcdConfigFile
     {
         var entries = Entries(FileSettings.Load("--config-file", path, errors)).SelectMany(entry =>
             entry.Value is YamlMappingNode section && Sections.Contains(entry.Key)
-                ? Entries(section).Select(inner => (Key: FlagName(entry.Key, inner.Key), inner.Value))
+                ? Entries(section).SelectMany(Flatten).Select(inner => (Key: FlagName(entry.Key, inner.Key), inner.Value))
                 : [entry]);
         foreach (var (key, value) in entries)
         {
@@ -48,9 +48,14 @@ internal static class EtcdConfigFile
         .Where(entry => !FileSettings.IsEmpty(entry.Value))
         .Select(entry => ((entry.Key as YamlScalarNode)?.Value?.ToLowerInvariant() ?? "", entry.Value));
 
+    // The section of the discovery service has two sections of its own.
+    private static IEnumerable<(string Key, YamlNode Value)> Flatten((string Key, YamlNode Value) entry) =>
+        entry is ("secure" or "auth", YamlMappingNode section) ? Entries(section) : [entry];
+
     private static string FlagName(string section, string key) => (section.Split('-')[0], key) switch
     {
         (var side, "allowed-cn" or "allowed-hostname") => $"{side}-cert-{key}",
+        ("discovery", "username") => "discovery-user",
         ("client", _) => key,
         var (side, _) => key.StartsWith($"{side}-", StringComparison.Ordinal) ? key : $"{side}-{key}",
     };

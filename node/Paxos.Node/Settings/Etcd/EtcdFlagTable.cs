@@ -9,7 +9,7 @@ internal static class EtcdFlagTable
     public const string Experimental = "experimental-";
 
     public static IReadOnlyList<EtcdFlag> All { get; } =
-        [.. Member(), .. Serving(), .. Security(), .. Storage(), .. Others(), .. Unsupported()];
+        [.. Member(), .. Discovery(), .. Serving(), .. Security(), .. Storage(), .. Others(), .. Unsupported()];
 
     public static EtcdFlag? Find(string name) => All.FirstOrDefault(flag => flag.Name == name || Experimental + flag.Name == name);
 
@@ -29,6 +29,18 @@ internal static class EtcdFlagTable
         Honoured("initial-cluster-token", Text, "etcd-cluster", "A member that forms a new cluster rejects members with another token"),
         Honoured("heartbeat-interval", Number, "100", "Milliseconds between a leader's heartbeats"),
         Honoured("election-timeout", Number, "1000", "An election starts after one to two times as many milliseconds without a heartbeat"),
+    ];
+
+    private static EtcdFlag[] Discovery() =>
+    [
+        Honoured("discovery-token", Text, "", "At the first start, finds the members that have this token, in place of initial-cluster"),
+        Honoured("discovery-endpoints", Text, "", "The discovery service: a running store with etcd's API"),
+        .. Honoured("The login at the discovery service", Of(Text, "discovery-user discovery-password")),
+        .. Honoured("The CAs of the discovery service, and the pair to show it", Of(Text, "discovery-cacert discovery-cert discovery-key")),
+        Honoured("discovery-insecure-transport", Switch, "true", "If false, or with those files, endpoints without a scheme have TLS"),
+        Honoured("discovery-insecure-skip-tls-verify", Switch, "false", "Accepts any certificate of the discovery service"),
+        Honoured("discovery-dial-timeout", Duration, "2s", "How long connecting to the discovery service may take, 1s to 1h"),
+        Honoured("discovery-request-timeout", Duration, "5s", "How long it may take to answer, 1s to 1h"),
     ];
 
     private static EtcdFlag[] Serving() =>
@@ -116,12 +128,11 @@ internal static class EtcdFlagTable
             Of(Switch, "enable-pprof enable-distributed-tracing"),
             Of(Text, "distributed-tracing-address distributed-tracing-service-name distributed-tracing-instance-id"),
             Of(Number, "distributed-tracing-sampling-rate")),
+        .. NoEffect("No call to the discovery service stays open", Of(Duration, "discovery-keepalive-time discovery-keepalive-timeout")),
         .. NoEffect(
             "Only tunes a feature that is off, and whose own flag is refused",
             Of(Text, "log-rotation-config-json"),
             Of(Text, "discovery-fallback discovery-proxy discovery-srv-name"),
-            Of(Switch, "discovery-insecure-transport discovery-insecure-skip-tls-verify"),
-            Of(Duration, "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout"),
             Of(Number, "proxy-failure-wait proxy-refresh-interval proxy-dial-timeout proxy-write-timeout proxy-read-timeout")),
     ];
 
@@ -129,9 +140,8 @@ internal static class EtcdFlagTable
     [
         .. Refused("The header Host is not checked. Use https, on which etcd does not check it either", Of(Text, "host-whitelist", "*")),
         .. Refused(
-            "There is no discovery. Name the members in --initial-cluster",
-            Of(Text, "discovery discovery-srv discovery-endpoints discovery-token"),
-            Of(Text, "discovery-user discovery-password discovery-cert discovery-key discovery-cacert")),
+            "There is no discovery by DNS or the v2 API. Use --discovery-token, or name the members in --initial-cluster",
+            Of(Text, "discovery discovery-srv")),
         .. Refused("There is no v2 API. Move its clients to v3", Of(Switch, "enable-v2", "false"), Of(Text, "enable-v2v3")),
         .. Refused("For a proxy run 'paxos-node --role client'", Of(Text, "proxy", "off")),
         .. Refused("After the loss of most members run 'paxosctl rescue plan'", Of(Switch, "force-new-cluster", "false")),

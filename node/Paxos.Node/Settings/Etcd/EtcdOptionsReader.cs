@@ -54,6 +54,7 @@ internal sealed class EtcdOptionsReader
         return flags.Errors.Messages.Count > 0 ? null : options with
         {
             IsEtcd = true,
+            HasPeerSockets = listeners.Peers[0].IsPeerSocket,
             Protocol = settings.Has(SettingTable.TrimCopies)
                 ? options.Protocol
                 : options.Protocol with { TrimCopies = 2, LimitsTrimCopiesToAcceptors = true },

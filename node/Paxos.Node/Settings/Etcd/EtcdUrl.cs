@@ -7,12 +7,15 @@ namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>A URL of etcd's flags.</summary>
 /// <param name="Host">A host name, an IP address (IPv6 in brackets), or the path of a Unix socket.</param>
-/// <param name="Port">Null for a Unix socket.</param>
+/// <param name="Port">Null for a Unix socket of clients.</param>
 /// <param name="IsTls">Whether the scheme is https or unixs.</param>
 internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
 {
     /// <summary><c>sun_path</c> without its final zero.</summary>
     private const int PathBytesMax = 107;
+
+    /// <summary>Whether it is a member's Unix socket: a file named host:port in the working directory, as in etcd.</summary>
+    public bool IsPeerSocket { get; private init; }
 
     public string Address => $"{Host}:{Port}";
 
@@ -29,9 +32,39 @@ internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
 
     public static EtcdUrl? Read(GivenFlags flags, string flag, string text)
     {
+        // Gossip carries addresses without a scheme.
+        var url = Parse(flags, flag, text);
+        if (url is not null && IsForPeers(flag)
+            && url.IsPeerSocket != flags.Text("listen-peer-urls").Contains("unix://", StringComparison.OrdinalIgnoreCase))
+        {
+            flags.Reject(flag, "like --listen-peer-urls: either all peer URLs of a cluster are unix://, or none is", text);
+        }
+
+        return url;
+    }
+
+    /// <summary>What to listen on; null for a host name. As in Go, 0.0.0.0 stands for the addresses of IPv6 too.</summary>
+    public EndPoint? ToEndPoint() => Port is not { } port ? new UnixDomainSocketEndPoint(Host)
+        : IsPeerSocket ? new UnixDomainSocketEndPoint(Address)
+        : Host == "localhost" ? new IPEndPoint(IPAddress.Loopback, port)
+        : SettingRule.IsUnspecified(Host) ? new IPEndPoint(Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any, port)
+        : IPAddress.TryParse(Host, out var address) ? new IPEndPoint(address, port)
+        : null;
+
+    /// <summary>The URL with <paramref name="host"/> in the place of 0.0.0.0 or [::], to which nobody can connect.</summary>
+    public EtcdUrl ReachedAt(string host) =>
+        Port is not null && !IsPeerSocket && SettingRule.IsUnspecified(Host) ? this with { Host = host } : this;
+
+    public override string ToString() =>
+        Port is null ? $"{(IsTls ? "unixs" : "unix")}://{Host}" : $"{(IsPeerSocket ? "unix" : IsTls ? "https" : "http")}://{Address}";
+
+    private static bool IsForPeers(string flag) => flag is "listen-peer-urls" or "initial-advertise-peer-urls" or "initial-cluster";
+
+    private static EtcdUrl? Parse(GivenFlags flags, string flag, string text)
+    {
         var (scheme, rest) = text.Split("://", 2) is [var first, var second] ? (first.ToLowerInvariant(), second) : ("", "");
         var isTls = scheme is "https" or "unixs";
-        var isForPeers = flag is "listen-peer-urls" or "initial-advertise-peer-urls" or "initial-cluster";
+        var isForPeers = IsForPeers(flag);
         if (scheme is "unix" or "unixs" && !isForPeers && Encoding.UTF8.GetByteCount(rest) is > 0 and <= PathBytesMax)
         {
             return new EtcdUrl(rest, null, isTls);
@@ -39,28 +72,16 @@ internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
 
         var colon = rest.LastIndexOf(':');
         var host = rest[..Math.Max(0, colon)];
-        if (scheme is "http" or "https" && NamedEndpoint.IsHost(host)
+        var isPeerSocket = scheme == "unix" && rest.Length <= PathBytesMax;
+        if ((scheme is "http" or "https" || isPeerSocket) && NamedEndpoint.IsHost(host)
             && (!host.Contains(':', StringComparison.Ordinal) || host is ['[', .., ']'])
             && ushort.TryParse(rest[(colon + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var port))
         {
-            return new EtcdUrl(host, port, isTls);
+            return new EtcdUrl(host, port, isTls) { IsPeerSocket = isPeerSocket };
         }
 
-        var socket = isForPeers ? "" : $", or unix:// or unixs:// with a path of at most {PathBytesMax} bytes";
+        var socket = isForPeers ? ", or unix://name:port" : $", or unix:// or unixs:// with a path of at most {PathBytesMax} bytes";
         flags.Reject(flag, $"URLs of the form http://host:port or https://host:port without a path{socket}", text);
         return null;
     }
-
-    /// <summary>What to listen on; null for a host name. As in Go, 0.0.0.0 stands for the addresses of IPv6 too.</summary>
-    public EndPoint? ToEndPoint() => Port is not { } port ? new UnixDomainSocketEndPoint(Host)
-        : Host == "localhost" ? new IPEndPoint(IPAddress.Loopback, port)
-        : SettingRule.IsUnspecified(Host) ? new IPEndPoint(Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any, port)
-        : IPAddress.TryParse(Host, out var address) ? new IPEndPoint(address, port)
-        : null;
-
-    /// <summary>The URL with <paramref name="host"/> in the place of 0.0.0.0 or [::], to which nobody can connect.</summary>
-    public EtcdUrl ReachedAt(string host) => Port is not null && SettingRule.IsUnspecified(Host) ? this with { Host = host } : this;
-
-    public override string ToString() =>
-        Port is null ? $"{(IsTls ? "unixs" : "unix")}://{Host}" : $"{(IsTls ? "https" : "http")}://{Address}";
 }

@@ -58,6 +58,8 @@ internal sealed class GivenFlags
     public void Reject(string name, string requirement, string? item = null) =>
         Errors.Add($"--{name} must be {requirement}. It is \"{item ?? Text(name)}\" ({Source(name)}).");
 
+    public void SetDiscovered(string members) => Set(Flag("initial-cluster"), members, "the discovery service");
+
     private static EtcdFlag Flag(string name) => EtcdFlagTable.Find(name) ?? throw new ArgumentException(name, nameof(name));
 
     private static string Suggest(string word, Func<string, string> spell) =>

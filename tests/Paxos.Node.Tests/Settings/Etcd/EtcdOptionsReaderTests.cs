@@ -93,7 +93,9 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("--listen-client-urls=http://host:1", "an IP address or localhost")]
     [InlineData("--listen-client-urls=http://localhost:1/", "without a path")]
     [InlineData("--listen-client-urls=http://localhost:2380", "no other --listen flag")]
-    [InlineData("--listen-peer-urls=unix://a:1", "http://host:port")]
+    [InlineData("--listen-peer-urls=unix:///a", "unix://name:port")]
+    [InlineData("--listen-peer-urls=unix://a:1,http://localhost:1", "either all peer URLs")]
+    [InlineData("--initial-cluster=default=unix://a:1", "either all peer URLs")]
     [InlineData("--initial-cluster=http://a:1", "NAME=URL")]
     [InlineData("--initial-cluster=a=http://a:1", "has this member")]
     [InlineData("--initial-cluster=default=http://a:1,b=http://a:1", "the same URL")]
@@ -104,6 +106,7 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("--listen-client-urls=unixs://a --cert-file=c --key-file=k --client-cert-auth", "--trusted-ca-file is missing")]
     [InlineData("--listen-client-urls=unixs://a --auto-tls --self-signed-cert-validity=0", "1 to 1000 years")]
     [InlineData("--auth-token=jwt,ttl=soon", "simple, or jwt")]
+    [InlineData("--discovery-srv=example.com", "Use --discovery-token")]
     [InlineData("--force-new-cluster", "paxosctl rescue")]
     [InlineData("--config-file=/", "that is a folder")]
     public void A_mistake_is_named_with_its_rule(string start, string expected) =>
@@ -158,7 +161,7 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     }
 
     [Theory]
-    [InlineData("discovery-config: {token: a}", "Not supported: --discovery-token")]
+    [InlineData("discovery-config: {secure: {insecure-transport: 2}}", "--discovery-insecure-transport must be")]
     [InlineData("client-transport-security: [cert-file: a]", "must be a mapping")]
     [InlineData("name: {a: b}", "line 1, column 7")]
     public void The_file_is_checked_as_flags_are(string text, string expected)

@@ -47,7 +47,7 @@ internal sealed class MemberAttributes(AdminRelay relay, NodeOptions options, Ti
         {
             ID = member.ID,
             Name = attributes?.Name ?? options.MemberNames.GetValueOrDefault(member.Name, member.Name),
-            PeerURLs = { member.PeerURLs },
+            PeerURLs = { member.PeerURLs.Select(url => options.HasPeerSockets ? $"unix://{url.Split("://")[^1]}" : url) },
             ClientURLs = { attributes?.ClientUrls is [_, ..] urls ? urls : member.ClientURLs },
             IsLearner = member.IsLearner,
         };
