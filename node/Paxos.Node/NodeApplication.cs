@@ -100,6 +100,7 @@ internal static partial class NodeApplication
         }
 
         var runtime = app.Services.GetRequiredService<NodeRuntime>();
+        UseRouting(app, options);
         MapEndpoints(app, options);
         await app.StartAsync();
         runtime.Start();
@@ -177,16 +178,7 @@ internal static partial class NodeApplication
         builder.Services.AddSingleton<ClientPortTransport>();
         builder.Services.AddSingleton<IConnectionListenerFactory>(CreateTransport);
         builder.Services.AddClientPortHttp();
-        var app = builder.Build();
-
-        // Every service lives as long as the process, so no request needs a scope of its own.
-        app.Use((context, next) =>
-        {
-            context.RequestServices = app.Services;
-            return next(context);
-        });
-        app.UseRouting();
-        return app;
+        return builder.Build();
     }
 
     private static LimitedTransport CreateTransport(IServiceProvider services)
@@ -201,6 +193,22 @@ internal static partial class NodeApplication
             services.GetRequiredService<NodeOptions>(),
             services.GetRequiredService<LogThrottle>(),
             loggers.CreateLogger<LimitedTransport>());
+    }
+
+    private static void UseRouting(WebApplication app, NodeOptions options)
+    {
+        if (options.Roles.Contains(Role.Client))
+        {
+            app.Use(ActivatorUtilities.CreateInstance<KvFastPath>(app.Services).Wrap);
+        }
+
+        // Every service lives as long as the process, so no request needs a scope of its own.
+        app.Use((context, next) =>
+        {
+            context.RequestServices = app.Services;
+            return next(context);
+        });
+        app.UseRouting();
     }
 
     private static void MapEndpoints(WebApplication app, NodeOptions options)

@@ -93,7 +93,16 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
                 return Count(rejection, writes);
             }
 
-            inbox.Announce();
+            // A lone request must not pay for another turn of the thread pool.
+            if (PendingCount - Volatile.Read(ref watchCount) > 1)
+            {
+                inbox.AnnounceSoon();
+            }
+            else
+            {
+                inbox.Announce();
+            }
+
             await using var registration = cancellationToken.UnsafeRegister(
                 static (source, token) => ((TaskCompletionSource<ClientResponse>)source!).TrySetCanceled(token), waiting);
             return Count(await waiting.Task, writes);

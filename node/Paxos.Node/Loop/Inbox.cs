@@ -9,7 +9,7 @@ namespace Paxos.Node.Loop;
 /// </summary>
 /// <param name="envelopesMax">Envelopes that wait at most.</param>
 /// <param name="bytesMax">Bytes, as the writers count them, that wait at most.</param>
-internal sealed class Inbox(int envelopesMax, long bytesMax)
+internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkItem
 {
     /// <summary>Several seconds of the heaviest traffic measured; more would only be answered too late.</summary>
     public const int EnvelopesMax = 65_536;
@@ -24,6 +24,7 @@ internal sealed class Inbox(int envelopesMax, long bytesMax)
     private int nextTaken;
     private long bytes;
     private int count;
+    private bool isAnnouncing;
 
     public int Count => Volatile.Read(ref count);
 
@@ -78,6 +79,24 @@ internal sealed class Inbox(int envelopesMax, long bytesMax)
         {
             Wake();
         }
+    }
+
+    /// <summary>
+    /// As <see cref="Announce"/>, but behind the work that waits in the thread pool. The web server queues each request of a packet there,
+    /// so the roles get all of them in one run, and send one frame for them.
+    /// </summary>
+    public void AnnounceSoon()
+    {
+        if (!Interlocked.Exchange(ref isAnnouncing, true))
+        {
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+        }
+    }
+
+    void IThreadPoolWorkItem.Execute()
+    {
+        Interlocked.Exchange(ref isAnnouncing, false);
+        Announce();
     }
 
     /// <summary>Ends the wait of <see cref="Wait"/>, or the next one if no thread waits now.</summary>

@@ -96,6 +96,20 @@ public sealed class InboxTests
         Assert.Equal(1, arrivals);
     }
 
+    [Fact]
+    public async Task No_message_is_left_unannounced_when_announcements_are_merged()
+    {
+        using var arrived = new SemaphoreSlim(0);
+        var inbox = new Inbox(10, 1_000) { OnArrival = () => arrived.Release() };
+
+        // Each message comes while the announcement of the one before may still be running.
+        for (var message = 0; message < 1_000; message++)
+        {
+            inbox.AnnounceSoon();
+            Assert.True(await arrived.WaitAsync(TimeSpan.FromSeconds(30)));
+        }
+    }
+
     private static List<Envelope> Take(Inbox inbox, int max)
     {
         var taken = new List<Envelope>();

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Grpc.AspNetCore.Server;
 using Grpc.Core;
 using Paxos.Node.Settings;
@@ -65,9 +64,8 @@ internal sealed class CallGuard(StoreGateway store, ClientRequests requests, Kno
 
     // gRPC reads the caller's time only in the handler. A fifth is left, so that the caller gets the reason of a failure.
     private static TimeSpan FindDeadline(HttpContext http) =>
-        http.Request.Headers["grpc-timeout"] is [[.. var digits, var unit]] && uint.TryParse(digits, out var count)
-            && "numS".IndexOf(unit, StringComparison.Ordinal) is >= 0 and var power
-            ? TimeSpan.FromSeconds(Math.Clamp(0.8 * count * Math.Pow(1_000, power - 3), 0.001, StoreGateway.DeadlineMaximum.TotalSeconds))
+        GrpcHeaders.FindTimeout(http) is { } timeout
+            ? TimeSpan.FromSeconds(Math.Clamp(0.8 * timeout.TotalSeconds, 0.001, StoreGateway.DeadlineMaximum.TotalSeconds))
             : StoreGateway.DeadlineMaximum;
 
     // Without a learner a valid signature is all that can be checked, and a node that has never heard of users must still say what ails it.
@@ -98,10 +96,7 @@ internal sealed class CallGuard(StoreGateway store, ClientRequests requests, Kno
         }
         catch (RpcException refusal)
         {
-            http.Response.ContentType = "application/grpc";
-            http.Response.Headers.GrpcStatus = ((int)refusal.StatusCode).ToString(CultureInfo.InvariantCulture);
-            http.Response.Headers.GrpcMessage = Uri.EscapeDataString(refusal.Status.Detail);
-            http.Response.Headers[StoreGateway.ServiceTrailer] = refusal.Trailers.GetValue(StoreGateway.ServiceTrailer);
+            GrpcHeaders.WriteFailure(http.Response, refusal);
             return;
         }
 

@@ -144,7 +144,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         http.Response.ContentType = "application/json";
         try
         {
-            await call(new JsonCallContext(http, http.Request.Path));
+            await call(new HttpCallContext(http, DateTime.MaxValue));
             code = StatusCode.OK;
         }
         catch (RpcException failure)

@@ -109,6 +109,7 @@ internal sealed class EtcdPort : IAsyncDisposable
         services.AddEtcd(options!);
         services.AddClientPortHttp();
         var app = builder.Build();
+        app.Use(ActivatorUtilities.CreateInstance<KvFastPath>(app.Services).Wrap);
         app.UseRouting();
         app.MapEtcd(new ServedPorts());
         ClientPortPages.Map(app, new ServedPorts());

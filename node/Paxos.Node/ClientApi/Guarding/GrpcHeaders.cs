@@ -1,0 +1,33 @@
+using System.Globalization;
+using System.Text;
+using Grpc.Core;
+
+namespace Paxos.Node.ClientApi.Guarding;
+
+/// <summary>The headers of gRPC over HTTP/2, for calls that are answered before gRPC's own handler sees them.</summary>
+internal static class GrpcHeaders
+{
+    public const string ContentType = "application/grpc";
+
+    private static ReadOnlySpan<double> SecondsByUnit => [1e-9, 1e-6, 1e-3, 1, 60, 3_600];
+
+    /// <summary>The time that the caller waits, at most a day; null if it names none.</summary>
+    public static TimeSpan? FindTimeout(HttpContext http) =>
+        http.Request.Headers.GrpcTimeout is [{ Length: > 1 } text]
+        && ulong.TryParse(text.AsSpan()[..^1], NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count > 0
+        && "numSMH".IndexOf(text[^1], StringComparison.Ordinal) is >= 0 and var unit
+            ? TimeSpan.FromSeconds(Math.Min(count * SecondsByUnit[unit], TimeSpan.SecondsPerDay))
+            : null;
+
+    /// <summary>Ends a call that has sent nothing yet.</summary>
+    public static void WriteFailure(HttpResponse response, RpcException failure)
+    {
+        response.ContentType = ContentType;
+        response.Headers.GrpcStatus = ((int)failure.StatusCode).ToString(CultureInfo.InvariantCulture);
+        response.Headers.GrpcMessage = string.Concat(Encoding.UTF8.GetBytes(failure.Status.Detail).Select(Escape));
+        response.Headers[StoreGateway.ServiceTrailer] = failure.Trailers.GetValue(StoreGateway.ServiceTrailer);
+    }
+
+    // No more than gRPC demands, because some clients compare etcd's texts without decoding them.
+    private static string Escape(byte code) => (char)code is >= ' ' and <= '~' and not '%' ? $"{(char)code}" : $"%{code:X2}";
+}

@@ -1,0 +1,143 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.IO.Pipelines;
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Services;
+using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.Metering;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.ClientApi.Http;
+
+/// <summary>
+/// Serves the usual calls of etcd's service KV on the web server's pipes, without routing and without gRPC's handler, its context and its
+/// timer. The service, and so every rule and right, is the same. A request is consumed only when it is one short, uncompressed and
+/// well-formed message. Any other goes on to gRPC's handler untouched, so that one place has the limits and errors of the protocol.
+/// </summary>
+internal sealed class KvFastPath(KvService service, NodeMeters meters, SlowCallLog slowCalls, TimeProvider timeProvider) : ServiceBinderBase
+{
+    // Whether the message is compressed, and its length.
+    private const int PrefixBytes = 5;
+
+    // With more, the bytes cost more than the handler.
+    private const int RequestBytesMax = 32 << 10;
+
+    private readonly Dictionary<string, Func<HttpContext, RequestDelegate, Task>> calls = new(StringComparer.Ordinal);
+
+    /// <summary>Middleware before the routing.</summary>
+    public RequestDelegate Wrap(RequestDelegate next)
+    {
+        KV.BindService(this, service);
+        return http => calls.TryGetValue(http.Request.Path.Value ?? string.Empty, out var call) && IsUsual(http)
+            ? call(http, next)
+            : next(http);
+    }
+
+    public override void AddMethod<TRequest, TResponse>(Method<TRequest, TResponse> method, UnaryServerMethod<TRequest, TResponse>? handler)
+    {
+        if (CallRules.ByMethod[method.FullName] == CallRule.ByStore)
+        {
+            var (parser, meter) = (KV.Descriptor.FindMethodByName(method.Name).InputType.Parser, meters.ForCall(method));
+            calls[method.FullName] = (http, next) => ServeAsync(http, next, parser, handler!, meter);
+        }
+    }
+
+    public override void AddMethod<TRequest, TResponse>(
+        Method<TRequest, TResponse> method, ServerStreamingServerMethod<TRequest, TResponse>? handler)
+    {
+        // A stream pays for gRPC's handler only once.
+    }
+
+    private static bool IsUsual(HttpContext http) =>
+        http.Request is { Method: "POST", Protocol: "HTTP/2", ContentType: GrpcHeaders.ContentType or $"{GrpcHeaders.ContentType}+proto" }
+        && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false;
+
+    private static async ValueTask<IMessage?> TryReadAsync(PipeReader body, MessageParser parser)
+    {
+        var read = await body.ReadAsync();
+        while (!read.IsCompleted && read.Buffer.Length <= RequestBytesMax)
+        {
+            body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
+            read = await body.ReadAsync();
+        }
+
+        var message = read.Buffer.Length <= RequestBytesMax ? TryParse(read.Buffer, parser) : null;
+
+        // The last byte stays unexamined, or the next reader would wait for more.
+        body.AdvanceTo(
+            message is null ? read.Buffer.Start : read.Buffer.End,
+            read.IsCompleted ? read.Buffer.End : read.Buffer.GetPosition(read.Buffer.Length - 1));
+        return message;
+    }
+
+    private static IMessage? TryParse(ReadOnlySequence<byte> bytes, MessageParser parser)
+    {
+        var reader = new SequenceReader<byte>(bytes);
+        try
+        {
+            return reader.IsNext(0, advancePast: true) && reader.TryReadBigEndian(out int length) && length == reader.Remaining
+                ? parser.ParseFrom(reader.UnreadSequence)
+                : null;
+        }
+        catch (InvalidProtocolBufferException)
+        {
+            return null;
+        }
+    }
+
+    // Nothing is flushed, so headers, message and trailers leave together when the request ends.
+    private static void Write(HttpResponse response, IMessage message)
+    {
+        var (body, length) = (response.BodyWriter, message.CalculateSize());
+        var bytes = body.GetSpan(PrefixBytes + (length <= RequestBytesMax ? length : 0));
+        bytes[0] = 0;
+        BinaryPrimitives.WriteInt32BigEndian(bytes[1..], length);
+        if (bytes.Length >= PrefixBytes + length)
+        {
+            message.WriteTo(bytes.Slice(PrefixBytes, length));
+            body.Advance(PrefixBytes + length);
+        }
+        else
+        {
+            body.Advance(PrefixBytes);
+            message.WriteTo(body);
+        }
+
+        response.AppendTrailer("grpc-status", "0");
+    }
+
+    private async Task ServeAsync<TRequest, TResponse>(
+        HttpContext http, RequestDelegate next, MessageParser parser, UnaryServerMethod<TRequest, TResponse> handler, CallMeter meter)
+        where TRequest : class
+        where TResponse : class
+    {
+        if (await TryReadAsync(http.Request.BodyReader, parser) is not TRequest request)
+        {
+            await next(http);
+            return;
+        }
+
+        // No timer is needed: the client role ends each request at its deadline.
+        var deadline = GrpcHeaders.FindTimeout(http) is { } timeout ? timeProvider.GetUtcNow().UtcDateTime + timeout : DateTime.MaxValue;
+        var (begunAt, code) = (meter.Begin(), StatusCode.Unknown);
+        try
+        {
+            var response = await handler(request, new HttpCallContext(http, deadline));
+            http.Response.ContentType = GrpcHeaders.ContentType;
+            await http.Response.StartAsync();
+            Write(http.Response, (IMessage)response);
+            code = StatusCode.OK;
+        }
+        catch (RpcException failure)
+        {
+            code = timeProvider.GetUtcNow().UtcDateTime >= deadline ? StatusCode.DeadlineExceeded : failure.StatusCode;
+            GrpcHeaders.WriteFailure(http.Response, failure);
+        }
+        finally
+        {
+            slowCalls.Observe(meter.Method, http, meter.End(begunAt, code));
+        }
+    }
+}
