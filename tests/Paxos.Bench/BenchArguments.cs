@@ -38,10 +38,13 @@ internal sealed record BenchArguments(
                [--systems etcd,combined,apart,answers]  three etcd members, three nodes with all roles, ten nodes with one, a server
                                                 that only answers (default: all); ratios are to the first
                [--other PROGRAM]                three nodes with all roles of another build of paxos-node, too
+               [--etcd PROGRAM]                 the server of the system etcd (default: Debian's)
+               [--client PROGRAM]               etcd's program benchmark sends the puts and gets of the parts requests and memory
                [--workloads put,get,txn,watch]  (default: put,get)
                [--workers 1,64,256]             requests under way at once, a run for each
                [--curves acceptors,learners,values,keys,watchers,connections]
                                                 what grows in the part growth (default: all); other curves stay as they are in FOLDER
+               [--steps N,N]                    the amounts of a single curve, such as 10000,10000000 for keys
                [--rounds N]                     repetitions, the systems in turns (default: 3; security runs three times as many)
                [--seconds N]                    how long each run is measured (default: 5; growth and security: 3)
                [--kills N]                      how often each leader is killed (default: 10)
@@ -57,6 +60,15 @@ internal sealed record BenchArguments(
 
     /// <summary>What can grow.</summary>
     public static IReadOnlyList<string> AllCurves { get; } = [.. Curve.All.Select(curve => curve.Name)];
+
+    /// <summary>etcd's server; null for Debian's.</summary>
+    public string? Etcd { get; private init; }
+
+    /// <summary>etcd's program <c>benchmark</c>; null for the built-in client.</summary>
+    public string? Client { get; private init; }
+
+    /// <summary>The steps of the only curve; null for each curve's own.</summary>
+    public IReadOnlyList<int>? Steps { get; private init; }
 
     /// <summary>Reads the command line.</summary>
     /// <exception cref="FormatException">It is wrong.</exception>
@@ -80,8 +92,11 @@ internal sealed record BenchArguments(
             {
                 "--systems" => read with { Systems = [.. AllSystems.Where(Words(word, value, AllSystems).Contains)] },
                 "--other" => read with { Other = ExistingFile(word, value) },
+                "--etcd" => read with { Etcd = ExistingFile(word, value) },
+                "--client" => read with { Client = ExistingFile(word, value) },
                 "--workloads" => read with { Workloads = [.. Words(word, value, Names()).Select(Workload)] },
                 "--workers" => read with { Workers = [.. value.Split(',').Select(number => Number(word, number, 10_000))] },
+                "--steps" => read with { Steps = [.. value.Split(',').Select(number => Number(word, number, 100_000_000))] },
                 "--curves" => read with { Curves = [.. AllCurves.Where(Words(word, value, AllCurves).Contains)] },
                 "--rounds" => read with { Rounds = Number(word, value, 100) },
                 "--seconds" => read with { Seconds = Number(word, value, 600) },
@@ -90,6 +105,16 @@ internal sealed record BenchArguments(
                 "--output" => read with { Output = value },
                 _ => throw new FormatException($"'{word}' is none of {string.Join(", ", All)}, and no option."),
             };
+        }
+
+        if (read.Client is not null && read.Workloads.Except([EtcdWorkload.Put, EtcdWorkload.Get]).Any())
+        {
+            throw new FormatException("--client takes only the workloads put and get. Leave it out for the others.");
+        }
+
+        if (read.Steps is not null && read.Curves.Count > 1)
+        {
+            throw new FormatException("--steps is for a single curve. Name it with --curves.");
         }
 
         return read with { Parts = parts.Count == 0 ? All : [.. All.Where(parts.Contains)] };

@@ -13,17 +13,19 @@ namespace Paxos.Bench;
 /// <param name="progress">Reports progress.</param>
 internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
 {
-    private const int PutsBeforeMemory = 1_000_000;
     private const int SecondsOfRequests = 5;
     private const int SecondsOfGrowth = 3;
     private const int SecondsOfSecurity = 3;
 
+    private readonly ILoadClient client = arguments.Client is { } program ? new GoClient(program) : new BuiltInClient();
     private readonly Results results = new(
         Machine.Describe(), [.. arguments.Systems, .. arguments.Other is null ? [] : new[] { SystemStart.Other }]);
 
     /// <summary>Runs all parts, one after another.</summary>
     public async Task RunAsync(TextWriter output)
     {
+        var etcd = arguments.Systems.Contains("etcd") ? $"{await EtcdCluster.ReadVersionAsync(arguments.Etcd)}; " : "";
+        results.Versions = $"{etcd}client of requests and memory: {client.Name}";
         foreach (var part in arguments.Parts)
         {
             await progress.WriteLineAsync($"Measuring: {part}.");
@@ -63,7 +65,8 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
                 await MeasureRequestsAsync();
                 break;
             case "growth":
-                var curves = Curve.All.Where(curve => arguments.Curves.Contains(curve.Name)).ToArray();
+                var curves = Curve.All.Where(curve => arguments.Curves.Contains(curve.Name))
+                    .Select(curve => curve with { Steps = arguments.Steps ?? curve.Steps }).ToArray();
                 results.Growth = await new Growth(curves, arguments.Rounds, arguments.Seconds ?? SecondsOfGrowth, progress)
                     .MeasureAsync(CancellationToken.None);
                 break;
@@ -79,8 +82,13 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
                     .MeasureAsync();
                 break;
             case "memory":
-                var memory = new Memory(PutsBeforeMemory, progress);
-                await OnEachAsync(async system => results.Memory[system.Name] = await memory.MeasureAsync(system, CancellationToken.None));
+                // Only where each process holds the store can processes be compared.
+                foreach (var name in results.Systems.Except(["apart", AnswerOnly.SystemName]))
+                {
+                    results.Memory[name] = await new Memory(client, progress)
+                        .MeasureAsync(() => SystemStart.RunAsync(name, arguments.Other, arguments.Etcd));
+                }
+
                 break;
             default:
                 results.Stages = StagesAlone.Measure();
@@ -95,11 +103,11 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
         {
             foreach (var name in results.Systems)
             {
-                systems.Add(await SystemStart.RunAsync(name, arguments.Other));
+                systems.Add(await SystemStart.RunAsync(name, arguments.Other, arguments.Etcd));
             }
 
-            results.Requests = await new Requests(arguments, arguments.Seconds ?? SecondsOfRequests, progress)
-                .MeasureAsync(systems, CancellationToken.None);
+            results.Requests = await new Requests(arguments, client, arguments.Seconds ?? SecondsOfRequests, progress)
+                .MeasureAsync(systems);
         }
         finally
         {
@@ -114,7 +122,7 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
     {
         foreach (var name in results.Systems.Where(name => name != AnswerOnly.SystemName))
         {
-            await using var system = await SystemStart.RunAsync(name, arguments.Other);
+            await using var system = await SystemStart.RunAsync(name, arguments.Other, arguments.Etcd);
             await measure(system);
         }
     }

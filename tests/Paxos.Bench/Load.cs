@@ -9,6 +9,9 @@ internal static class Load
     /// <summary>Keys that they are spread over.</summary>
     public const int Keys = 10_000;
 
+    /// <summary>Workers that fill a store.</summary>
+    public const int Writers = 256;
+
     /// <summary>Bytes in a value.</summary>
     public const int ValueBytes = 256;
 

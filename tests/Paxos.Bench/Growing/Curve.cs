@@ -33,10 +33,10 @@ internal sealed record Curve(string Name, IReadOnlyList<EtcdWorkload> Workloads,
             Beside = ("told /s", point => point.EventsPerSecond),
         },
 
-        // With one client node only the number of connections changes.
-        new("connections", Both, [1, 10, 100, 1_000], count => new Setup
+        // Up to 1,000 only the number of connections changes. More need a worker each, and more workers than one client node admits.
+        new("connections", Both, [1, 10, 100, 1_000, 10_000], count => new Setup
         {
-            Connections = count, Workers = 1_000, Shape = new ClusterShape(Clients: 1),
+            Connections = count, Workers = Math.Max(1_000, count), Shape = new ClusterShape(Clients: count > 1_000 ? 2 : 1),
         }),
     ];
 

@@ -33,7 +33,7 @@ internal sealed class Growth(IReadOnlyList<Curve> curves, int rounds, int second
     private async Task<IReadOnlyList<Point>> MeasureAsync(Curve curve, int step, CancellationToken cancellationToken)
     {
         var setup = curve.SetUp(step);
-        await using var system = await PaxosCluster.StartApartAsync(setup.Shape);
+        await using var system = await PaxosCluster.StartApartAsync(setup.Shape, "quotaMebibytes: 0");
         var load = new EtcdMeasurement(system.Endpoints, setup.Keys, setup.ValueBytes, Load.Timeout) { Connections = setup.Connections };
         await load.FillAsync(cancellationToken);
         await using var watchers = await Watchers.StartAsync(system.Endpoints, setup.Watchers);

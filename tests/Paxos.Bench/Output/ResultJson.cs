@@ -11,6 +11,7 @@ internal static class ResultJson
     public static JsonObject Make(Results results) => new()
     {
         ["machine"] = results.Machine,
+        ["versions"] = results.Versions,
         ["requests"] = new JsonArray([.. results.Requests.SelectMany(run => run.Value.SelectMany(system => system.Value.Select(sample =>
             new JsonObject
             {
@@ -20,6 +21,7 @@ internal static class ResultJson
                 ["perSecond"] = Math.Round(sample.PerSecond, 1),
                 ["p50Ms"] = sample.MedianMilliseconds,
                 ["p99Ms"] = sample.SlowMilliseconds,
+                ["p999Ms"] = sample.TailMilliseconds,
                 ["processorUs"] = Math.Round(sample.ProcessorMicroseconds, 1),
                 ["allocatedKiB"] = Math.Round(sample.AllocatedKibibytes, 1),
                 ["failed"] = sample.Failed,
@@ -29,8 +31,7 @@ internal static class ResultJson
             system.Key, (JsonNode?)new JsonArray([.. system.Value.Select(wait => (JsonNode)Math.Round(wait.TotalSeconds, 3))])))),
         ["acceptors"] = JsonSerializer.SerializeToNode(results.Acceptors, JsonSerializerOptions.Web),
         ["security"] = JsonSerializer.SerializeToNode(results.Security, JsonSerializerOptions.Web),
-        ["residentMebibytes"] = new JsonObject(
-            results.Memory.Select(system => KeyValuePair.Create(system.Key, (JsonNode?)Math.Round(system.Value, 1)))),
+        ["memory"] = JsonSerializer.SerializeToNode(results.Memory, JsonSerializerOptions.Web),
         ["stages"] = new JsonArray([.. results.Stages.Select(stage => new JsonObject
         {
             ["name"] = stage.Name,

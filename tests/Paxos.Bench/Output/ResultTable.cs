@@ -8,14 +8,16 @@ namespace Paxos.Bench.Output;
 /// <summary>The results for people, as tables that a README can take as they are.</summary>
 internal static class ResultTable
 {
+    private const string Latencies = "p50, p99, p99.9 ms";
+
     /// <summary>Prints them.</summary>
     public static void Write(TextWriter output, Results results)
     {
-        output.WriteLine($"Measured by tests/Paxos.Bench on {results.Machine}.");
+        output.WriteLine($"Measured by tests/Paxos.Bench on {results.Machine}; {results.Versions}.");
         if (results.Requests.Count > 0)
         {
             output.WriteLine($"A ratio is to {results.Systems[0]} in the same rounds.");
-            Row(output, ["run", .. results.Systems.SelectMany(system => new[] { $"{system} /s", "p50, p99 ms", "µs, KiB", "ratio" })]);
+            Row(output, ["run", .. results.Systems.SelectMany(system => new[] { $"{system} /s", Latencies, "µs, KiB", "ratio" })]);
             Row(output, Enumerable.Repeat("---", 1 + (4 * results.Systems.Count)));
             foreach (var (run, bySystem) in results.Requests)
             {
@@ -45,14 +47,32 @@ internal static class ResultTable
             Write(output, security);
         }
 
-        foreach (var (system, mebibytes) in results.Memory)
+        if (results.Memory.Count > 0)
         {
-            output.WriteLine(Text($"{system}: {mebibytes:0} MiB resident, the largest process, after the puts"));
+            Write(output, results.Memory);
         }
 
         foreach (var stage in results.Stages)
         {
             output.WriteLine(Text($"{stage.Name} alone: {stage.PerSecond:#,0}/s, {stage.Details}"));
+        }
+    }
+
+    private static void Write(TextWriter output, Dictionary<string, MemoryResult> bySystem)
+    {
+        (string Title, Func<MemoryResult, double> Of)[] figures =
+        [
+            (Text($"MiB after {Memory.PutsOverFewKeys:#,0} puts over {Load.Keys:#,0} keys"), result => result.FewKeys),
+            (Text($"MiB with {Memory.ManyKeys:#,0} keys"), result => result.ManyKeys),
+            ("puts/s while they are written", result => result.PutsPerSecond),
+            ("seconds of a restart with them", result => result.RestartSeconds),
+            ("MiB after it", result => result.Restarted),
+        ];
+        Row(output, ["figure (ratio to the first)", .. bySystem.Keys]);
+        Row(output, Enumerable.Repeat("---", 1 + bySystem.Count));
+        foreach (var (title, of) in figures)
+        {
+            Row(output, [title, .. bySystem.Values.Select(it => Text($"{of(it):#,0.0} ({of(it) / of(bySystem.Values.First()):0.00})"))]);
         }
     }
 
@@ -88,7 +108,7 @@ internal static class ResultTable
 
     private static void Write(TextWriter output, SecurityResults results)
     {
-        Row(output, [$"{SecurityCosts.Puts}", "/s", "p50, p99 ms", "µs, KiB", "ratio in the same round: median (least to most)"]);
+        Row(output, [$"{SecurityCosts.Puts}", "/s", Latencies, "µs, KiB", "ratio in the same round: median (least to most)"]);
         Row(output, Enumerable.Repeat("---", 5));
         foreach (var (name, baseline, samples) in results.Cases)
         {
@@ -112,7 +132,7 @@ internal static class ResultTable
     private static T Percentile<T>(IReadOnlyList<T> sorted, double share) => sorted[(int)Math.Ceiling(share * sorted.Count) - 1];
 
     private static string[] Titles(string workload, string? beside) =>
-        [$"{workload} /s", "p50, p99 ms", "µs, KiB", .. beside is null ? [] : new[] { beside }];
+        [$"{workload} /s", Latencies, "µs, KiB", .. beside is null ? [] : new[] { beside }];
 
     private static IEnumerable<string> Cells(Point point, Func<Point, double>? beside) =>
         [.. Cells(point.Median), .. beside is null ? [] : new[] { Text($"{beside(point):#,0.#}") }];
@@ -128,7 +148,7 @@ internal static class ResultTable
     {
         var failed = sample.Failed > 0 ? Text($", {sample.Failed} failed") : "";
         yield return Text($"{sample.PerSecond:#,0}{failed}");
-        yield return Text($"{sample.MedianMilliseconds:0.0}, {sample.SlowMilliseconds:0.0}");
+        yield return Text($"{sample.MedianMilliseconds:0.0}, {sample.SlowMilliseconds:0.0}, {sample.TailMilliseconds:0.0}");
         yield return Text($"{sample.ProcessorMicroseconds:0}, {sample.AllocatedKibibytes:0.0}");
     }
 

@@ -10,6 +10,9 @@ namespace Paxos.Bench.Output;
 /// <param name="Systems">The systems, in the order of the columns.</param>
 internal sealed record Results(string Machine, IReadOnlyList<string> Systems)
 {
+    /// <summary>Which etcd and which client.</summary>
+    public string Versions { get; set; } = string.Empty;
+
     /// <summary>The samples of each system, run by run.</summary>
     public IReadOnlyDictionary<Run, IReadOnlyDictionary<string, IReadOnlyList<Sample>>> Requests { get; set; } =
         new Dictionary<Run, IReadOnlyDictionary<string, IReadOnlyList<Sample>>>();
@@ -26,8 +29,8 @@ internal sealed record Results(string Machine, IReadOnlyList<string> Systems)
     /// <summary>What TLS, users and logins cost; null if that was not measured.</summary>
     public SecurityResults? Security { get; set; }
 
-    /// <summary>By system, resident mebibytes after many puts.</summary>
-    public Dictionary<string, double> Memory { get; } = [];
+    /// <summary>By system, what many puts leave behind.</summary>
+    public Dictionary<string, MemoryResult> Memory { get; } = [];
 
     /// <summary>The parts of a request alone.</summary>
     public IReadOnlyList<Stage> Stages { get; set; } = [];

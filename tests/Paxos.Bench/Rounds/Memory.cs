@@ -1,51 +1,63 @@
+using System.Diagnostics;
 using Google.Protobuf;
 using Paxos.Bench.Systems;
-using Paxos.Cli.Bench;
+using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Rounds;
 
-/// <summary>What the processes take after many puts over few keys, when the old versions are compacted.</summary>
-/// <param name="puts">How many puts.</param>
-/// <param name="progress">Reports progress.</param>
-internal sealed class Memory(int puts, TextWriter progress)
+/// <summary>Resident mebibytes, as the mean of a system's processes right after the last put, and what else a large store costs.</summary>
+/// <param name="FewKeys">After <see cref="Memory.PutsOverFewKeys"/> puts over <see cref="Load.Keys"/> keys, none compacted.</param>
+/// <param name="ManyKeys">After one put of each of <see cref="Memory.ManyKeys"/> keys, in a new cluster.</param>
+/// <param name="PutsPerSecond">Of those puts.</param>
+/// <param name="RestartSeconds">From the start of a killed process with those keys until it answers a linearizable read.</param>
+/// <param name="Restarted">Of that process then.</param>
+internal sealed record MemoryResult(double FewKeys, double ManyKeys, double PutsPerSecond, double RestartSeconds, double Restarted);
+
+/// <summary>Measures a <see cref="MemoryResult"/>.</summary>
+internal sealed class Memory(ILoadClient client, TextWriter progress)
 {
-    private const int Writers = 64;
+    public const int PutsOverFewKeys = 300_000;
+    public const int ManyKeys = 1_000_000;
 
-    // Until garbage is collected and snapshots are written.
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(20);
+    // The others elect a leader meanwhile, which is no part of a restart.
+    private static readonly TimeSpan Downtime = TimeSpan.FromSeconds(3);
 
-    /// <summary>Measures.</summary>
-    /// <returns>Resident mebibytes of the process that has most.</returns>
-    public async Task<double> MeasureAsync(ISystem system, CancellationToken cancellationToken)
+    public async Task<MemoryResult> MeasureAsync(Func<Task<ISystem>> start)
     {
-        var keys = new BenchKeys(Load.Keys);
-        var value = ByteString.CopyFrom(new byte[Load.ValueBytes]);
-        using var channels = new BenchChannels(system.Endpoints, Writers, Load.Timeout);
-        var (next, revision) = (0, 0L);
-        await Task.WhenAll(Enumerable.Range(0, Writers).Select(async writer =>
+        double fewKeys;
+        await using (var small = await start())
         {
-            var store = channels.ChannelFor(writer, failures: 0).Etcd.Keys;
-            for (var number = Interlocked.Increment(ref next); number <= puts; number = Interlocked.Increment(ref next))
-            {
-                var request = new PutRequest { Key = keys[number % keys.Count], Value = value };
-                revision = (await store.PutAsync(request, cancellationToken: cancellationToken)).Header.Revision;
-                if (number % (puts / 10) == 0)
-                {
-                    await progress.WriteLineAsync($"{system.Name}: {number} of {puts} puts");
-                }
-            }
-        }));
-        await channels.ChannelFor(0, failures: 0).Etcd.Keys.CompactAsync(
-            new CompactionRequest { Revision = revision, Physical = true }, cancellationToken: cancellationToken);
-        await Task.Delay(Settling, cancellationToken);
-        return system.ProcessIds.Max(ResidentMebibytes);
+            (fewKeys, _) = await FillAsync(small, PutsOverFewKeys, Load.Keys);
+        }
+
+        await using var system = await start();
+        var (manyKeys, perSecond) = await FillAsync(system, ManyKeys, ManyKeys);
+        var (before, clock) = (system.ProcessIds, new Stopwatch());
+        await system.WithoutLeaderAsync(async _ =>
+        {
+            await Task.Delay(Downtime);
+            clock.Start();
+        });
+        foreach (var endpoint in system.Endpoints)
+        {
+            using var channel = new EndpointChannel(endpoint, Load.Timeout);
+            await channel.Etcd.Keys.RangeAsync(new RangeRequest { Key = ByteString.CopyFromUtf8("anything") });
+        }
+
+        return new(fewKeys, manyKeys, perSecond, clock.Elapsed.TotalSeconds, ResidentMebibytes(system.ProcessIds.Except(before).Single()));
     }
 
-    private static double ResidentMebibytes(int process)
+    private static double ResidentMebibytes(int id)
     {
-        var line = File.ReadLines($"/proc/{process}/status").First(text => text.StartsWith("VmRSS:", StringComparison.Ordinal));
-        var kibibytes = line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1];
-        return long.Parse(kibibytes, System.Globalization.CultureInfo.InvariantCulture) / 1024.0;
+        using var process = Process.GetProcessById(id);
+        return process.WorkingSet64 / 1024.0 / 1024;
+    }
+
+    private async Task<(double Mebibytes, double PerSecond)> FillAsync(ISystem system, int puts, int keys)
+    {
+        await progress.WriteLineAsync($"{system.Name}: {puts} puts over {keys} keys");
+        var perSecond = await client.PutAsync(system, puts, keys);
+        return (system.ProcessIds.Average(ResidentMebibytes), perSecond);
     }
 }

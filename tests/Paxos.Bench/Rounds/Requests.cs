@@ -9,25 +9,18 @@ namespace Paxos.Bench.Rounds;
 /// <param name="arguments">Which runs, and how often.</param>
 /// <param name="seconds">How long each is measured.</param>
 /// <param name="progress">Reports progress.</param>
-internal sealed class Requests(BenchArguments arguments, int seconds, TextWriter progress)
+internal sealed class Requests(BenchArguments arguments, ILoadClient client, int seconds, TextWriter progress)
 {
-    // Before the first round, once for each workload, so that programs with a just-in-time compiler have compiled it.
-    private static readonly TimeSpan FirstWarmup = TimeSpan.FromSeconds(10);
-
     /// <summary>Measures.</summary>
     /// <returns>The samples of each system, one a round, run by run.</returns>
     public async Task<IReadOnlyDictionary<Run, IReadOnlyDictionary<string, IReadOnlyList<Sample>>>> MeasureAsync(
-        IReadOnlyList<ISystem> systems, CancellationToken cancellationToken)
+        IReadOnlyList<ISystem> systems)
     {
         var runs = arguments.Workloads.SelectMany(workload => arguments.Workers.Select(workers => new Run(workload, workers))).ToArray();
         var samples = runs.ToDictionary(run => run, _ => systems.ToDictionary(system => system.Name, _ => new List<Sample>()));
         foreach (var system in systems)
         {
-            await Load.On(system).FillAsync(cancellationToken);
-            foreach (var workload in arguments.Workloads)
-            {
-                await Load.On(system).RunAsync(workload, arguments.Workers.Max(), TimeSpan.Zero, FirstWarmup, cancellationToken);
-            }
+            await client.FillAsync(system);
         }
 
         for (var round = 0; round < arguments.Rounds; round++)
@@ -37,7 +30,7 @@ internal sealed class Requests(BenchArguments arguments, int seconds, TextWriter
                 // Each system is the first one in some rounds.
                 foreach (var system in systems.Skip(round % systems.Count).Concat(systems.Take(round % systems.Count)))
                 {
-                    var sample = await Sampling.RunAsync(system, Load.On(system), run, seconds, cancellationToken);
+                    var sample = await client.RunAsync(system, run, seconds);
                     samples[run][system.Name].Add(sample);
                     await progress.WriteLineAsync($"Round {round + 1} of {arguments.Rounds}, {run}, {system.Name}: {sample}");
                 }

@@ -6,6 +6,7 @@ namespace Paxos.Bench.Rounds;
 /// <param name="PerSecond">Requests answered a second.</param>
 /// <param name="MedianMilliseconds">What half of them took at most.</param>
 /// <param name="SlowMilliseconds">What 99 of 100 took at most.</param>
+/// <param name="TailMilliseconds">What 999 of 1,000 took at most.</param>
 /// <param name="ProcessorMicroseconds">Processor time of all the system's processes for one request, the client's not included.</param>
 /// <param name="AllocatedKibibytes">What they allocated on their collected heaps for one request.</param>
 /// <param name="Failed">Requests that failed.</param>
@@ -13,6 +14,7 @@ internal readonly record struct Sample(
     double PerSecond,
     double MedianMilliseconds,
     double SlowMilliseconds,
+    double TailMilliseconds,
     double ProcessorMicroseconds,
     double AllocatedKibibytes,
     long Failed)
@@ -22,6 +24,7 @@ internal readonly record struct Sample(
         Median(samples, sample => sample.PerSecond),
         Median(samples, sample => sample.MedianMilliseconds),
         Median(samples, sample => sample.SlowMilliseconds),
+        Median(samples, sample => sample.TailMilliseconds),
         Median(samples, sample => sample.ProcessorMicroseconds),
         Median(samples, sample => sample.AllocatedKibibytes),
         samples.Sum(sample => sample.Failed));

@@ -25,6 +25,7 @@ internal static class Sampling
             perSecond,
             counters.Latencies.Quantile(0.5).TotalMilliseconds,
             counters.Latencies.Quantile(0.99).TotalMilliseconds,
+            counters.Latencies.Quantile(0.999).TotalMilliseconds,
             ForOne((after.Processor - before.Processor).TotalMicroseconds),
             ForOne((after.AllocatedBytes - before.AllocatedBytes) / 1024),
             counters.Failed);
@@ -32,7 +33,7 @@ internal static class Sampling
         double ForOne(double spent) => perSecond > 0 ? spent / duration.TotalSeconds / perSecond : 0;
     }
 
-    private static async Task<(TimeSpan Processor, double AllocatedBytes)> SpentAsync(ISystem system) =>
+    public static async Task<(TimeSpan Processor, double AllocatedBytes)> SpentAsync(ISystem system) =>
         (ProcessorTimeOf(system), await system.AllocatedBytesAsync());
 
     private static TimeSpan ProcessorTimeOf(ISystem system)

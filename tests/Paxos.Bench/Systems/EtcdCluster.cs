@@ -19,9 +19,11 @@ internal sealed class EtcdCluster : ISystem
     private readonly int[] clientPorts = [.. Enumerable.Range(0, Members).Select(_ => FreePorts.Take())];
     private readonly int[] peerPorts = [.. Enumerable.Range(0, Members).Select(_ => FreePorts.Take())];
     private readonly Process[] processes = new Process[Members];
+    private readonly string program;
 
-    private EtcdCluster()
+    private EtcdCluster(string program)
     {
+        this.program = program;
     }
 
     /// <inheritdoc/>
@@ -33,10 +35,17 @@ internal sealed class EtcdCluster : ISystem
     /// <inheritdoc/>
     public IReadOnlyList<int> ProcessIds => [.. processes.Select(process => process.Id)];
 
-    /// <summary>Starts them, and returns when each answers.</summary>
-    public static async Task<EtcdCluster> StartAsync()
+    public static async Task<string?> ReadVersionAsync(string? program)
     {
-        var cluster = new EtcdCluster();
+        var start = new ProcessStartInfo(program ?? EtcdPrograms.Server, "--version") { RedirectStandardOutput = true };
+        using var process = Process.Start(start)!;
+        return await process.StandardOutput.ReadLineAsync();
+    }
+
+    /// <summary>Starts them, and returns when each answers.</summary>
+    public static async Task<EtcdCluster> StartAsync(string? program)
+    {
+        var cluster = new EtcdCluster(program ?? EtcdPrograms.Server);
         for (var member = 0; member < Members; member++)
         {
             cluster.Start(member, state: "new");
@@ -78,7 +87,7 @@ internal sealed class EtcdCluster : ISystem
     {
         var (client, peer) = ($"http://127.0.0.1:{clientPorts[member]}", $"http://127.0.0.1:{peerPorts[member]}");
         processes[member] = Process.Start(new ProcessStartInfo(
-            EtcdPrograms.Server,
+            program,
             [
                 "--name", $"member{member}", "--data-dir", Path.Combine(folder, $"member{member}"), "--log-level", "error",
                 "--listen-client-urls", client, "--advertise-client-urls", client,
@@ -107,8 +116,7 @@ internal sealed class EtcdCluster : ISystem
         var clock = Stopwatch.StartNew();
         foreach (var port in clientPorts)
         {
-            using var channel = new EndpointChannel(At(port), Timeout);
-            while (!await AnswersAsync(channel))
+            while (!await AnswersAsync(port))
             {
                 if (clock.Elapsed > Timeout)
                 {
@@ -120,8 +128,10 @@ internal sealed class EtcdCluster : ISystem
         }
     }
 
-    private static async Task<bool> AnswersAsync(EndpointChannel channel)
+    // A channel that has failed would wait longer and longer before it connects again.
+    private static async Task<bool> AnswersAsync(int port)
     {
+        using var channel = new EndpointChannel(At(port), Timeout);
         try
         {
             var question = new RangeRequest { Key = ByteString.CopyFromUtf8("anything") };

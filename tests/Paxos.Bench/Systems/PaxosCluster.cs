@@ -53,8 +53,8 @@ internal sealed class PaxosCluster : ISystem
     }
 
     /// <summary>Processes with one role each.</summary>
-    public static async Task<PaxosCluster> StartApartAsync(ClusterShape shape) =>
-        await StartAsync("apart", new ProcessCluster(await FindNodeAsync(), shape));
+    public static async Task<PaxosCluster> StartApartAsync(ClusterShape shape, params IReadOnlyList<string> settings) =>
+        await StartAsync("apart", new ProcessCluster(await FindNodeAsync(), shape, settings));
 
     /// <inheritdoc/>
     public Task<double> AllocatedBytesAsync() =>

@@ -11,9 +11,10 @@ internal static class SystemStart
     /// <summary>Starts one, and returns when it answers.</summary>
     /// <param name="name">Its name.</param>
     /// <param name="otherNode">The program of <see cref="Other"/>.</param>
-    public static async Task<ISystem> RunAsync(string name, string? otherNode) => name switch
+    /// <param name="etcd">etcd's server; null for Debian's.</param>
+    public static async Task<ISystem> RunAsync(string name, string? otherNode, string? etcd) => name switch
     {
-        "etcd" => await EtcdCluster.StartAsync(),
+        "etcd" => await EtcdCluster.StartAsync(etcd),
         "combined" => await PaxosCluster.StartCombinedAsync(name, await PaxosCluster.FindNodeAsync()),
         Other => await PaxosCluster.StartCombinedAsync(name, otherNode!),
         "apart" => await PaxosCluster.StartApartAsync(new ClusterShape()),

@@ -1,0 +1,40 @@
+using System.Diagnostics;
+using Google.Protobuf;
+using Paxos.Bench.Systems;
+using Paxos.Cli.Bench;
+using Paxos.Node.Protos.Etcd;
+
+namespace Paxos.Bench.Rounds;
+
+/// <summary>The client of <c>paxosctl bench</c>, in this process.</summary>
+internal sealed class BuiltInClient : ILoadClient
+{
+    public string Name => "gRPC for .NET";
+
+    public async Task FillAsync(ISystem system)
+    {
+        await Load.On(system).FillAsync(CancellationToken.None);
+
+        // The just-in-time compiler must have compiled the client before the first round.
+        await RunAsync(system, new Run(EtcdWorkload.Get, Load.Writers), seconds: 5);
+    }
+
+    public Task<Sample> RunAsync(ISystem system, Run run, int seconds) =>
+        Sampling.RunAsync(system, Load.On(system), run, seconds, CancellationToken.None);
+
+    public async Task<double> PutAsync(ISystem system, int puts, int keys)
+    {
+        var (names, value) = (new BenchKeys(keys), ByteString.CopyFrom(new byte[Load.ValueBytes]));
+        using var channels = new BenchChannels(system.Endpoints, Load.Writers, Load.Timeout);
+        var (next, clock) = (0, Stopwatch.StartNew());
+        await Task.WhenAll(Enumerable.Range(0, Load.Writers).Select(async writer =>
+        {
+            var store = channels.ChannelFor(writer, failures: 0).Etcd.Keys;
+            for (var number = Interlocked.Increment(ref next); number <= puts; number = Interlocked.Increment(ref next))
+            {
+                await store.PutAsync(new PutRequest { Key = names[number % keys], Value = value });
+            }
+        }));
+        return puts / clock.Elapsed.TotalSeconds;
+    }
+}
