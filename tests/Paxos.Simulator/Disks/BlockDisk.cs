@@ -52,6 +52,10 @@ internal sealed class BlockDisk(string path) : IDisk
         .Where(pair => pair.Key == SuperblockName || pair.Key.StartsWith(SegmentPrefix, StringComparison.Ordinal))
         .All(pair => pair.Value.IsClean && durableFiles.GetValueOrDefault(pair.Key) == pair.Value);
 
+    /// <summary>Whether a power loss may bring back the file that a start has replaced by a copy, and so undo damage to the copy.</summary>
+    public bool HasUnsyncedReplacement => files.Any(pair =>
+        pair.Key.StartsWith(SegmentPrefix, StringComparison.Ordinal) && durableFiles.GetValueOrDefault(pair.Key, pair.Value) != pair.Value);
+
     /// <summary>The files, ordered by name.</summary>
     public IEnumerable<(string Name, BlockInode File)> Files => files.Select(pair => (pair.Key, pair.Value));
 

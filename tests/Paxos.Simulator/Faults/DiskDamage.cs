@@ -95,6 +95,7 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
         if (!process.IsUp
             && rates.Rot > 0
             && MayDamage(process)
+            && !disk.Blocks.HasUnsyncedReplacement
             && strike(disk.Blocks, world.Random) is { } what)
         {
             world.Counters.Rots++;
@@ -174,7 +175,8 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
             world.Checkers.Wiped(new NodeId(process.Name, Role.Acceptor));
             CrashOtherAcceptors(process);
         }
-        else if (world.Random.Chance(rates.QuarantinedDisk) && JournalDamage.Ruin(disk.Blocks, world.Random))
+        else if (world.Random.Chance(rates.QuarantinedDisk) && !disk.Blocks.HasUnsyncedReplacement
+            && JournalDamage.Ruin(disk.Blocks, world.Random))
         {
             world.Counters.Ruins++;
             disk.IsDamaged = true;
