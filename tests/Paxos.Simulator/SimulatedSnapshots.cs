@@ -97,7 +97,7 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
         yield return new SnapshotRecord(SnapshotManifest.Decode(durable[^1].Manifest!.Bytes));
         foreach (var chunk in durable[^1].Chunks.Values)
         {
-            yield return new SnapshotChunkRecord(chunk);
+            yield return new SnapshotChunkRecord(new SnapshotChunk(chunk));
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest)
     private readonly SortedDictionary<int, (NodeId Source, Instant SentAt)> requested = [];
 
     // Chunks that arrived before an earlier one; no more than are requested at a time.
-    private readonly SortedDictionary<int, ReadOnlyMemory<byte>> early = [];
+    private readonly SortedDictionary<int, SnapshotChunk> early = [];
     private ulong nextSource;
 
     public SnapshotManifest Manifest => manifest;
@@ -72,14 +72,15 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest)
 
     /// <summary>Takes a chunk, in any order; returns whether it was new.</summary>
     /// <exception cref="EncodingException">It is not the chunk that the manifest names.</exception>
-    public bool Add(int index, ReadOnlyMemory<byte> chunk)
+    public bool Add(int index, ReadOnlyMemory<byte> bytes)
     {
         if (index < decoder.NextIndex || early.ContainsKey(index) || !requested.ContainsKey(index))
         {
             return false;
         }
 
-        manifest.Check(index, chunk.Span);
+        var chunk = new SnapshotChunk(bytes);
+        manifest.Check(index, chunk);
         requested.Remove(index);
         early.Add(index, chunk);
         return true;

@@ -74,7 +74,7 @@ public sealed record NewestGroupRecord(ulong NewestGroup) : DurableRecord;
 public sealed record SnapshotRecord(SnapshotManifest Manifest) : DurableRecord;
 
 /// <summary>Only recovered: the next chunk of the preceding <see cref="SnapshotRecord"/>.</summary>
-public sealed record SnapshotChunkRecord(ReadOnlyMemory<byte> Chunk) : DurableRecord;
+public sealed record SnapshotChunkRecord(SnapshotChunk Chunk) : DurableRecord;
 
 /// <summary>Only recovered: a snapshot that was found, but could not be used.</summary>
 /// <param name="Reason">For users.</param>

@@ -58,10 +58,11 @@ internal sealed class SnapshotDecoder
 
     /// <summary>Adds the next chunk, which must not change afterwards: the store may keep parts of it.</summary>
     /// <exception cref="EncodingException">It is damaged, or its content is invalid.</exception>
-    public void Add(ReadOnlyMemory<byte> chunk)
+    public void Add(SnapshotChunk next)
     {
-        manifest.Check(NextIndex, chunk.Span);
+        manifest.Check(NextIndex, next);
         NextIndex++;
+        var chunk = next.Bytes;
         while (!chunk.IsEmpty)
         {
             // Only an item that lies in several chunks is copied.

@@ -122,24 +122,24 @@ public sealed class SnapshotManifest
 
     /// <summary>Verifies a chunk.</summary>
     /// <exception cref="EncodingException">There is no such chunk, or its size or hash is wrong.</exception>
-    public void Check(int index, ReadOnlySpan<byte> chunk)
+    public void Check(int index, SnapshotChunk chunk)
     {
+        ArgumentNullException.ThrowIfNull(chunk);
         if (index < 0 || index >= Chunks.Count)
         {
             throw new EncodingException($"The snapshot {Id} has {Chunks.Count} chunks. Chunk {index} is none of them.");
         }
 
-        if (chunk.Length != ChunkLength(index))
+        if (chunk.Bytes.Length != ChunkLength(index))
         {
             throw new EncodingException(
-                $"Chunk {index} of the snapshot {Id} must have {ChunkLength(index)} bytes. It has {chunk.Length}: it is cut short.");
+                $"Chunk {index} of the snapshot {Id} must have {ChunkLength(index)} bytes. It has {chunk.Bytes.Length}: it is cut short.");
         }
 
-        var hash = SnapshotHash.Compute(chunk);
-        if (hash != Chunks[index])
+        if (chunk.Hash != Chunks[index])
         {
             throw new EncodingException(
-                $"Chunk {index} of the snapshot {Id} must have the hash {Chunks[index]}. It has {hash}: it is damaged.");
+                $"Chunk {index} of the snapshot {Id} must have the hash {Chunks[index]}. It has {chunk.Hash}: it is damaged.");
         }
     }
 

@@ -241,7 +241,7 @@ public sealed class SnapshotFolderTests
                         (current, chunks) = (snapshot.Manifest, 0);
                         break;
                     case SnapshotChunkRecord chunk:
-                        current!.Check(chunks++, chunk.Chunk.Span);
+                        current!.Check(chunks++, chunk.Chunk);
                         break;
                     case UnusableSnapshotRecord refusal:
                         unusable.Add(refusal.Reason);

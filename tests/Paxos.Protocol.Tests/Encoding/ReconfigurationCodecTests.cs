@@ -66,7 +66,7 @@ public sealed class ReconfigurationCodecTests
         var manifest = SnapshotManifest.Decode(encoder.Manifest!.Bytes);
         var decoder = new SnapshotDecoder(manifest, Three.ClusterId, 60_000);
 
-        decoder.Add(chunk);
+        decoder.Add(new SnapshotChunk(chunk));
 
         var restored = decoder.Finish().Machine.Reconfiguration;
         Assert.Equal(format, manifest.Bytes.Span[8]);

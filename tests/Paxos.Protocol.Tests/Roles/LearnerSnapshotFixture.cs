@@ -118,7 +118,7 @@ public abstract class LearnerSnapshotFixture
         learner.Recover(new SnapshotRecord(manifest));
         foreach (var chunk in chunks)
         {
-            learner.Recover(new SnapshotChunkRecord(chunk));
+            learner.Recover(new SnapshotChunkRecord(new SnapshotChunk(chunk)));
         }
     }
 

@@ -124,7 +124,7 @@ public sealed class SnapshotCodecTests
             {
                 var damaged = chunks[index].ToArray();
                 damaged[at] ^= 0x10;
-                var error = Assert.Throws<EncodingException>(() => manifest.Check(index, damaged));
+                var error = Assert.Throws<EncodingException>(() => manifest.Check(index, new SnapshotChunk(damaged)));
                 Assert.Contains($"Chunk {index} of the snapshot {manifest.Id} must have the hash", error.Message, StringComparison.Ordinal);
             }
         }
@@ -135,8 +135,8 @@ public sealed class SnapshotCodecTests
     {
         var (manifest, chunks) = Encode(Source(Machine(5)));
 
-        var shortened = Assert.Throws<EncodingException>(() => manifest.Check(0, chunks[0].Span[..^1]));
-        var unknown = Assert.Throws<EncodingException>(() => manifest.Check(chunks.Count, chunks[0].Span));
+        var shortened = Assert.Throws<EncodingException>(() => manifest.Check(0, new SnapshotChunk(chunks[0][..^1])));
+        var unknown = Assert.Throws<EncodingException>(() => manifest.Check(chunks.Count, new SnapshotChunk(chunks[0])));
 
         Assert.Contains($"must have {ChunkBytes} bytes. It has {ChunkBytes - 1}", shortened.Message, StringComparison.Ordinal);
         Assert.Contains($"has {chunks.Count} chunks. Chunk {chunks.Count} is none", unknown.Message, StringComparison.Ordinal);

@@ -51,7 +51,7 @@ internal static class SnapshotSamples
         var decoder = new SnapshotDecoder(manifest, Three.ClusterId, TimeToLive);
         foreach (var chunk in chunks)
         {
-            decoder.Add(chunk);
+            decoder.Add(new SnapshotChunk(chunk));
         }
 
         return decoder.Finish();

@@ -78,14 +78,15 @@ internal sealed class SnapshotFile : IDisposable
     /// <summary>One chunk, checked with the manifest.</summary>
     /// <exception cref="EncodingException">It is damaged, or there is no such chunk.</exception>
     /// <exception cref="DiskException">The disk fails, other than by single blocks that cannot be read.</exception>
-    public byte[] ReadChunk(int index)
+    public SnapshotChunk ReadChunk(int index)
     {
-        var chunk = new byte[index >= 0 && index < Manifest.Chunks.Count ? Manifest.ChunkLength(index) : 0];
-        if (chunk.Length > 0 && !file.TryRead((long)index * Manifest.ChunkBytes, chunk))
+        var bytes = new byte[index >= 0 && index < Manifest.Chunks.Count ? Manifest.ChunkLength(index) : 0];
+        if (bytes.Length > 0 && !file.TryRead((long)index * Manifest.ChunkBytes, bytes))
         {
             throw new EncodingException($"Chunk {index} of the snapshot {Manifest.Id} cannot be read from {file.Path}.");
         }
 
+        var chunk = new SnapshotChunk(bytes);
         Manifest.Check(index, chunk);
         return chunk;
     }

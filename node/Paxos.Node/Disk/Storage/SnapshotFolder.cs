@@ -101,7 +101,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
                 open = Names().Contains(name) ? SnapshotFile.Open(disk, name) : null;
             }
 
-            return open?.Manifest.Id == snapshot ? open.ReadChunk(index) : default;
+            return open?.Manifest.Id == snapshot ? open.ReadChunk(index).Bytes : default;
         }
         catch (Exception failure) when (failure is EncodingException or DiskException { IsTransient: true })
         {
@@ -139,9 +139,9 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         {
             using var file = SnapshotFile.Open(disk, name);
             recover(new SnapshotRecord(file.Manifest));
-            for (var index = 0; index < file.Manifest.Chunks.Count; index++)
+            foreach (var chunk in Enumerable.Range(0, file.Manifest.Chunks.Count).SelectAhead(file.ReadChunk))
             {
-                recover(new SnapshotChunkRecord(file.ReadChunk(index)));
+                recover(new SnapshotChunkRecord(chunk));
             }
 
             return null;

@@ -1,0 +1,32 @@
+namespace Paxos.Node.Disk.Storage;
+
+/// <summary>Lets a start use a second core: what is read or hashed does not depend on the state that is being rebuilt.</summary>
+internal static class ReadAhead
+{
+    /// <summary>
+    /// Like <c>Select</c>, but the next result is made on another thread while the caller uses the present one. One call of
+    /// <paramref name="prepare"/> runs at a time, and none after the enumeration has ended. Its exception is thrown in place of its result.
+    /// </summary>
+    public static IEnumerable<TResult> SelectAhead<TItem, TResult>(this IEnumerable<TItem> items, Func<TItem, TResult> prepare)
+    {
+        using var rest = items.GetEnumerator();
+        var next = BeginNext();
+        try
+        {
+            while (next is not null)
+            {
+                // A start is synchronous, and its thread has nothing else to do.
+                var result = next.GetAwaiter().GetResult();
+                next = BeginNext();
+                yield return result;
+            }
+        }
+        finally
+        {
+            // A caller that gives up may close the file that is being read.
+            ((Task?)next)?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+        }
+
+        Task<TResult>? BeginNext() => rest.MoveNext() && rest.Current is var item ? Task.Run(() => prepare(item)) : null;
+    }
+}

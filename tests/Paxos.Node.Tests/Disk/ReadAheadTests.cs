@@ -1,0 +1,65 @@
+using Paxos.Node.Disk.Storage;
+
+namespace Paxos.Node.Tests.Disk;
+
+public sealed class ReadAheadTests
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(500)]
+    public void Results_come_in_the_order_of_their_items(int count)
+    {
+        var items = Enumerable.Range(0, count);
+
+        Assert.Equal(items.Select(item => -item), items.SelectAhead(item => -item));
+    }
+
+    [Fact]
+    public void The_next_result_and_no_later_one_is_made_while_the_caller_uses_the_present_one()
+    {
+        using var made = new SemaphoreSlim(0);
+        using var results = Enumerable.Range(0, 5).SelectAhead(_ => made.Release()).GetEnumerator();
+
+        results.MoveNext();
+
+        Assert.True(made.Wait(Patience) && made.Wait(Patience));
+        results.Dispose();
+        Assert.Equal(0, made.CurrentCount);
+    }
+
+    [Fact]
+    public void A_failure_comes_as_it_was_thrown_and_after_the_results_before_it()
+    {
+        var (failure, used) = (new IOException("damaged"), new List<int>());
+
+        var thrown = Assert.Throws<IOException>(
+            () => used.AddRange(Enumerable.Range(0, 5).SelectAhead(item => item == 2 ? throw failure : item)));
+
+        Assert.Same(failure, thrown);
+        Assert.Equal([0, 1], used);
+    }
+
+    [Fact]
+    public void A_caller_that_gives_up_waits_for_the_call_under_way_and_does_not_get_its_failure()
+    {
+        var (caller, isGivingUp, hasEnded) = (Thread.CurrentThread, false, false);
+
+        foreach (var _ in Enumerable.Range(0, 2).SelectAhead(item => item == 0 ? item : FailOnceTheCallerWaits()))
+        {
+            Volatile.Write(ref isGivingUp, true);
+            break;
+        }
+
+        Assert.True(Volatile.Read(ref hasEnded));
+
+        int FailOnceTheCallerWaits()
+        {
+            SpinWait.SpinUntil(() => Volatile.Read(ref isGivingUp) && caller.ThreadState.HasFlag(ThreadState.WaitSleepJoin), Patience);
+            Volatile.Write(ref hasEnded, true);
+            throw new IOException("damaged");
+        }
+    }
+}
