@@ -26,6 +26,9 @@ internal interface IDisk
 
     public void Delete(string name);
 
+    /// <summary>Deletes a file whose space is not needed at once. The name goes now; the space may follow bit by bit.</summary>
+    public void DeleteGradually(string name) => Delete(name);
+
     /// <summary>Makes every creation, renaming and deletion so far durable.</summary>
     public void SyncFolder();
 }
@@ -77,11 +80,12 @@ internal static class DiskExtensions
     /// Deletes a file if it exists and the disk can do so now. Otherwise it stays, and is deleted or overwritten later: the handling of one
     /// error must not fail with another. (File systems that copy on write need space for a deletion, too.)
     /// </summary>
-    public static void DeleteIfPossible(this IDisk disk, string name)
+    public static void DeleteIfPossible(this IDisk disk, string name, bool isGradual = false)
     {
         try
         {
-            disk.Delete(name);
+            Action<string> delete = isGradual ? disk.DeleteGradually : disk.Delete;
+            delete(name);
         }
         catch (DiskException failure) when (failure.IsRetryable || failure.Errno == Errno.ENOENT)
         {

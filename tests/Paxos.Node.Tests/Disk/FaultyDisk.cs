@@ -18,6 +18,8 @@ internal sealed class FaultyDisk(IDisk disk) : IDisk
     /// <summary>The failures so far, by file.</summary>
     public List<string> Failed { get; } = [];
 
+    public List<string> DeletedGradually { get; } = [];
+
     public IReadOnlyList<string> List() => disk.List();
 
     public IDiskFile Open(string name)
@@ -42,6 +44,12 @@ internal sealed class FaultyDisk(IDisk disk) : IDisk
     {
         Enter("unlink", name);
         disk.Delete(name);
+    }
+
+    public void DeleteGradually(string name)
+    {
+        Delete(name);
+        DeletedGradually.Add(name);
     }
 
     public void SyncFolder()

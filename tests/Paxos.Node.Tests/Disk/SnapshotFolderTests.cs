@@ -25,14 +25,15 @@ public sealed class SnapshotFolderTests
     }
 
     [Fact]
-    public void The_newest_two_are_kept()
+    public void The_newest_two_are_kept_and_an_older_one_is_deleted_gradually()
     {
-        var disk = new CrashableDisk();
+        var disk = new FaultyDisk(new CrashableDisk());
         Written(disk, 100);
         Written(disk, 200);
         Written(disk, 300);
 
         Assert.Equal([SnapshotFile.NameOf(new Slot(200)), SnapshotFile.NameOf(new Slot(300))], disk.List());
+        Assert.Equal([SnapshotFile.NameOf(new Slot(100))], disk.DeletedGradually);
     }
 
     [Fact]
@@ -204,7 +205,7 @@ public sealed class SnapshotFolderTests
 
     private static byte[] Chunk(ulong slot, int index) => JournalBench.Record((int)slot + index, ChunkBytes).ToArray();
 
-    private static SnapshotManifest Written(CrashableDisk disk, ulong slot)
+    private static SnapshotManifest Written(IDisk disk, ulong slot)
     {
         using var folder = new SnapshotFolder(disk, kept: 2);
         return Write(folder, slot);

@@ -13,10 +13,12 @@ internal sealed class DataFolder : IDisposable
 
     private readonly LinuxDiskFile lockFile;
     private readonly SafeFileHandle handle;
+    private readonly SpaceReleaser releaser;
 
     private DataFolder(string path, SafeFileHandle handle, LinuxDiskFile lockFile)
     {
-        Disk = new LinuxDisk(path, handle);
+        releaser = new SpaceReleaser(path);
+        Disk = new LinuxDisk(path, handle, releaser);
         this.handle = handle;
         this.lockFile = lockFile;
     }
@@ -53,6 +55,7 @@ internal sealed class DataFolder : IDisposable
 
     public void Dispose()
     {
+        releaser.Dispose();
         handle.Dispose();
         lockFile.Dispose();
     }

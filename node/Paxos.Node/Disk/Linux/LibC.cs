@@ -26,6 +26,30 @@ internal static partial class LibC
     /// <summary>Fail with EAGAIN instead of waiting for the lock.</summary>
     public const int LockWithoutWaiting = 4;
 
+    public const int SeekEnd = 2;
+
+    public const int SetSignal = 10;
+
+    /// <summary>SIGURG, which a process ignores unless it asks for it.</summary>
+    public const int IgnoredSignal = 23;
+
+    public const int SetLease = 1024;
+
+    public const int WriteLease = 1;
+
+    public const int NoLease = 2;
+
+    /// <summary>The call is about the descriptor itself.</summary>
+    public const int EmptyPath = 0x1000;
+
+    /// <summary>The size of <c>struct statx</c>.</summary>
+    public const int StatusBytes = 256;
+
+    /// <summary>Asks for the number of the file's names.</summary>
+    public const uint StatusLinks = 4;
+
+    public const int StatusLinksOffset = 16;
+
     /// <summary><c>open(2)</c>: a descriptor, or -1.</summary>
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     public static partial int Open(string path, int flags, uint mode);
@@ -53,6 +77,18 @@ internal static partial class LibC
     /// <summary><c>fallocate(2)</c>: 0, or -1.</summary>
     [LibraryImport("libc", EntryPoint = "fallocate", SetLastError = true)]
     public static partial int Allocate(SafeFileHandle file, int mode, long offset, long length);
+
+    /// <summary><c>ftruncate(2)</c>: 0, or -1.</summary>
+    [LibraryImport("libc", EntryPoint = "ftruncate")]
+    public static partial int SetLength(SafeFileHandle file, long length);
+
+    /// <summary><c>statx(2)</c>: 0, or -1.</summary>
+    [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial int Status(SafeFileHandle folder, string path, int flags, uint mask, ref byte status);
+
+    /// <summary><c>fcntl(2)</c> with a command that sets a number: 0, or -1.</summary>
+    [LibraryImport("libc", EntryPoint = "fcntl")]
+    public static partial int Control(SafeFileHandle file, int command, int argument);
 
     /// <summary><c>lseek(2)</c>: the new position, or -1.</summary>
     [LibraryImport("libc", EntryPoint = "lseek", SetLastError = true)]

@@ -10,7 +10,8 @@ namespace Paxos.Node.Disk.Linux;
 /// The open folder. Without it each <see cref="SyncFolder()"/> needs a new descriptor. If the process has none left, that call fails, and
 /// it must not fail when a file has just got its name.
 /// </param>
-internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null) : IDisk
+/// <param name="releaser">Without it <see cref="DeleteGradually"/> frees a file at once.</param>
+internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null, SpaceReleaser? releaser = null) : IDisk
 {
     private const uint FileMode = 0b110_000_000; // rw for the owner alone: values that users store are in here
 
@@ -48,6 +49,27 @@ internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null) : ID
         while (LibC.Unlink(FullPath(name)) != 0)
         {
             LibC.ThrowUnlessInterrupted("unlink", FullPath(name));
+        }
+    }
+
+    public void DeleteGradually(string name)
+    {
+        // An open descriptor keeps the blocks. If none is to be had, the file is deleted all the same.
+        var descriptor = releaser is null ? -1 : LibC.Open(FullPath(name), LibC.ReadWrite | LibC.CloseOnExec, FileMode);
+        var file = descriptor < 0 ? null : new SafeFileHandle(descriptor, ownsHandle: true);
+        try
+        {
+            Delete(name);
+        }
+        catch
+        {
+            file?.Dispose();
+            throw;
+        }
+
+        if (file is not null)
+        {
+            releaser!.Release(file);
         }
     }
 

@@ -8,7 +8,6 @@ namespace Paxos.Node.Disk.Linux;
 /// <param name="path">The path that it was opened under.</param>
 internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskFile
 {
-    private const int SeekEnd = 2;
     private const uint BeginWriteback = 2;
 
     /// <summary>
@@ -25,7 +24,7 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
     {
         get
         {
-            var length = LibC.Seek(handle, 0, SeekEnd);
+            var length = LibC.Seek(handle, 0, LibC.SeekEnd);
             return length >= 0 ? length : throw LibC.Failure("lseek", path);
         }
     }

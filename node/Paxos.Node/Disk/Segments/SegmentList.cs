@@ -48,7 +48,7 @@ internal sealed class SegmentList(IDisk disk)
     {
         try
         {
-            disk.Delete(name);
+            disk.DeleteGradually(name);
             return true;
         }
         catch (DiskException failure) when (failure.IsRetryable)

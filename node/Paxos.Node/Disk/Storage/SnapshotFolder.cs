@@ -128,7 +128,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
                 open = null;
             }
 
-            disk.DeleteIfPossible(name);
+            disk.DeleteIfPossible(name, isGradual: true);
         }
     }
 

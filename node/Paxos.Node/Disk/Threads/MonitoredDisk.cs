@@ -36,6 +36,12 @@ internal sealed class MonitoredDisk(IDisk disk, DiskStallMonitor monitor) : IDis
         disk.Delete(name);
     }
 
+    public void DeleteGradually(string name)
+    {
+        using var call = monitor.Begin("unlink");
+        disk.DeleteGradually(name);
+    }
+
     public void SyncFolder()
     {
         using var call = monitor.Begin("fsync");
