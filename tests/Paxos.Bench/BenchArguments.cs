@@ -36,7 +36,8 @@ internal sealed record BenchArguments(
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- [PART …]
                PART is requests, growth, failover, acceptors, security, memory or stages; all of them unless one is named
                [--systems etcd,combined,apart,answers]  three etcd members, three nodes with all roles, ten nodes with one, a server
-                                                that only answers (default: all); ratios are to the first
+                                                that only answers (default: these); ratios are to the first. With zookeeper the part
+                                                requests measures three servers of Debian's ZooKeeper, too
                [--other PROGRAM]                three nodes with all roles of another build of paxos-node, too
                [--etcd PROGRAM]                 the server of the system etcd (default: Debian's)
                [--client PROGRAM]               etcd's program benchmark sends the puts and gets of the parts requests and memory
@@ -56,7 +57,8 @@ internal sealed record BenchArguments(
     public static IReadOnlyList<string> All { get; } = ["requests", "growth", "failover", "acceptors", "security", "memory", "stages"];
 
     /// <summary>The systems.</summary>
-    public static IReadOnlyList<string> AllSystems { get; } = ["etcd", "combined", "apart", AnswerOnly.SystemName];
+    public static IReadOnlyList<string> AllSystems { get; } =
+        ["etcd", "combined", "apart", AnswerOnly.SystemName, ZooKeeperCluster.SystemName];
 
     /// <summary>What can grow.</summary>
     public static IReadOnlyList<string> AllCurves { get; } = [.. Curve.All.Select(curve => curve.Name)];
@@ -75,8 +77,8 @@ internal sealed record BenchArguments(
     public static BenchArguments Parse(IReadOnlyList<string> words)
     {
         var read = new BenchArguments(
-            [], AllSystems, null, [EtcdWorkload.Put, EtcdWorkload.Get], [1, 64, 256], AllCurves, 3, null, 10, 24,
-            Path.Combine("artifacts", "bench"));
+            [], [.. AllSystems.Except([ZooKeeperCluster.SystemName])], null, [EtcdWorkload.Put, EtcdWorkload.Get], [1, 64, 256], AllCurves,
+            3, null, 10, 24, Path.Combine("artifacts", "bench"));
         var parts = new List<string>();
         for (var index = 0; index < words.Count; index++)
         {
@@ -107,17 +109,27 @@ internal sealed record BenchArguments(
             };
         }
 
-        if (read.Client is not null && read.Workloads.Except([EtcdWorkload.Put, EtcdWorkload.Get]).Any())
+        read.CheckCombination();
+        return read with { Parts = parts.Count == 0 ? All : [.. All.Where(parts.Contains)] };
+    }
+
+    private void CheckCombination()
+    {
+        var hasZooKeeper = Systems.Contains(ZooKeeperCluster.SystemName);
+        if ((Client is not null || hasZooKeeper) && Workloads.Except([EtcdWorkload.Put, EtcdWorkload.Get]).Any())
         {
-            throw new FormatException("--client takes only the workloads put and get. Leave it out for the others.");
+            throw new FormatException("--client and the system zookeeper take only the workloads put and get. Leave them out for others.");
         }
 
-        if (read.Steps is not null && read.Curves.Count > 1)
+        if (hasZooKeeper && !ZooKeeperCluster.IsInstalled)
+        {
+            throw new FormatException("The system zookeeper is not installed. Run: apt-get install zookeeper libzookeeper-mt2");
+        }
+
+        if (Steps is not null && Curves.Count > 1)
         {
             throw new FormatException("--steps is for a single curve. Name it with --curves.");
         }
-
-        return read with { Parts = parts.Count == 0 ? All : [.. All.Where(parts.Contains)] };
     }
 
     private static string ExistingFile(string option, string path) =>

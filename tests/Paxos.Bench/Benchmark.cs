@@ -25,7 +25,8 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
     public async Task RunAsync(TextWriter output)
     {
         var etcd = arguments.Systems.Contains("etcd") ? $"{await EtcdCluster.ReadVersionAsync(arguments.Etcd)}; " : "";
-        results.Versions = $"{etcd}client of requests and memory: {client.Name}";
+        var zooKeeper = arguments.Systems.Contains(ZooKeeperCluster.SystemName) ? $"{ZooKeeperCluster.Version} with its C client; " : "";
+        results.Versions = $"{etcd}{zooKeeper}client of requests and memory: {client.Name}";
         foreach (var part in arguments.Parts)
         {
             await progress.WriteLineAsync($"Measuring: {part}.");
@@ -83,7 +84,7 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
                 break;
             case "memory":
                 // Only where each process holds the store can processes be compared.
-                foreach (var name in results.Systems.Except(["apart", AnswerOnly.SystemName]))
+                foreach (var name in results.Systems.Except(["apart", AnswerOnly.SystemName, ZooKeeperCluster.SystemName]))
                 {
                     results.Memory[name] = await new Memory(client, progress)
                         .MeasureAsync(() => SystemStart.RunAsync(name, arguments.Other, arguments.Etcd));
@@ -120,7 +121,7 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
 
     private async Task OnEachAsync(Func<ISystem, Task> measure)
     {
-        foreach (var name in results.Systems.Where(name => name != AnswerOnly.SystemName))
+        foreach (var name in results.Systems.Except([AnswerOnly.SystemName, ZooKeeperCluster.SystemName]))
         {
             await using var system = await SystemStart.RunAsync(name, arguments.Other, arguments.Etcd);
             await measure(system);

@@ -11,7 +11,7 @@ internal sealed class Plot(IReadOnlyList<Panel> panels)
     private const int PanelHeight = 300;
     private const int Margin = 60;
     private const string Halo = "paint-order='stroke' stroke='white' stroke-width='4'";
-    private static readonly string[] Colours = ["#8a8f98", "#0b6bcb", "#e07b00", "#2a9d4a", "#9b4dca"];
+    private static readonly string[] Colours = ["#8a8f98", "#0b6bcb", "#e07b00", "#2a9d4a", "#9b4dca", "#c2255c"];
 
     private readonly StringBuilder text = new();
 

@@ -23,7 +23,7 @@ internal static class ResultJson
                 ["p99Ms"] = sample.SlowMilliseconds,
                 ["p999Ms"] = sample.TailMilliseconds,
                 ["processorUs"] = Math.Round(sample.ProcessorMicroseconds, 1),
-                ["allocatedKiB"] = Math.Round(sample.AllocatedKibibytes, 1),
+                ["allocatedKiB"] = double.IsNaN(sample.AllocatedKibibytes) ? null : Math.Round(sample.AllocatedKibibytes, 1),
                 ["failed"] = sample.Failed,
             })))]),
         ["growth"] = JsonSerializer.SerializeToNode(results.Growth, JsonSerializerOptions.Web),

@@ -3,8 +3,8 @@ using Paxos.Bench.Systems;
 namespace Paxos.Bench.Rounds;
 
 /// <summary>
-/// Repeats every run on every system in turn, so that a machine that becomes slower or busier affects all of them. All have the same
-/// client, and the others are idle meanwhile.
+/// Repeats every run on every system in turn, so that a machine that becomes slower or busier affects all of them. All that speak
+/// etcd's API have the same client, and the others are idle meanwhile.
 /// </summary>
 /// <param name="arguments">Which runs, and how often.</param>
 /// <param name="seconds">How long each is measured.</param>
@@ -20,7 +20,7 @@ internal sealed class Requests(BenchArguments arguments, ILoadClient client, int
         var samples = runs.ToDictionary(run => run, _ => systems.ToDictionary(system => system.Name, _ => new List<Sample>()));
         foreach (var system in systems)
         {
-            await client.FillAsync(system);
+            await ClientOf(system).FillAsync(system);
         }
 
         for (var round = 0; round < arguments.Rounds; round++)
@@ -30,7 +30,7 @@ internal sealed class Requests(BenchArguments arguments, ILoadClient client, int
                 // Each system is the first one in some rounds.
                 foreach (var system in systems.Skip(round % systems.Count).Concat(systems.Take(round % systems.Count)))
                 {
-                    var sample = await client.RunAsync(system, run, seconds);
+                    var sample = await ClientOf(system).RunAsync(system, run, seconds);
                     samples[run][system.Name].Add(sample);
                     await progress.WriteLineAsync($"Round {round + 1} of {arguments.Rounds}, {run}, {system.Name}: {sample}");
                 }
@@ -42,4 +42,6 @@ internal sealed class Requests(BenchArguments arguments, ILoadClient client, int
             run => (IReadOnlyDictionary<string, IReadOnlyList<Sample>>)run.Value
                 .ToDictionary(system => system.Key, system => (IReadOnlyList<Sample>)system.Value));
     }
+
+    private IRequestClient ClientOf(ISystem system) => system is ZooKeeperCluster ? new ZooKeeperClient() : client;
 }

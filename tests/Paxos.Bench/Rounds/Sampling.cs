@@ -10,12 +10,14 @@ internal static class Sampling
     public static readonly TimeSpan Warmup = TimeSpan.FromSeconds(1);
 
     /// <summary>Measures for some seconds, after one that does not count.</summary>
-    public static async Task<Sample> RunAsync(
-        ISystem system, EtcdMeasurement load, Run run, int seconds, CancellationToken cancellationToken)
+    public static Task<Sample> RunAsync(ISystem system, EtcdMeasurement load, Run run, int seconds, CancellationToken cancellationToken) =>
+        RunAsync(system, () => load.RunAsync(run.Workload, run.Workers, Warmup, TimeSpan.FromSeconds(seconds), cancellationToken));
+
+    /// <summary>Measures a load that returns what it has counted, and for how long.</summary>
+    public static async Task<Sample> RunAsync(ISystem system, Func<Task<(BenchCounters Counters, TimeSpan Elapsed)>> load)
     {
         var (start, before) = (Stopwatch.GetTimestamp(), await SpentAsync(system));
-        var (counters, elapsed) = await load.RunAsync(
-            run.Workload, run.Workers, Warmup, TimeSpan.FromSeconds(seconds), cancellationToken);
+        var (counters, elapsed) = await load();
 
         // The warm-up costs processor time too, but its requests are not counted. So the cost of a second is divided by the requests of a
         // second.

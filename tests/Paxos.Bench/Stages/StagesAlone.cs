@@ -4,6 +4,7 @@ using System.Globalization;
 using node::Paxos.Node.Disk.Journals;
 using node::Paxos.Node.Disk.Linux;
 using node::Paxos.Node.Disk.Segments;
+using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
@@ -18,6 +19,8 @@ namespace Paxos.Bench.Stages;
 /// </summary>
 internal static class StagesAlone
 {
+    private const int PutsInABatch = 250;
+
     private static readonly TimeSpan Warmup = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(3);
     private static readonly int[] PutsInAGroup = [1, 64, 1_000];
@@ -28,6 +31,8 @@ internal static class StagesAlone
         .. PutsInAGroup.Select(JournalWith),
         StoreAlone(),
         StoreWithDecoding(),
+        LargeStore(isSorted: false),
+        LargeStore(isSorted: true),
     ];
 
     private static Stage JournalWith(int puts)
@@ -76,9 +81,24 @@ internal static class StagesAlone
             "store", CountIn(() => store.Apply(OperationCodec.Decode(encoded[next++ % encoded.Length]))), "puts decoded and applied");
     }
 
-    private static PutOperation[] Puts() =>
+    // What the order of a batch's keys is worth. They are sorted before the clock runs.
+    private static Stage LargeStore(bool isSorted)
+    {
+        var (store, puts, next) = (new KeyValueStore(), Puts(Memory.ManyKeys), 0);
+        Array.ForEach(puts, put => store.Apply(put));
+        new Random(1).Shuffle(puts);
+        for (var first = 0; isSorted && first < puts.Length; first += PutsInABatch)
+        {
+            puts.AsSpan(first, PutsInABatch).Sort((left, right) => left.Key.Span.SequenceCompareTo(right.Key.Span));
+        }
+
+        var order = isSorted ? $"sorted in batches of {PutsInABatch}" : "in random order";
+        return new Stage("store", CountIn(() => store.Apply(puts[next++ % puts.Length])), $"puts among a million keys, {order}");
+    }
+
+    private static PutOperation[] Puts(int keys = Load.Keys) =>
     [
-        .. Enumerable.Range(0, Load.Keys).Select(number => new PutOperation(
+        .. Enumerable.Range(0, keys).Select(number => new PutOperation(
             System.Text.Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"bench/{number}")),
             new byte[Load.ValueBytes])),
     ];

@@ -2,7 +2,7 @@ using Paxos.Cli.CommandLine;
 
 namespace Paxos.Bench.Systems;
 
-/// <summary>A cluster that speaks etcd's API: processes on loopback with their data on a disk, gone when it is disposed.</summary>
+/// <summary>A cluster to measure: processes on loopback with their data on a disk, gone when it is disposed.</summary>
 internal interface ISystem : IAsyncDisposable
 {
     /// <summary>What the tables call it.</summary>
@@ -14,7 +14,7 @@ internal interface ISystem : IAsyncDisposable
     /// <summary>Its processes.</summary>
     public IReadOnlyList<int> ProcessIds { get; }
 
-    /// <summary>Bytes that all of them have allocated on their collected heaps since they started.</summary>
+    /// <summary>Bytes that all of them have allocated on their collected heaps since they started; NaN if they do not tell.</summary>
     public Task<double> AllocatedBytesAsync();
 
     /// <summary>Kills the process that leads, and starts it again when <paramref name="meanwhile"/> is done.</summary>
