@@ -24,7 +24,9 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
     /// <summary>Runs all parts, one after another.</summary>
     public async Task RunAsync(TextWriter output)
     {
-        var etcd = arguments.Systems.Contains("etcd") ? $"{await EtcdCluster.ReadVersionAsync(arguments.Etcd)}; " : "";
+        // The other parts must work on a machine without etcd.
+        var runsEtcd = arguments.Systems.Contains("etcd") && arguments.Parts.Any(part => part is "requests" or "failover" or "memory");
+        var etcd = runsEtcd ? $"{await EtcdCluster.ReadVersionAsync(arguments.Etcd)}; " : "";
         var zooKeeper = arguments.Systems.Contains(ZooKeeperCluster.SystemName) ? $"{ZooKeeperCluster.Version} with its C client; " : "";
         results.Versions = $"{etcd}{zooKeeper}client of requests and memory: {client.Name}";
         foreach (var part in arguments.Parts)

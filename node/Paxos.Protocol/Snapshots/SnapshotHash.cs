@@ -27,20 +27,6 @@ public readonly record struct SnapshotHash(ulong High, ulong Low) : IComparable<
 }
 
 /// <summary>
-/// A chunk of a snapshot with its hash. Hashing takes about as long as decoding, so a chunk is hashed once, on any thread, however often it
-/// is checked.
-/// </summary>
-/// <param name="bytes">Must not change afterwards.</param>
-public sealed class SnapshotChunk(ReadOnlyMemory<byte> bytes)
-{
-    /// <summary>Its content.</summary>
-    public ReadOnlyMemory<byte> Bytes => bytes;
-
-    /// <summary>The hash of its content.</summary>
-    public SnapshotHash Hash { get; } = SnapshotHash.Compute(bytes.Span);
-}
-
-/// <summary>
 /// Identifies a snapshot by its content. Learners with equal states make equal snapshots, so any learner with this id can provide any
 /// chunk.
 /// </summary>

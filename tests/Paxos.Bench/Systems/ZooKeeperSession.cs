@@ -11,14 +11,16 @@ internal sealed partial class ZooKeeperSession : IDisposable
     private const int AnyVersion = -1;
     private const int ConnectedState = 3;
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
 
+    private readonly TaskCompletionSource connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly nint context;
     private readonly nint handle;
 
-    private ZooKeeperSession(Endpoint server)
+    private unsafe ZooKeeperSession(Endpoint server)
     {
         SetLogLevel(0);
-        handle = Init($"{server.Host}:{server.Port}", watcher: 0, (int)Load.Timeout.TotalMilliseconds, session: 0, context: 0, flags: 0);
+        context = GCHandle.ToIntPtr(GCHandle.Alloc(connected));
+        handle = Init($"{server.Host}:{server.Port}", &OnEvent, (int)Load.Timeout.TotalMilliseconds, session: 0, context, flags: 0);
     }
 
     public static bool IsInstalled => NativeLibrary.TryLoad(Library, out _);
@@ -27,20 +29,17 @@ internal sealed partial class ZooKeeperSession : IDisposable
     /// <exception cref="TimeoutException">It does not within a minute.</exception>
     public static async Task<ZooKeeperSession> OpenAsync(Endpoint server)
     {
-        for (var waited = TimeSpan.Zero; waited < StartTimeout; waited += LookInterval)
+        var session = new ZooKeeperSession(server);
+        try
         {
-            // After a failed attempt the library itself would wait for a third of the session's time.
-            var session = new ZooKeeperSession(server);
-            await Task.Delay(LookInterval);
-            if (StateOf(session.handle) == ConnectedState)
-            {
-                return session;
-            }
-
-            session.Dispose();
+            await session.connected.Task.WaitAsync(StartTimeout);
+            return session;
         }
-
-        throw new TimeoutException($"ZooKeeper does not answer on port {server.Port} within {StartTimeout.TotalSeconds} s.");
+        catch (TimeoutException)
+        {
+            session.Dispose();
+            throw new TimeoutException($"ZooKeeper does not answer on port {server.Port} within {StartTimeout.TotalSeconds} s.");
+        }
     }
 
     public unsafe Task CreateAsync(string path, byte[] value) => CallAsync(call =>
@@ -56,9 +55,13 @@ internal sealed partial class ZooKeeperSession : IDisposable
     public unsafe Task SyncAndGetAsync(string path) => Task.WhenAll(
         CallAsync(call => Sync(handle, path, &OnDone, call)), CallAsync(call => Get(handle, path, watch: 0, &OnRead, call)));
 
-    public void Dispose() => _ = Close(handle);
+    public void Dispose()
+    {
+        _ = Close(handle);
+        GCHandle.FromIntPtr(context).Free();
+    }
 
-    // The caller goes on on the library's thread, which saves a wake-up for each request.
+    // The caller continues on the library's thread, which saves a wake-up for each request.
     private static Task CallAsync(Func<nint, int> begin)
     {
         var done = new TaskCompletionSource();
@@ -83,6 +86,15 @@ internal sealed partial class ZooKeeperSession : IDisposable
     }
 
     [UnmanagedCallersOnly]
+    private static void OnEvent(nint handle, int type, int state, nint path, nint context)
+    {
+        if (state == ConnectedState)
+        {
+            ((TaskCompletionSource)GCHandle.FromIntPtr(context).Target!).TrySetResult();
+        }
+    }
+
+    [UnmanagedCallersOnly]
     private static void OnDone(int code, nint result, nint call) => End(code, call);
 
     [UnmanagedCallersOnly]
@@ -92,10 +104,9 @@ internal sealed partial class ZooKeeperSession : IDisposable
     private static partial void SetLogLevel(int level);
 
     [LibraryImport(Library, EntryPoint = "zookeeper_init", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial nint Init(string server, nint watcher, int timeoutMilliseconds, nint session, nint context, int flags);
-
-    [LibraryImport(Library, EntryPoint = "zoo_state")]
-    private static partial int StateOf(nint handle);
+    private static unsafe partial nint Init(
+        string server, delegate* unmanaged<nint, int, int, nint, nint, void> watcher, int timeoutMilliseconds, nint session, nint context,
+        int flags);
 
     [LibraryImport(Library, EntryPoint = "zookeeper_close")]
     private static partial int Close(nint handle);

@@ -17,7 +17,7 @@ internal sealed class SpaceReleaser : IDisposable
     /// <summary>Files that wait, each with a descriptor. One more is freed at once.</summary>
     public const int WaitingMax = 16;
 
-    // Up to 200 MiB a second, which is more than a journal grows.
+    // Lets waiting syncs reach the device between two steps.
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
 
     private readonly BlockingCollection<SafeFileHandle> waiting = new(WaitingMax);
