@@ -179,9 +179,10 @@ public sealed class JsonGatewayTests
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
     }
 
+    // Each request ends with the byte that decides the answer. After it the server may close the connection, and a further byte would fail.
     [Theory]
     [InlineData("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n", "HTTP/1.1 200 OK")]
-    [InlineData("PRI * HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n", "HTTP/1.1 400 Bad Request")]
+    [InlineData("PRI * HTTP/1.1\r\n", "HTTP/1.1 400 Bad Request")]
     [InlineData("POST /v3/kv/range HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\nConnection: close\r\n\r\n{}", "HTTP/1.1 400 Bad Request")]
     public async Task The_protocol_is_detected_however_slowly_a_connection_begins(string request, string answer)
     {
