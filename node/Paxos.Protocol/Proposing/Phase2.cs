@@ -12,7 +12,14 @@ namespace Paxos.Protocol.Proposing;
 internal sealed class Phase2(
     BaseNode node, Ballot ballot, Configuration own, RecoveryPlan plan, ReadIndexes reads, LogTrimming trimming, LearnerContacts learners)
 {
+    /// <summary>Bytes that travel and reach a disk within one resend interval, even on a busy machine.</summary>
+    private const int BytesPerResendInterval = 1 << 20;
+
+    /// <summary>A new leader may propose any number of bytes again, and must not wait long if they are lost.</summary>
+    private const int TransferIntervalsMax = 8;
+
     private readonly SlotMap<InFlightSlot> inFlight = new();
+    private long inFlightBytes;
     private ChainHash hash;
     private Slot reportedChosenTo = plan.Base;
 
@@ -36,7 +43,9 @@ internal sealed class Phase2(
         foreach (var batch in batches)
         {
             Invariant.Check(slot > ChosenTo && inFlight.Find(slot) is null, $"P1: {ballot} would propose twice in slot {slot}");
-            inFlight.Set(slot, new InFlightSlot(batch, node.Now));
+            inFlightBytes += batch.Bytes.Length;
+            var transferIntervals = Math.Min(inFlightBytes / BytesPerResendInterval, TransferIntervalsMax);
+            inFlight.Set(slot, new InFlightSlot(batch, node.Now, transferIntervals));
             slot = slot.Next;
         }
 
@@ -45,12 +54,16 @@ internal sealed class Phase2(
         SendToLearners(first, batches);
     }
 
-    /// <summary>Proposes again what has no quorum yet: only to acceptors that have not voted, and less often the longer it lasts.</summary>
+    /// <summary>
+    /// Proposes again what has no quorum yet: only to acceptors that have not voted, and less often the longer it lasts. Large batches get
+    /// more time, because a copy would queue behind them and delay the next ones.
+    /// </summary>
     public void Resend()
     {
         foreach (var (slot, entry) in inFlight.From(ChosenTo.Next))
         {
-            if (node.Now.Since(entry.SentAt) < (long)node.Options.ResendMilliseconds << Math.Min(entry.Resends, 3))
+            var intervals = (1L << Math.Min(entry.Resends, 3)) + entry.TransferIntervals;
+            if (node.Now.Since(entry.SentAt) < intervals * node.Options.ResendMilliseconds)
             {
                 continue;
             }
@@ -94,6 +107,7 @@ internal sealed class Phase2(
         ChosenTo = slot;
         hash = hash.With(slot, entry.Batch);
         inFlight.Remove(slot);
+        inFlightBytes -= entry.Batch.Bytes.Length;
         return entry.Batch;
     }
 
@@ -111,9 +125,12 @@ internal sealed class Phase2(
         }
     }
 
-    private sealed class InFlightSlot(Batch batch, Instant sentAt)
+    private sealed class InFlightSlot(Batch batch, Instant sentAt, long transferIntervals)
     {
         public Batch Batch { get; } = batch;
+
+        /// <summary>The resend intervals that this batch and those before it may take to arrive.</summary>
+        public long TransferIntervals { get; } = transferIntervals;
 
         public AcceptorSet Votes { get; set; }
 

@@ -10,6 +10,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
 {
     private readonly Queue<PendingRequest> due = new();
     private readonly SortedDictionary<ulong, PendingRequest> reads = [];
+    private readonly ResendTimer readTimer = new(node);
 
     // Watches are many and wait for long, so a tick looks only at those whose time has come.
     private readonly SortedDictionary<ulong, PendingRequest> watches = [];
@@ -23,7 +24,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
 
     public void AddRead(ClientRequest request, Instant deadline)
     {
-        var read = new PendingRequest(request, deadline);
+        var read = new PendingRequest(request, deadline) { Number = readTimer.NextNumber() };
         reads.Add(request.RequestId, read);
         ReadBytes += request.Operation.Length;
         MakeDue(read);
@@ -46,7 +47,13 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
     /// <summary>Takes the result of a read or a watch; returns false if the request is neither.</summary>
     public bool TryComplete(ulong requestId, ReadOnlyMemory<byte> result)
     {
-        if ((RemoveRead(requestId) ?? RemoveWatch(requestId)) is not { } query)
+        var read = RemoveRead(requestId);
+        if (read is not null)
+        {
+            readTimer.OnAnswered(read);
+        }
+
+        if ((read ?? RemoveWatch(requestId)) is not { } query)
         {
             return false;
         }
@@ -82,7 +89,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
             return;
         }
 
-        foreach (var read in reads.Values.Where(read => node.Now.HasReached(read.SendAt)))
+        foreach (var read in reads.Values.Where(readTimer.IsLate))
         {
             MakeDue(read);
         }

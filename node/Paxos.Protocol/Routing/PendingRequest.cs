@@ -10,6 +10,9 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
 
     public Instant Deadline { get; } = deadline;
 
+    /// <summary>The place of a write or a read in the order of its <see cref="ResendTimer"/>.</summary>
+    public ulong Number { get; init; }
+
     /// <summary>When it is to be sent again.</summary>
     public Instant SendAt { get; set; }
 

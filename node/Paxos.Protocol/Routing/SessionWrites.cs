@@ -13,6 +13,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
 {
     private readonly Queue<PendingRequest> unassigned = new();
     private readonly Queue<(ClientSession Session, ulong Sequence, PendingRequest Write)> due = new();
+    private readonly ResendTimer timer = new(node);
     private Instant nextSubmit;
 
     public int Count { get; private set; }
@@ -23,7 +24,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
     {
         Count++;
         Bytes += request.Operation.Length;
-        unassigned.Enqueue(new PendingRequest(request, deadline));
+        unassigned.Enqueue(new PendingRequest(request, deadline) { Number = timer.NextNumber() });
     }
 
     /// <summary>Sends commands to another leader from now on; to none if the name is empty.</summary>
@@ -42,7 +43,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         }
     }
 
-    public void ResendLate() => Resend(write => node.Now.HasReached(write.SendAt));
+    public void ResendLate() => Resend(timer.IsLate);
 
     public void Expire()
     {
@@ -110,6 +111,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
                     {
                         Count--;
                         Bytes -= write.Request.Operation.Length;
+                        timer.OnAnswered(write);
                         routes.Complete(write.Request, response.Result);
                     }
 

@@ -44,6 +44,31 @@ public sealed class ClientTests
         Assert.Equal(((Execute)first).Sequence, Assert.IsType<Execute>(again.Commands[0]).Sequence);
     }
 
+    [Theory]
+    [InlineData(RequestKind.Write)]
+    [InlineData(RequestKind.LinearizableRead)]
+    public void Request_is_not_sent_again_while_earlier_ones_are_answered(RequestKind kind)
+    {
+        var client = Ready();
+        var answers = Send(client, kind, count: 5);
+
+        Assert.All(answers[..^1], answer => Assert.Equal(0, CountResentAfter(client, answer)));
+
+        Pass(client, 100);
+        Assert.Single(TakeAnswers(client));
+    }
+
+    [Theory]
+    [InlineData(RequestKind.Write)]
+    [InlineData(RequestKind.LinearizableRead)]
+    public void Request_is_sent_again_although_later_ones_are_answered(RequestKind kind)
+    {
+        var client = Ready();
+        var answers = Send(client, kind, count: 3);
+
+        Assert.Equal([0, 1], answers[1..].Select(answer => CountResentAfter(client, answer)));
+    }
+
     [Fact]
     public void New_leader_gets_the_unanswered_writes_at_once()
     {
@@ -283,6 +308,34 @@ public sealed class ClientTests
         client.Receive(LearnerNode, new SessionOpened(open.Nonce, Session));
         client.TakeEffects();
         return client;
+    }
+
+    private static Message[] Send(Client client, RequestKind kind, ulong count)
+    {
+        for (var id = 1UL; id <= count; id++)
+        {
+            client.ReceiveFromHost(Write(id, "a") with { Kind = kind });
+        }
+
+        return TakeAnswers(client);
+    }
+
+    // What a learner would answer to each request that the client node has sent.
+    private static Message[] TakeAnswers(Client client) =>
+    [
+        .. client.TakeEffects().AtOnce.SelectMany(IEnumerable<Message> (sent) => sent.Message switch
+        {
+            Submit submit => submit.Commands.OfType<Execute>().Select(Executed),
+            Query query => [new QueryResponse(query.RequestId, new byte[] { 1 })],
+            _ => [],
+        }),
+    ];
+
+    private int CountResentAfter(Client client, Message answer)
+    {
+        client.Receive(LearnerNode, answer);
+        Pass(client, 200);
+        return TakeAnswers(client).Length;
     }
 
     private NodeId ResentTo(Client client)

@@ -137,6 +137,29 @@ public sealed class ProposerTests : ProposerFixture
         Assert.Equal(At(2), proposer.ChosenTo);
     }
 
+    [Theory]
+    [InlineData(100, 1, 100)]
+    [InlineData(1 << 20, 1, 200)]
+    [InlineData(1 << 20, 2, 300)]
+    public void Accept_is_sent_again_later_the_more_bytes_are_before_and_in_it(int bytes, ulong slots, long expectedMilliseconds)
+    {
+        var (proposer, ballot) = Leading();
+        for (var sequence = 1UL; sequence <= slots; sequence++)
+        {
+            proposer.Receive(ClientNode, new Submit([Command(sequence) with { Payload = new byte[bytes] }]));
+            proposer.TakeEffects();
+        }
+
+        var start = Now;
+        while (Now < start + 1_000 && !proposer.Sent<Accept>().Any(accept => accept.First == At(slots)))
+        {
+            Confirm(proposer, ballot);
+            Pass(proposer, 10);
+        }
+
+        Assert.Equal(expectedMilliseconds, Now - start);
+    }
+
     [Fact]
     public void Commands_wait_until_they_are_as_many_as_those_in_flight()
     {
