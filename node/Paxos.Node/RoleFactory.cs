@@ -25,6 +25,7 @@ internal sealed class RoleFactory
     private readonly NodeOptions options;
     private readonly TimeProvider timeProvider;
     private readonly Func<string, DiskStallMonitor> newMonitor;
+    private readonly LocalAcceptor localAcceptor = new();
     private readonly ulong incarnation = RandomSeeds.Next() & 0xFFFF_FFFF_FFFF;
 
     /// <summary>A factory for one start of the process.</summary>
@@ -163,7 +164,10 @@ internal sealed class RoleFactory
             [.. options.Acceptors.Select(acceptor => acceptor.Name)],
             options.ClusterId,
             Membership,
-            options.Protocol);
+            options.Protocol)
+        {
+            LocalAcceptor = localAcceptor,
+        };
         var random = new Prng(RandomSeeds.Next());
         return role switch
         {

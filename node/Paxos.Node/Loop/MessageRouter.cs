@@ -40,6 +40,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
                 continue;
             }
 
+            envelope = LinkExtensions.Adapt(envelopes, index, peers);
             if (!ReferenceEquals(envelope.Message, encoded))
             {
                 encoded = envelope.Message;
@@ -98,6 +99,9 @@ internal interface IPeerSender
     /// <param name="envelope">The message with its sender and receiver.</param>
     /// <param name="encoded">The message's encoding; not changed afterwards.</param>
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded);
+
+    /// <summary>Whether the stream to that process is open, and the process knows the <see cref="LinkExtensions"/>.</summary>
+    public bool HasExtensions(string name);
 
     /// <summary>Lets the queued messages leave; to be called at the end of a step, so that all of them go into one frame.</summary>
     public void Flush();

@@ -1,5 +1,6 @@
 using System.Net.Security;
 using Grpc.Core;
+using Paxos.Node.Loop;
 using Paxos.Node.Metering;
 using Paxos.Node.Protos;
 using Paxos.Protocol;
@@ -62,6 +63,9 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     /// <summary>Whether nothing waits and nothing is being written.</summary>
     public bool IsIdle => open?.IsIdle ?? Queue.IsEmpty;
+
+    /// <summary>Whether the stream is open, and its receiver knows the <see cref="LinkExtensions"/>.</summary>
+    public bool HasExtensions => open is { HasExtensions: true };
 
     /// <summary>Queues a message, or loses it when the queue is full.</summary>
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
@@ -199,7 +203,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
     // same time, and on a busy machine their handshakes take longer than a leader may be silent.
     private async Task WriteAsync(Dialled dialled, string address, CancellationToken cancellationToken)
     {
-        var stream = open = new FrameStream(dialled.Call, Queue);
+        var headers = await dialled.Call.ResponseHeadersAsync;
+        var stream = open = new FrameStream(dialled.Call, Queue) { HasExtensions = headers.Get(LinkExtensions.Header) is not null };
         try
         {
             stream.Flush();

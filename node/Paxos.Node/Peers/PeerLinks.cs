@@ -48,6 +48,8 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
         links.GetOrAdd(envelope.To.Name, name => new Lazy<PeerLink>(() => Open(name))).Value.Send(envelope, encoded);
     }
 
+    public bool HasExtensions(string name) => links.TryGetValue(name, out var link) && link.Value.HasExtensions;
+
     public void Flush()
     {
         foreach (var link in opened)

@@ -29,7 +29,7 @@ internal sealed partial class PeerService(
     public override async Task<FramesEnd> Frames(IAsyncStreamReader<Frame> requestStream, ServerCallContext context)
     {
         Frame? last = null;
-        var batches = new BatchDeduplicator();
+        var batches = new OmittedBatches();
         var http = context.GetHttpContext();
         var caller = http.Features.Get<RemoteIdentity>();
         var senderCheck = caller is null ? null : new SenderCheck(caller, self.ClusterName, AuditLog.From(http), audit);
@@ -41,7 +41,7 @@ internal sealed partial class PeerService(
         try
         {
             // The sender considers the stream open when it receives these.
-            await context.WriteResponseHeadersAsync(Metadata.Empty);
+            await context.WriteResponseHeadersAsync(new Metadata { { LinkExtensions.Header, "1" } });
             CheckToken(context);
             while (await requestStream.MoveNext(ending.Token))
             {
@@ -84,7 +84,7 @@ internal sealed partial class PeerService(
         }
     }
 
-    private void Receive(Frame frame, SenderCheck? senderCheck, BatchDeduplicator batches)
+    private void Receive(Frame frame, SenderCheck? senderCheck, OmittedBatches batches)
     {
         WireMapping.CheckHead(frame);
         senderCheck?.Check(frame);
@@ -103,7 +103,8 @@ internal sealed partial class PeerService(
             else
             {
                 meter.OnReceived(envelope.Message, parcel.Message.Length);
-                losses += inbox.TryPost(batches.Pass(envelope), parcel.Message.Length) ? 0 : 1;
+                var (restored, bytes) = batches.Restore(envelope, parcel.Message.Length);
+                losses += inbox.TryPost(restored, bytes) ? 0 : 1;
             }
         }
 

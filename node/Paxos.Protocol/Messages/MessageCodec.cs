@@ -193,6 +193,7 @@ public static class MessageCodec
             writer.Byte(56).Varint(it.RequestId).Byte((byte)it.Kind).SignedVarint(it.WaitMilliseconds).Bytes(it.Operation.Span),
         Query it => writer.Byte(56).Varint(it.RequestId).Byte((byte)it.Kind).Bytes(it.Operation.Span),
         QueryResponse it => writer.Byte(57).Varint(it.RequestId).Bytes(it.Result.Span),
+        ReadIndexRequest { Confirmation: { } own } it => writer.Byte(60).Fixed64(it.Nonce).Ballot(own.Promised).Disk(own.Acceptor),
         ReadIndexRequest it => writer.Byte(58).Fixed64(it.Nonce),
         ReadIndexResponse it => writer.Byte(59).Fixed64(it.Nonce).Slot(it.Slot),
         _ => null,
@@ -217,6 +218,7 @@ public static class MessageCodec
         57 => new QueryResponse(reader.Varint(), reader.Bytes()),
         58 => new ReadIndexRequest(reader.Fixed64()),
         59 => new ReadIndexResponse(reader.Fixed64(), reader.Slot()),
+        60 => new ReadIndexRequest(reader.Fixed64()) { Confirmation = new Confirmation(reader.Ballot(), reader.Disk()) },
         _ => null,
     };
 

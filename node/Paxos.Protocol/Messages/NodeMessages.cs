@@ -302,9 +302,16 @@ public sealed record QueryResponse(ulong RequestId, ReadOnlyMemory<byte> Result)
 /// Asks the leader for the slot that a learner must have applied before it answers a read (Ongaro's thesis, section 6.4).
 /// </summary>
 /// <param name="Nonce">New for every attempt.</param>
-public sealed record ReadIndexRequest(ulong Nonce) : Message;
+public sealed record ReadIndexRequest(ulong Nonce) : Message
+{
+    /// <summary>That of the acceptor in the learner's process, taken after the reads had arrived.</summary>
+    public Confirmation? Confirmation { get; init; }
+}
+
+/// <summary>At some moment <paramref name="Acceptor"/> had promised nothing above <paramref name="Promised"/>.</summary>
+public readonly record struct Confirmation(Ballot Promised, DiskId Acceptor);
 
 /// <summary>The slots up to <paramref name="Slot"/> contain every write that was answered before the request.</summary>
 /// <param name="Nonce">That of the request.</param>
-/// <param name="Slot">The leader's watermark when the request arrived, confirmed by a phase-2 quorum since.</param>
+/// <param name="Slot">The leader's watermark when the request arrived, confirmed by a phase-2 quorum (rules R1, R2).</param>
 public sealed record ReadIndexResponse(ulong Nonce, Slot Slot) : Message;

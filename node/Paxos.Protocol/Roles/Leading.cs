@@ -91,6 +91,9 @@ internal sealed class Leading : ProposerState
                 learners.OnProgress(from, progress);
                 Reconfiguration.OnProgress(progress);
                 break;
+            case ReadIndexRequest request when IsConfirmedWithoutRound(request):
+                Proposer.SendAtOnce(from, new ReadIndexResponse(request.Nonce, Phase2.ChosenTo));
+                break;
             case Submit submit:
                 OnSubmit(from, submit);
                 break;
@@ -189,6 +192,18 @@ internal sealed class Leading : ProposerState
                 break;
         }
     }
+
+    // R2: the acceptors in the learner's process and in this one have both confirmed after the reads began, and may be a quorum.
+    private bool IsConfirmedWithoutRound(ReadIndexRequest request)
+    {
+        var confirmed = AddConfirmed(AddConfirmed(default, request.Confirmation), Proposer.Context.LocalAcceptor.Confirm());
+        return confirmed.Count >= own.Phase2Quorum && Phase2.ChosenTo >= recoveredTo;
+    }
+
+    private AcceptorSet AddConfirmed(AcceptorSet confirmed, Confirmation? confirmation) =>
+        confirmation is { } it && it.Promised == ballot && own.IndexOf(it.Acceptor) is >= 0 and var index
+            ? confirmed.With(index)
+            : confirmed;
 
     private void OnAccepted(Accepted accepted)
     {

@@ -305,6 +305,8 @@ public sealed class NodeHostTests
             Encoded.Add(encoded);
         }
 
+        public bool HasExtensions(string name) => false;
+
         public void Flush() => Flushed = Sent.Count;
     }
 }

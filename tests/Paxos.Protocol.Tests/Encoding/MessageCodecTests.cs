@@ -56,6 +56,7 @@ public sealed class MessageCodecTests
         new Query(1, RequestKind.Watch, new byte[] { 1 }) { WaitMilliseconds = 5_000 },
         new QueryResponse(1, new byte[] { 1 }),
         new ReadIndexRequest(1),
+        new ReadIndexRequest(1) { Confirmation = new Confirmation(Round(2), Disks[1]) },
         new ReadIndexResponse(1, At(2)),
         new Trim(Round(1), At(3), At(2)),
         new Trimmed(Round(1), Disks[0], At(2)),

@@ -1,5 +1,6 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 using static Paxos.Protocol.Tests.Roles.RoleFixture;
 
@@ -12,9 +13,12 @@ public abstract class ProposerFixture
 
     protected long Now { get; set; } = 1;
 
-    protected static Proposer Ready()
+    /// <summary>The acceptor in the proposer's process; by default there is none.</summary>
+    protected LocalAcceptor Local { get; set; } = new();
+
+    protected Proposer Ready()
     {
-        var context = Context("proposer1", Role.Proposer, 1, Other, LearnerNode);
+        var context = Context("proposer1", Role.Proposer, 1, Other, LearnerNode) with { LocalAcceptor = Local };
         var proposer = new Proposer(context, new Prng(4), carriesGossip: false);
         Adopt(proposer);
         return proposer;

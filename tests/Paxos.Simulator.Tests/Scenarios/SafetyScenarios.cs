@@ -162,4 +162,22 @@ public sealed class SafetyScenarios
         cluster.Heal();
         cluster.RunUntil(() => cluster.IsDone(late), "the late write is answered");
     }
+
+    [Fact]
+    [Trait("Rule", "R2")]
+    public void A_follower_with_all_roles_reads_without_a_round_of_confirmations()
+    {
+        using var cluster = new ScenarioCluster(Topology.Together(3));
+        cluster.World.StartAll();
+        cluster.RunUntil(() => cluster.Leaders().Count == 1, "a proposer leads");
+        var follower = cluster.World.Processes.First(process => process.Name != cluster.Leaders()[0]).Name;
+        var write = cluster.Write("first", follower);
+        cluster.RunUntil(() => cluster.IsDone(write), "the write is answered");
+
+        cluster.Lose(envelope => envelope.Message is Confirmed or Accepted);
+        var read = cluster.ReadAll(follower);
+        cluster.RunUntil(() => cluster.IsDone(read), "the read is answered");
+
+        Assert.Equal(["first"], cluster.ValuesOf(read));
+    }
 }

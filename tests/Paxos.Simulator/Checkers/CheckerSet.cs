@@ -33,6 +33,7 @@ internal sealed class CheckerSet
             new DurabilityChecker(),
             new IdentityChecker(),
             new WatermarkChecker(Votes.Log),
+            new ReadIndexChecker(configurations),
             new LearnerChecker(Votes.Log),
             new LeaderChecker(counters),
             new TrimChecker(Votes.Log, counters, now, trimCopies),

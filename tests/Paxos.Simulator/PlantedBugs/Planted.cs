@@ -117,6 +117,12 @@ internal enum PlantedBug
     /// <summary>One acceptor confirms a read.</summary>
     OneAnswerConfirmsRead,
 
+    /// <summary>R2: a confirmation counts whatever its acceptor has promised.</summary>
+    AnyPromiseConfirmsRead,
+
+    /// <summary>R2: the leader's own acceptor counts twice for its own learner.</summary>
+    LocalAcceptorCountsTwice,
+
     /// <summary>A new leader tells read indexes before what it recovered is chosen.</summary>
     ReadIndexBeforeRecovery,
 
