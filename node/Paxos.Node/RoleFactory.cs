@@ -25,7 +25,7 @@ internal sealed class RoleFactory
     private readonly NodeOptions options;
     private readonly TimeProvider timeProvider;
     private readonly Func<string, DiskStallMonitor> newMonitor;
-    private readonly LocalAcceptor localAcceptor = new();
+    private readonly LocalRoles localRoles = new();
     private readonly ulong incarnation = RandomSeeds.Next() & 0xFFFF_FFFF_FFFF;
 
     /// <summary>A factory for one start of the process.</summary>
@@ -166,7 +166,7 @@ internal sealed class RoleFactory
             Membership,
             options.Protocol)
         {
-            LocalAcceptor = localAcceptor,
+            LocalRoles = localRoles,
         };
         var random = new Prng(RandomSeeds.Next());
         return role switch

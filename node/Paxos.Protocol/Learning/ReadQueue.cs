@@ -77,7 +77,7 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state)
             var nonce = node.Random.NextBits();
             requested.Add(nonce, ([.. arrived], node.Now));
             arrived.Clear();
-            node.SendAtOnce(known, new ReadIndexRequest(nonce) { Confirmation = node.Context.LocalAcceptor.Confirm() });
+            node.SendAtOnce(known, new ReadIndexRequest(nonce) { Confirmation = node.Context.LocalRoles.Confirm() });
         }
 
         if (released.Count > 0)

@@ -18,8 +18,8 @@ public sealed record NodeContext(
     Membership Membership,
     ProtocolOptions Options)
 {
-    /// <summary>The process's acceptor, if it has one; the same object for all its roles.</summary>
-    public LocalAcceptor LocalAcceptor { get; init; } = new();
+    /// <summary>The same object for all roles of the process.</summary>
+    public LocalRoles LocalRoles { get; init; } = new();
 
     /// <summary>The other nodes with a role that gossip believes to be alive.</summary>
     public IReadOnlyList<NodeId> OthersWith(Role role) =>

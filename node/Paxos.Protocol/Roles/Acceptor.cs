@@ -25,7 +25,7 @@ public sealed class Acceptor : BaseNode
         sender = new VoteSender(this, votes);
         repair = new VoteRepair(this, votes);
         leader = new LeaderContact(this, votes);
-        context.LocalAcceptor.Register(() => Disk.MayVoteIn(Promised.Epoch) ? new Confirmation(Promised, Disk.Id) : null);
+        context.LocalRoles.AddAcceptor(() => Disk.MayVoteIn(Promised.Epoch) ? new Confirmation(Promised, Disk.Id) : null);
     }
 
     /// <summary>Its disk: without one that may vote, it neither promises nor votes.</summary>

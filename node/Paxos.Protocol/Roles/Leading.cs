@@ -196,7 +196,7 @@ internal sealed class Leading : ProposerState
     // R2: the acceptors in the learner's process and in this one have both confirmed after the reads began, and may be a quorum.
     private bool IsConfirmedWithoutRound(ReadIndexRequest request)
     {
-        var confirmed = AddConfirmed(AddConfirmed(default, request.Confirmation), Proposer.Context.LocalAcceptor.Confirm());
+        var confirmed = AddConfirmed(AddConfirmed(default, request.Confirmation), Proposer.Context.LocalRoles.Confirm());
         return confirmed.Count >= own.Phase2Quorum && Phase2.ChosenTo >= recoveredTo;
     }
 

@@ -48,6 +48,7 @@ public sealed class Learner : AdoptingNode
         passTime = new PassTimeTimer(this, state);
         applier = new BatchApplier(this, state, window, snapshots, subscriptions, watches);
         catchUp = new LogCatchUp(this, state, window, applier, snapshots);
+        context.LocalRoles.AddLearner(slot => AppliedTo >= slot && NotReadyReason.Length == 0);
     }
 
     /// <summary>The last slot applied.</summary>

@@ -5,7 +5,8 @@ namespace Paxos.Protocol.Routing;
 
 /// <summary>
 /// Chooses the learner that serves a client node, subscribes to it, and replaces it when it falls silent: by the next one in the order of
-/// names, so that the client nodes of a lost learner do not all move to the same one.
+/// names, so that the client nodes of a lost learner do not all move to the same one. It returns to the learner of its own process, whose
+/// answers need no network, as soon as that can serve.
 /// </summary>
 internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSessions sessions, LearnerQueries queries)
 {
@@ -41,6 +42,12 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
             lastContact = node.Now;
         }
 
+        if (!string.Equals(from.Name, node.Context.Name, StringComparison.Ordinal)
+            && node.Context.LocalRoles.IsLearnerReadyAt(response.AppliedTo))
+        {
+            MoveTo(node.Context.Name);
+        }
+
         return true;
     }
 
@@ -48,12 +55,15 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
     public void Choose()
     {
         var alive = node.Membership.AliveWith(Role.Learner);
-        if (alive.Count == 0)
+        if (alive.Count > 0)
         {
-            return;
+            MoveTo(routes.Learner.Length == 0 ? First(alive) : alive[(IndexOf(alive, routes.Learner) + 1) % alive.Count]);
         }
+    }
 
-        routes.Learner = routes.Learner.Length == 0 ? First(alive) : alive[(IndexOf(alive, routes.Learner) + 1) % alive.Count];
+    private void MoveTo(string learner)
+    {
+        routes.Learner = learner;
         lastContact = node.Now;
         generation++;
         node.Report(new LearnerChosen(routes.Learner));

@@ -47,7 +47,7 @@ public sealed class LocalConfirmationTests : ProposerFixture
     public void Local_acceptor_whose_disk_may_have_been_restored_confirms_nothing()
     {
         var acceptor = StartedAcceptor();
-        Local = acceptor.Context.LocalAcceptor;
+        Local = acceptor.Context.LocalRoles;
         var (proposer, ballot) = Leading();
 
         acceptor.Recover(new PromiseRecord(ballot));
@@ -59,7 +59,7 @@ public sealed class LocalConfirmationTests : ProposerFixture
     public void Confirmed_read_waits_for_the_slots_that_an_earlier_leader_left()
     {
         var acceptor = ActiveAcceptor();
-        Local = acceptor.Context.LocalAcceptor;
+        Local = acceptor.Context.LocalRoles;
         var (proposer, ballot) = Preparing();
         acceptor.Receive(Leader, new Prepare(ballot, Slot.First));
         proposer.Receive(AcceptorNode(0), Promised(ballot, 0, new Vote(Slot.First, Ballot.Zero, BatchOf("a"), IsChosen: false)));
@@ -83,7 +83,7 @@ public sealed class LocalConfirmationTests : ProposerFixture
 
     private (Proposer Proposer, Ballot Ballot) LeadingBeside(Acceptor acceptor)
     {
-        Local = acceptor.Context.LocalAcceptor;
+        Local = acceptor.Context.LocalRoles;
         var (proposer, ballot) = Leading();
         acceptor.Receive(Leader, new Prepare(ballot, Slot.First));
         return (proposer, ballot);

@@ -13,12 +13,12 @@ public abstract class ProposerFixture
 
     protected long Now { get; set; } = 1;
 
-    /// <summary>The acceptor in the proposer's process; by default there is none.</summary>
-    protected LocalAcceptor Local { get; set; } = new();
+    /// <summary>The other roles of the proposer's process; by default there are none.</summary>
+    protected LocalRoles Local { get; set; } = new();
 
     protected Proposer Ready()
     {
-        var context = Context("proposer1", Role.Proposer, 1, Other, LearnerNode) with { LocalAcceptor = Local };
+        var context = Context("proposer1", Role.Proposer, 1, Other, LearnerNode) with { LocalRoles = Local };
         var proposer = new Proposer(context, new Prng(4), carriesGossip: false);
         Adopt(proposer);
         return proposer;

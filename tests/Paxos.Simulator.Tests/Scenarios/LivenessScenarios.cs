@@ -153,4 +153,22 @@ public sealed class LivenessScenarios
 
         Assert.Equal([target], cluster.Leaders());
     }
+
+    [Fact]
+    public void Client_nodes_return_to_their_own_learners_after_a_long_election()
+    {
+        using var cluster = new ScenarioCluster(Topology.Together(3));
+        var names = cluster.World.Topology.NamesOf(Role.Client);
+        cluster.Lose(envelope => envelope.Message is PreElectionRequest);
+        cluster.World.StartAll();
+        cluster.RunUntil(() => names.All(name => LearnerOf(cluster, name) is { Length: > 0 } other && other != name), "all have moved");
+
+        cluster.Heal();
+        cluster.RunUntil(() => cluster.Leaders().Count > 0, "a proposer leads");
+        cluster.Run(1_000);
+
+        Assert.Equal(names, names.Select(name => LearnerOf(cluster, name)));
+    }
+
+    private static string LearnerOf(ScenarioCluster cluster, string name) => cluster.Node<Client>(name).LearnerName;
 }
