@@ -40,7 +40,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
                 continue;
             }
 
-            envelope = LinkExtensions.Adapt(envelopes, index, peers);
+            envelope = LinkFeatures.Adapt(envelopes, index, peers);
             if (!ReferenceEquals(envelope.Message, encoded))
             {
                 encoded = envelope.Message;
@@ -100,8 +100,8 @@ internal interface IPeerSender
     /// <param name="encoded">The message's encoding; not changed afterwards.</param>
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded);
 
-    /// <summary>Whether the stream to that process is open, and the process knows the <see cref="LinkExtensions"/>.</summary>
-    public bool HasExtensions(string name);
+    /// <summary>Whether the stream to that process is open, and the process knows the <see cref="LinkFeatures"/>.</summary>
+    public bool HasFeatures(string name);
 
     /// <summary>Lets the queued messages leave; to be called at the end of a step, so that all of them go into one frame.</summary>
     public void Flush();

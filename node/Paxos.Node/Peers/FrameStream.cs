@@ -13,8 +13,8 @@ internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> cal
     private int isWriting;
     private volatile bool isEnding;
 
-    /// <summary>Whether the receiver has announced the <see cref="Loop.LinkExtensions"/>.</summary>
-    public bool HasExtensions { get; init; }
+    /// <summary>Whether the receiver has announced the <see cref="Loop.LinkFeatures"/>.</summary>
+    public bool HasFeatures { get; init; }
 
     /// <summary>Whether nothing waits and nothing is being written.</summary>
     public bool IsIdle => queue.IsEmpty && Volatile.Read(ref isWriting) == 0;

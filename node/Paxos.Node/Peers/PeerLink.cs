@@ -64,8 +64,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
     /// <summary>Whether nothing waits and nothing is being written.</summary>
     public bool IsIdle => open?.IsIdle ?? Queue.IsEmpty;
 
-    /// <summary>Whether the stream is open, and its receiver knows the <see cref="LinkExtensions"/>.</summary>
-    public bool HasExtensions => open is { HasExtensions: true };
+    /// <summary>Whether the stream is open, and its receiver knows the <see cref="LinkFeatures"/>.</summary>
+    public bool HasFeatures => open is { HasFeatures: true };
 
     /// <summary>Queues a message, or loses it when the queue is full.</summary>
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
@@ -204,7 +204,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     private async Task WriteAsync(Dialled dialled, string address, CancellationToken cancellationToken)
     {
         var headers = await dialled.Call.ResponseHeadersAsync;
-        var stream = open = new FrameStream(dialled.Call, Queue) { HasExtensions = headers.Get(LinkExtensions.Header) is not null };
+        var stream = open = new FrameStream(dialled.Call, Queue) { HasFeatures = headers.Get(LinkFeatures.Header) is not null };
         try
         {
             stream.Flush();

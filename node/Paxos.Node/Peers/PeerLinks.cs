@@ -48,7 +48,7 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
         links.GetOrAdd(envelope.To.Name, name => new Lazy<PeerLink>(() => Open(name))).Value.Send(envelope, encoded);
     }
 
-    public bool HasExtensions(string name) => links.TryGetValue(name, out var link) && link.Value.HasExtensions;
+    public bool HasFeatures(string name) => links.TryGetValue(name, out var link) && link.Value.HasFeatures;
 
     public void Flush()
     {

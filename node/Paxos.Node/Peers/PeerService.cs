@@ -41,7 +41,7 @@ internal sealed partial class PeerService(
         try
         {
             // The sender considers the stream open when it receives these.
-            await context.WriteResponseHeadersAsync(new Metadata { { LinkExtensions.Header, "1" } });
+            await context.WriteResponseHeadersAsync(new Metadata { { LinkFeatures.Header, "1" } });
             CheckToken(context);
             while (await requestStream.MoveNext(ending.Token))
             {

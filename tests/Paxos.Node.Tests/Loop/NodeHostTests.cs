@@ -305,7 +305,7 @@ public sealed class NodeHostTests
             Encoded.Add(encoded);
         }
 
-        public bool HasExtensions(string name) => false;
+        public bool HasFeatures(string name) => false;
 
         public void Flush() => Flushed = Sent.Count;
     }

@@ -89,7 +89,7 @@ public sealed class OneProcessTests : IDisposable
         public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded) =>
             throw new InvalidOperationException($"Nobody else is there, and {envelope.Message} was sent to {envelope.To}.");
 
-        public bool HasExtensions(string name) => false;
+        public bool HasFeatures(string name) => false;
 
         public void Flush()
         {

@@ -6,7 +6,7 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.Peers;
 
-public sealed class LinkExtensionsTests
+public sealed class LinkFeaturesTests
 {
     private static readonly Ballot Leader = Ballot.Zero with { Round = 1 };
 
@@ -40,9 +40,9 @@ public sealed class LinkExtensionsTests
     [InlineData("a1", true, 0)]
     [InlineData("a1", false, 1)]
     [InlineData("learner1", true, 1)]
-    public void Batches_are_omitted_only_for_a_process_that_has_them_and_restores_them(string learner, bool hasExtensions, int expected)
+    public void Batches_are_omitted_only_for_a_process_that_has_them_and_restores_them(string learner, bool hasFeatures, int expected)
     {
-        var peers = new LastSent(hasExtensions);
+        var peers = new LastSent(hasFeatures);
 
         CreateRouter(peers).Deliver([To("a1", Accept), To(learner, Learn)]);
 
@@ -67,14 +67,14 @@ public sealed class LinkExtensionsTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void A_confirmation_is_sent_only_to_a_process_that_can_read_it(bool hasExtensions)
+    public void A_confirmation_is_sent_only_to_a_process_that_can_read_it(bool hasFeatures)
     {
-        var peers = new LastSent(hasExtensions);
+        var peers = new LastSent(hasFeatures);
         var request = new ReadIndexRequest(1) { Confirmation = new Confirmation(Leader, new DiskId(1, 1)) };
 
         CreateRouter(peers).Deliver([To("a1", request)]);
 
-        Assert.Equal(hasExtensions ? request : new ReadIndexRequest(1), peers.Message);
+        Assert.Equal(hasFeatures ? request : new ReadIndexRequest(1), peers.Message);
     }
 
     private static MessageRouter CreateRouter(IPeerSender peers) => new("p1", new Inbox(1, 1), peers, _ => { });
@@ -82,13 +82,13 @@ public sealed class LinkExtensionsTests
     private static Envelope To(string name, Message message) =>
         new(new NodeId("p1", Role.Proposer), new NodeId(name, message is Learn ? Role.Learner : Role.Acceptor), 0, 0, message);
 
-    private sealed class LastSent(bool hasExtensions) : IPeerSender
+    private sealed class LastSent(bool hasFeatures) : IPeerSender
     {
         public Message? Message { get; private set; }
 
         public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded) => Message = MessageCodec.Decode(encoded);
 
-        public bool HasExtensions(string name) => hasExtensions;
+        public bool HasFeatures(string name) => hasFeatures;
 
         public void Flush()
         {

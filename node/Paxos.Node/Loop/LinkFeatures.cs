@@ -7,10 +7,10 @@ namespace Paxos.Node.Loop;
 /// Two forms of messages that older releases do not understand, and that only save work: a <see cref="Learn"/> without the batches of the
 /// <see cref="Accept"/> before it, and a <see cref="ReadIndexRequest"/> with a confirmation. A receiver announces that it knows them.
 /// </summary>
-internal static class LinkExtensions
+internal static class LinkFeatures
 {
     /// <summary>The response header of a stream that announces them.</summary>
-    public const string Header = "paxos-extensions";
+    public const string Header = "paxos-features";
 
     /// <summary>The message at <paramref name="index"/> in the form for its receiver.</summary>
     public static Envelope Adapt(IReadOnlyList<Envelope> envelopes, int index, IPeerSender peers)
@@ -18,9 +18,9 @@ internal static class LinkExtensions
         var envelope = envelopes[index];
         return envelope.Message switch
         {
-            Learn { Batches.Count: > 0 } learn when FollowsItsAccept(envelopes, index, learn) && peers.HasExtensions(envelope.To.Name) =>
+            Learn { Batches.Count: > 0 } learn when FollowsItsAccept(envelopes, index, learn) && peers.HasFeatures(envelope.To.Name) =>
                 envelope with { Message = learn with { Batches = [] } },
-            ReadIndexRequest { Confirmation: not null } request when !peers.HasExtensions(envelope.To.Name) =>
+            ReadIndexRequest { Confirmation: not null } request when !peers.HasFeatures(envelope.To.Name) =>
                 envelope with { Message = request with { Confirmation = null } },
             _ => envelope,
         };
