@@ -15,9 +15,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
 ---
 # Source: paxos-operator/templates/crd.yaml
 # Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 makes it anew.
@@ -6442,9 +6442,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
 rules:
   - apiGroups: [paxos.dev]
     resources: [paxosclusters]
@@ -6500,9 +6500,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
@@ -6524,9 +6524,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [paxos.dev]
@@ -6544,9 +6544,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -6566,9 +6566,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -6587,9 +6587,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -6609,9 +6609,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
 spec:
   selector:
     app.kubernetes.io/name: paxos-operator
@@ -6631,9 +6631,9 @@ metadata:
   labels:
     app.kubernetes.io/name: paxos-operator
     app.kubernetes.io/instance: paxos-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: paxos-operator-0.4.0
+    helm.sh/chart: paxos-operator-0.5.0
 spec:
   replicas: 1
   # The old pod ends before the new one starts: two versions must not manage the same clusters.
@@ -6651,9 +6651,9 @@ spec:
       labels:
         app.kubernetes.io/name: paxos-operator
         app.kubernetes.io/instance: paxos-operator
-        app.kubernetes.io/version: "0.4.0"
+        app.kubernetes.io/version: "0.5.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: paxos-operator-0.4.0
+        helm.sh/chart: paxos-operator-0.5.0
       # The volume has nothing that must be kept, so it does not keep the autoscaler from removing a host.
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
@@ -6670,7 +6670,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: operator
-        image: "paxos-operator:0.4.0"
+        image: "paxos-operator:0.5.0"
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME

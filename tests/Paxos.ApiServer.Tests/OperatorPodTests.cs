@@ -42,7 +42,7 @@ public sealed class OperatorPodTests : IAsyncLifetime
             return;
         }
 
-        Create("0.4.0");
+        Create("0.5.0");
         await EventuallyAsync(() => AreReady(List(BuiltIns.Pod)));
         await EventuallyAsync(() => Endpoints().Count == 2);
         var first = Endpoints()[0]["targetRef"]!;
@@ -68,7 +68,7 @@ public sealed class OperatorPodTests : IAsyncLifetime
             return;
         }
 
-        Create("0.4.0");
+        Create("0.5.0");
 
         await EventuallyAsync(() => AreReady(List(BuiltIns.Pod)));
         await EventuallyAsync(() => Endpoints().Count == 2);

@@ -15,7 +15,7 @@ public sealed class ImageNameTests
     [InlineData("sha256:1111", "sha256:1111", true)]
     [InlineData("paxos-node:0.1.0", $"paxos-node:0.1.0{Digest}", false)]
     [InlineData("paxos-node:0.1.0@sha256:2222", $"paxos-node:0.1.0{Digest}", false)]
-    [InlineData("paxos-node:0.1.0", "paxos-node:0.4.0", false)]
+    [InlineData("paxos-node:0.1.0", "paxos-node:0.5.0", false)]
     [InlineData("localhost:5000/paxos-node:0.1.0", "paxos-node:0.1.0", false)]
     [InlineData("sha256:1111", "paxos-node:0.1.0", false)]
     public void What_runs_is_what_is_wanted_with_or_without_the_digest_that_Docker_adds(string running, string wanted, bool expected) =>

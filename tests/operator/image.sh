@@ -6,7 +6,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
 source tests/Shared/engine.sh
 
-readonly IMAGE=paxos-operator:0.4.0
+readonly IMAGE=paxos-operator:0.5.0
 readonly MEGABYTES_MAX=80
 readonly SERVER=tests/Paxos.ApiServer/bin/Release/net10.0/Paxos.ApiServer
 # Restricted as in the chart. The API server is on the host, so the container uses its network.

@@ -15,7 +15,7 @@ internal sealed class LocalTestbed : Testbed
     // Outside of /tmp, which every pod has for itself.
     private const string Root = "/var/tmp";
 
-    private static readonly NodeVersions Images = new("paxos-node", "0.4.0", "0.4.1", Crashing: "0.4.2-crashing");
+    private static readonly NodeVersions Images = new("paxos-node", "0.5.0", "0.5.1", Crashing: "0.5.2-crashing");
 
     private const string First = "first";
     private const int TailLines = 30;

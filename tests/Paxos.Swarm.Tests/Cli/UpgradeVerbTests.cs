@@ -7,7 +7,7 @@ namespace Paxos.Swarm.Tests.Cli;
 public sealed class UpgradeVerbTests : IDisposable
 {
     private const string Old = "paxos-node:0.1.0";
-    private const string New = "paxos-node:0.4.0";
+    private const string New = "paxos-node:0.5.0";
     private const string NewId = "sha256:222";
 
     private readonly FakeDocker docker = new();
@@ -29,8 +29,8 @@ public sealed class UpgradeVerbTests : IDisposable
         Assert.Equal(["proposer1"], client.Transfers);
         Assert.Contains(
             "service update --detach --quiet --with-registry-auth --no-resolve-image --image sha256:222 --label-add "
-            + $"com.docker.stack.image={New} --label-add paxos.dev/image={New} --label-add paxos.dev/version=0.4.0 --container-label-add "
-            + "paxos.dev/version=0.4.0 --env-add PAXOS_QUOTA_COMPACTION=true --env-add PAXOS_AUTO_COMPACTION_MODE=periodic "
+            + $"com.docker.stack.image={New} --label-add paxos.dev/image={New} --label-add paxos.dev/version=0.5.0 --container-label-add "
+            + "paxos.dev/version=0.5.0 --env-add PAXOS_QUOTA_COMPACTION=true --env-add PAXOS_AUTO_COMPACTION_MODE=periodic "
             + "--env-add PAXOS_AUTO_COMPACTION_RETENTION=1h paxos_acceptor1",
             docker.Calls);
         Assert.Contains("proposer1 leads and transfers its leadership.", outcome.Error, StringComparison.Ordinal);
@@ -139,14 +139,14 @@ public sealed class UpgradeVerbTests : IDisposable
     public async Task An_image_of_a_registry_is_pinned_by_its_digest_and_pulled_where_it_is_missing()
     {
         await using var client = await FakeClientNode.StartAsync();
-        docker.Run(FakeDocker.Documented(client.Port), image: "r:5000/paxos-node:0.5.0@sha256:d3");
-        docker.ChangeImage("client1", "r:5000/paxos-node:0.5.0@sha256:d3", "r:5000/paxos-node:0.4.0");
-        docker.Write("registry", "r:5000/paxos-node:0.5.0 sha256:333 r:5000/paxos-node@sha256:d3\n");
+        docker.Run(FakeDocker.Documented(client.Port), image: "r:5000/paxos-node:0.6.0@sha256:d3");
+        docker.ChangeImage("client1", "r:5000/paxos-node:0.6.0@sha256:d3", "r:5000/paxos-node:0.5.0");
+        docker.Write("registry", "r:5000/paxos-node:0.6.0 sha256:333 r:5000/paxos-node@sha256:d3\n");
 
-        var outcome = await UpgradeAsync("r:5000/paxos-node:0.5.0");
+        var outcome = await UpgradeAsync("r:5000/paxos-node:0.6.0");
 
         Assert.Equal(0, outcome.ExitCode);
-        Assert.Contains(docker.Calls, call => call.Contains(" --image r:5000/paxos-node:0.5.0@sha256:d3 ", StringComparison.Ordinal));
+        Assert.Contains(docker.Calls, call => call.Contains(" --image r:5000/paxos-node:0.6.0@sha256:d3 ", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -71,8 +71,8 @@ internal static class HealthEvaluator
     {
         AlarmKind.StoreFull => "serves reads only: the store is full (alarm NOSPACE); compact old revisions or delete keys, "
             + "then end the alarm with paxosctl alarm disarm",
-        AlarmKind.Corrupt => "does not serve: learners differ (alarm CORRUPT); empty the data folder of the wrong one, "
-            + "then end the alarm with paxosctl alarm disarm",
+        AlarmKind.Corrupt => "does not serve: the alarm CORRUPT stands; if a restored folder is being loaded, let the load end it; "
+            + "otherwise compare the learners with paxosctl endpoint hashkv before you disarm it",
         _ => throw new UnreachableException($"An alarm of kind {alarm}."),
     };
 

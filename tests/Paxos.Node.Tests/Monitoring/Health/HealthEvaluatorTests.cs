@@ -88,8 +88,8 @@ public sealed class HealthEvaluatorTests
     [InlineData(
         "learner1",
         "StoreCorrupt",
-        "does not serve: learners differ (alarm CORRUPT); empty the data folder of the wrong one, then end the alarm with "
-            + "paxosctl alarm disarm")]
+        "does not serve: the alarm CORRUPT stands; if a restored folder is being loaded, let the load end it; "
+            + "otherwise compare the learners with paxosctl endpoint hashkv before you disarm it")]
     [InlineData("proposer1", "TrimBlocked", "serves, and 1 may fail")]
     [InlineData("proposer1", "AWordOfALaterVersion", "serves, and 1 may fail")]
     public void Conditions_that_members_report_count(string names, string condition, string sentence)

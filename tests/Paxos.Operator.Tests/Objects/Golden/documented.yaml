@@ -426,7 +426,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -491,7 +491,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -608,7 +608,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -673,7 +673,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -790,7 +790,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -855,7 +855,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -971,7 +971,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1029,7 +1029,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1148,7 +1148,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: paxos
         paxos.dev/role: learner
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1208,7 +1208,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1338,7 +1338,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: paxos
         paxos.dev/role: client
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1396,7 +1396,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

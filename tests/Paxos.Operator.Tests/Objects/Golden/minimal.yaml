@@ -426,7 +426,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -491,7 +491,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -606,7 +606,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -671,7 +671,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -786,7 +786,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -851,7 +851,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -965,7 +965,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: minimal
         paxos.dev/role: proposer
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1023,7 +1023,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1140,7 +1140,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: minimal
         paxos.dev/role: learner
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1200,7 +1200,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1328,7 +1328,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: minimal
         paxos.dev/role: client
-        paxos.dev/version: "0.4.0"
+        paxos.dev/version: "0.5.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1386,7 +1386,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.4.0"
+        image: "paxos-node:0.5.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
