@@ -89,6 +89,11 @@ listenAddress: 127.0.0.1
 # node.
 # trimCopies:
 
+# How much memory the process may take; the store, requests and answers get shares of it; a lower limit of the
+# container counts instead. Must be a whole number from 128 to 16777216. Default: the container's limit, or the
+# machine's memory.
+# memoryMebibytes:
+
 # How much memory the store may take before an alarm stops writes that enlarge it; 0: no limit; read by the role
 # client. Must be a whole number from 0 to 1048576.
 # quotaMebibytes: 2048

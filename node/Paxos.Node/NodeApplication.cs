@@ -9,6 +9,7 @@ using Paxos.Node.Connections;
 using Paxos.Node.Disk;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
+using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Monitoring.Pages;
@@ -41,7 +42,9 @@ internal static partial class NodeApplication
             return Refuse(mistakes);
         }
 
-        var app = Build(options);
+        var memory = MemoryShares.For(ProcessMemory.FindLimit(options.MemoryBytes), options.Roles);
+        ProcessMemory.LimitHeap(memory.Limit);
+        var app = Build(options, memory);
         await using (app)
         {
             var logger = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(NodeApplication));
@@ -147,13 +150,14 @@ internal static partial class NodeApplication
     }
 
     /// <summary>Puts the application together; nothing runs and no disk is open yet.</summary>
-    private static WebApplication Build(NodeOptions options)
+    private static WebApplication Build(NodeOptions options, MemoryShares memory)
     {
         // The empty builder reads no files and no environment variables: a node has the settings of its own table and no others.
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
         var ring = new LogRing(new LogRingOptions(), TimeProvider.System);
         builder.Logging.AddNodeLogging(options.LogFormat, options.LogLevel, ring);
         builder.Services.AddSingleton(ring);
+        builder.Services.AddSingleton(memory);
         builder.Services.AddSingleton<SignalLifetime>();
         builder.Services.AddSingleton<IHostLifetime>(provider => provider.GetRequiredService<SignalLifetime>());
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = ShutdownTimeout);

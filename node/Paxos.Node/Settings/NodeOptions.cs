@@ -60,6 +60,9 @@ internal sealed record NodeOptions
     /// <summary>Bytes of one file of a journal.</summary>
     public required long JournalSegmentBytes { get; init; }
 
+    /// <summary>Bytes that the process may take; null: as the container or the machine allows.</summary>
+    public long? MemoryBytes { get; init; }
+
     /// <summary>Bytes that the store may take before an alarm stops writes that enlarge it; 0: no limit.</summary>
     public required long QuotaBytes { get; init; }
 

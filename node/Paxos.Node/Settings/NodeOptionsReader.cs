@@ -109,6 +109,7 @@ internal static class NodeOptionsReader
             },
             Gossip = Gossip(settings),
             JournalSegmentBytes = (long)settings.Number(SettingTable.JournalSegment) << 20,
+            MemoryBytes = settings.Has(SettingTable.Memory) ? (long)settings.Number(SettingTable.Memory) << 20 : null,
             QuotaBytes = (long)settings.Number(SettingTable.Quota) << 20,
             CompactsForQuota = settings.Text(SettingTable.QuotaCompaction) == "true",
             RetainedTime = settings.Text(SettingTable.AutoCompactionMode) == SettingTable.Periodic ? RetainedTime(settings) : TimeSpan.Zero,

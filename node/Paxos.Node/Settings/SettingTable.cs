@@ -173,6 +173,17 @@ internal static class SettingTable
         DefaultText = "2, or 1 on a node whose acceptors and peers name no other node",
     };
 
+    public static Setting Memory { get; } = new(
+        "memory-mebibytes",
+        "MiB",
+        null,
+        SettingRule.Number(128, 1 << 24),
+        "How much memory the process may take; the store, requests and answers get shares of it; a lower limit of the container counts "
+            + "instead")
+    {
+        DefaultText = "the container's limit, or the machine's memory",
+    };
+
     public static Setting Quota { get; } = new(
         "quota-mebibytes",
         "MiB",
@@ -276,8 +287,8 @@ internal static class SettingTable
     [
         Name, Role, Acceptors, Peers, Data, ListenAddress, AdvertiseAddress, WebPort, ClientPorts, AdvertiseClientUrls, PeerPort,
         KeepAliveInterval, KeepAliveTimeout, ClusterId, JoinOnly, ReplaceAfter, Heartbeat, ElectionMinimum, ElectionMaximum, JournalSegment,
-        Snapshot, TrimCopies, Quota, QuotaCompaction, AutoCompactionMode, AutoCompactionRetention, WatchProgressNotifyInterval, MaxTxnOps,
-        MaxRequestBytes, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes, GossipSuspicionMultiplier,
+        Snapshot, TrimCopies, Memory, Quota, QuotaCompaction, AutoCompactionMode, AutoCompactionRetention, WatchProgressNotifyInterval,
+        MaxTxnOps, MaxRequestBytes, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes, GossipSuspicionMultiplier,
         .. SecuritySettings.All, LogLevel, LogFormat, Config,
     ];
 

@@ -1,0 +1,48 @@
+using System.Globalization;
+
+namespace Paxos.Node.Memory;
+
+/// <summary>Asks the system for this process's memory, and holds the garbage collector to it.</summary>
+internal static class ProcessMemory
+{
+    private static readonly string[] HeapVariables = ["DOTNET_GCHeapHardLimit", "DOTNET_GCHeapHardLimitPercent"];
+
+    /// <summary>Finds the limit. It is read once: a process keeps its shares for as long as it runs.</summary>
+    /// <param name="setting">Bytes of <c>memory-mebibytes</c>.</param>
+    public static MemoryLimit FindLimit(long? setting)
+    {
+        var available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+        var hasHeapLimit = HeapVariables.Any(name => Environment.GetEnvironmentVariable(name) is not (null or "" or "0"));
+        return MemoryLimit.Choose(setting, ControlGroup.FindMemoryLimit(Read), hasHeapLimit ? available : null, MachineBytes() ?? available);
+    }
+
+    /// <summary>
+    /// Makes the collector work harder near the limit, and throw at it: the kernel would end the process without a word. On a machine
+    /// without a limit the collector follows the free memory by itself.
+    /// </summary>
+    public static void LimitHeap(MemoryLimit limit)
+    {
+        if (limit.Source is MemorySource.Setting or MemorySource.Container)
+        {
+            AppContext.SetData("GCHeapHardLimit", (ulong)limit.HeapBytes);
+            GC.RefreshMemoryLimit();
+        }
+    }
+
+    private static long? MachineBytes() =>
+        Read("/proc/meminfo")?.Split([' ', '\n'], 4, StringSplitOptions.RemoveEmptyEntries) is ["MemTotal:", var kibibytes, ..]
+            ? long.Parse(kibibytes, CultureInfo.InvariantCulture) << 10
+            : null;
+
+    private static string? Read(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? File.ReadAllText(path) : null;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+}
