@@ -1,5 +1,6 @@
 using System.Globalization;
 using Paxos.Bench.Growing;
+using Paxos.Bench.Overload;
 using Paxos.Bench.Systems;
 using Paxos.Cli.Bench;
 
@@ -34,7 +35,8 @@ internal sealed record BenchArguments(
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- [PART …]
-               PART is requests, growth, failover, acceptors, security, memory or stages; all of them unless one is named
+               PART is requests, growth, failover, acceptors, security, memory or stages; all of them unless one is named.
+               Only when named, under memory limits (cgroups): absence, lists, flood; alone they default to --systems etcd,combined
                [--systems etcd,combined,apart,answers]  three etcd members, three nodes with all roles, ten nodes with one, a server
                                                 that only answers (default: these); ratios are to the first. With zookeeper the part
                                                 requests measures three servers of Debian's ZooKeeper, too
@@ -47,14 +49,19 @@ internal sealed record BenchArguments(
                                                 what grows in the part growth (default: all); other curves stay as they are in FOLDER
                [--steps N,N]                    the amounts of a single curve, such as 10000,10000000 for keys
                [--rounds N]                     repetitions, the systems in turns (default: 3; security runs three times as many)
-               [--seconds N]                    how long each run is measured (default: 5; growth and security: 3)
+               [--seconds N]                    how long each run is measured (default: 5; growth, security: 3; lists: 10; flood: 20)
                [--kills N]                      how often each leader is killed (default: 10)
                [--changes N]                    how often the part acceptors replaces, grows, shrinks or moves (default: 24)
+               [--absent-megabytes N]           written in the part absence; three times as much disk is needed (default: 5000)
+               [--list-megabytes N]             what one list returns, 500 keys of 2 KiB for each (default: 200)
+               [--flood-writers N]              (default: 3000)
+               [--limit-mebibytes N]            of each process in lists and flood (default: 5120 and twice a list)
                [--output FOLDER]                for bench.json, bench.svg and growth.svg (default: artifacts/bench)
         """;
 
     /// <summary>The parts.</summary>
-    public static IReadOnlyList<string> All { get; } = ["requests", "growth", "failover", "acceptors", "security", "memory", "stages"];
+    public static IReadOnlyList<string> All { get; } =
+        ["requests", "growth", "failover", "acceptors", "security", "memory", "stages", .. OverloadParts.Names];
 
     /// <summary>The systems.</summary>
     public static IReadOnlyList<string> AllSystems { get; } =
@@ -71,6 +78,9 @@ internal sealed record BenchArguments(
 
     /// <summary>The steps of the only curve; null for each curve's own.</summary>
     public IReadOnlyList<int>? Steps { get; private init; }
+
+    /// <summary>The sizes of the parts under memory limits.</summary>
+    public OverloadOptions Overload { get; private init; } = new();
 
     /// <summary>Reads the command line.</summary>
     /// <exception cref="FormatException">It is wrong.</exception>
@@ -105,13 +115,27 @@ internal sealed record BenchArguments(
                 "--kills" => read with { Kills = Number(word, value, 1_000) },
                 "--changes" => read with { Changes = Number(word, value, 1_000) },
                 "--output" => read with { Output = value },
-                _ => throw new FormatException($"'{word}' is none of {string.Join(", ", All)}, and no option."),
+                _ => read with { Overload = WithSize(read.Overload, word, value) },
             };
         }
 
         read.CheckCombination();
-        return read with { Parts = parts.Count == 0 ? All : [.. All.Where(parts.Contains)] };
+        if (parts.Count > 0 && parts.All(OverloadParts.Names.Contains) && !words.Contains("--systems"))
+        {
+            read = read with { Systems = ["etcd", "combined"] };
+        }
+
+        return read with { Parts = [.. parts.Count == 0 ? All.Except(OverloadParts.Names) : All.Where(parts.Contains)] };
     }
+
+    private static OverloadOptions WithSize(OverloadOptions sizes, string word, string value) => word switch
+    {
+        "--absent-megabytes" => sizes with { AbsentMegabytes = Number(word, value, 1_000_000) },
+        "--list-megabytes" => sizes with { ListMegabytes = Number(word, value, 100_000) },
+        "--flood-writers" => sizes with { FloodWriters = Number(word, value, 30_000) },
+        "--limit-mebibytes" => sizes with { GivenLimitMebibytes = Number(word, value, 1_000_000) },
+        _ => throw new FormatException($"'{word}' is none of {string.Join(", ", All)}, and no option."),
+    };
 
     private void CheckCombination()
     {

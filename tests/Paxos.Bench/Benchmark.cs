@@ -1,6 +1,7 @@
 using Paxos.Bench.Changing;
 using Paxos.Bench.Growing;
 using Paxos.Bench.Output;
+using Paxos.Bench.Overload;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Stages;
 using Paxos.Bench.Systems;
@@ -18,6 +19,7 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
     private const int SecondsOfSecurity = 3;
 
     private readonly ILoadClient client = arguments.Client is { } program ? new GoClient(program) : new BuiltInClient();
+    private readonly OverloadParts overload = new(arguments, progress);
     private readonly Results results = new(
         Machine.Describe(), [.. arguments.Systems, .. arguments.Other is null ? [] : new[] { SystemStart.Other }]);
 
@@ -25,7 +27,8 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
     public async Task RunAsync(TextWriter output)
     {
         // The other parts must work on a machine without etcd.
-        var runsEtcd = arguments.Systems.Contains("etcd") && arguments.Parts.Any(part => part is "requests" or "failover" or "memory");
+        var runsEtcd = arguments.Systems.Contains("etcd")
+            && arguments.Parts.Any(part => part is "requests" or "failover" or "memory" || OverloadParts.Names.Contains(part));
         var etcd = runsEtcd ? $"{await EtcdCluster.ReadVersionAsync(arguments.Etcd)}; " : "";
         var zooKeeper = arguments.Systems.Contains(ZooKeeperCluster.SystemName) ? $"{ZooKeeperCluster.Version} with its C client; " : "";
         results.Versions = $"{etcd}{zooKeeper}client of requests and memory: {client.Name}";
@@ -93,8 +96,12 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
                 }
 
                 break;
-            default:
+            case "stages":
                 results.Stages = StagesAlone.Measure();
+                break;
+            default:
+                await overload.MeasureAsync(part, results.Systems.Except([AnswerOnly.SystemName, ZooKeeperCluster.SystemName]));
+                results.Overload = overload.Results;
                 break;
         }
     }

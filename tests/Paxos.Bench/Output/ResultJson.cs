@@ -32,6 +32,7 @@ internal static class ResultJson
         ["acceptors"] = JsonSerializer.SerializeToNode(results.Acceptors, JsonSerializerOptions.Web),
         ["security"] = JsonSerializer.SerializeToNode(results.Security, JsonSerializerOptions.Web),
         ["memory"] = JsonSerializer.SerializeToNode(results.Memory, JsonSerializerOptions.Web),
+        ["overload"] = JsonSerializer.SerializeToNode(results.Overload, JsonSerializerOptions.Web),
         ["stages"] = new JsonArray([.. results.Stages.Select(stage => new JsonObject
         {
             ["name"] = stage.Name,

@@ -56,6 +56,11 @@ internal static class ResultTable
         {
             output.WriteLine(Text($"{stage.Name} alone: {stage.PerSecond:#,0}/s, {stage.Details}"));
         }
+
+        if (results.Overload is { } overload)
+        {
+            OverloadTables.Write(output, overload);
+        }
     }
 
     private static void Write(TextWriter output, Dictionary<string, MemoryResult> bySystem)
@@ -152,7 +157,7 @@ internal static class ResultTable
         yield return Text($"{sample.ProcessorMicroseconds:0}, {sample.AllocatedKibibytes:0.0}");
     }
 
-    private static void Row(TextWriter output, IEnumerable<string> cells) => output.WriteLine($"| {string.Join(" | ", cells)} |");
+    public static void Row(TextWriter output, IEnumerable<string> cells) => output.WriteLine($"| {string.Join(" | ", cells)} |");
 
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+    public static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -1,5 +1,6 @@
 using Paxos.Bench.Changing;
 using Paxos.Bench.Growing;
+using Paxos.Bench.Overload;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Stages;
 
@@ -31,6 +32,9 @@ internal sealed record Results(string Machine, IReadOnlyList<string> Systems)
 
     /// <summary>By system, what many puts leave behind.</summary>
     public Dictionary<string, MemoryResult> Memory { get; } = [];
+
+    /// <summary>What was measured under memory limits; null if nothing was.</summary>
+    public OverloadResults? Overload { get; set; }
 
     /// <summary>The parts of a request alone.</summary>
     public IReadOnlyList<Stage> Stages { get; set; } = [];

@@ -9,21 +9,24 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Bench.Systems;
 
 /// <summary>Three members of a real etcd, with its own defaults.</summary>
-internal sealed class EtcdCluster : ISystem
+internal sealed class EtcdCluster : IMemberSystem
 {
-    private const int Members = 3;
+    private const int MemberCount = 3;
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly string folder = SystemStart.NewFolder();
-    private readonly int[] clientPorts = [.. Enumerable.Range(0, Members).Select(_ => FreePorts.Take())];
-    private readonly int[] peerPorts = [.. Enumerable.Range(0, Members).Select(_ => FreePorts.Take())];
-    private readonly Process[] processes = new Process[Members];
-    private readonly string program;
+    private readonly int[] clientPorts = [.. Enumerable.Range(0, MemberCount).Select(_ => FreePorts.Take())];
+    private readonly int[] peerPorts = [.. Enumerable.Range(0, MemberCount).Select(_ => FreePorts.Take())];
+    private readonly Process[] processes = new Process[MemberCount];
+    private readonly string[] programs;
+    private readonly string[] flags;
 
-    private EtcdCluster(string program)
+    private EtcdCluster(string[] programs, string[] flags)
     {
-        this.program = program;
+        this.programs = programs;
+        this.flags = flags;
+        Members = [.. Enumerable.Range(0, MemberCount).Select(index => new Member(this, index))];
     }
 
     /// <inheritdoc/>
@@ -35,6 +38,9 @@ internal sealed class EtcdCluster : ISystem
     /// <inheritdoc/>
     public IReadOnlyList<int> ProcessIds => [.. processes.Select(process => process.Id)];
 
+    /// <inheritdoc/>
+    public IReadOnlyList<IMember> Members { get; }
+
     public static async Task<string?> ReadVersionAsync(string? program)
     {
         var start = new ProcessStartInfo(program ?? EtcdPrograms.Server, "--version") { RedirectStandardOutput = true };
@@ -43,16 +49,28 @@ internal sealed class EtcdCluster : ISystem
     }
 
     /// <summary>Starts them, and returns when each answers.</summary>
-    public static async Task<EtcdCluster> StartAsync(string? program)
+    public static Task<EtcdCluster> StartAsync(string? program) => StartAsync(() => program ?? EtcdPrograms.Server);
+
+    /// <summary>The same, with a program for each member and further flags.</summary>
+    public static async Task<EtcdCluster> StartAsync(Func<string> nextProgram, params string[] flags)
     {
-        var cluster = new EtcdCluster(program ?? EtcdPrograms.Server);
-        for (var member = 0; member < Members; member++)
+        var programs = Enumerable.Range(0, MemberCount).Select(_ => nextProgram()).ToArray();
+        var cluster = new EtcdCluster(programs, flags);
+        for (var member = 0; member < MemberCount; member++)
         {
             cluster.Start(member, state: "new");
         }
 
-        await cluster.UntilAllAnswerAsync();
-        return cluster;
+        try
+        {
+            await cluster.UntilAllAnswerAsync();
+            return cluster;
+        }
+        catch (TimeoutException)
+        {
+            await cluster.DisposeAsync();
+            throw;
+        }
     }
 
     /// <inheritdoc/>
@@ -87,18 +105,19 @@ internal sealed class EtcdCluster : ISystem
     {
         var (client, peer) = ($"http://127.0.0.1:{clientPorts[member]}", $"http://127.0.0.1:{peerPorts[member]}");
         processes[member] = Process.Start(new ProcessStartInfo(
-            program,
+            programs[member],
             [
                 "--name", $"member{member}", "--data-dir", Path.Combine(folder, $"member{member}"), "--log-level", "error",
                 "--listen-client-urls", client, "--advertise-client-urls", client,
                 "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster-state", state,
                 "--initial-cluster", string.Join(',', peerPorts.Select((port, other) => $"member{other}=http://127.0.0.1:{port}")),
+                .. flags,
             ]))!;
     }
 
     private async Task<int> FindLeaderAsync()
     {
-        for (var member = 0; member < Members; member++)
+        for (var member = 0; member < MemberCount; member++)
         {
             using var channel = new EndpointChannel(At(clientPorts[member]), Timeout);
             var status = await channel.Etcd.Maintenance.StatusAsync(new StatusRequest());
@@ -142,5 +161,26 @@ internal sealed class EtcdCluster : ISystem
         {
             return false;
         }
+    }
+
+    private sealed class Member(EtcdCluster cluster, int index) : IMember
+    {
+        public string Name => $"member{index}";
+
+        public bool Votes => true;
+
+        public bool Stores => true;
+
+        public int? ProcessId => cluster.processes[index] is { HasExited: false } process ? process.Id : null;
+
+        public void Start() => cluster.Start(index, state: "existing");
+
+        public Task KillAsync()
+        {
+            cluster.processes[index].Kill();
+            return cluster.processes[index].WaitForExitAsync();
+        }
+
+        public Task<bool> IsReadyAsync() => AnswersAsync(cluster.clientPorts[index]);
     }
 }

@@ -8,7 +8,7 @@ using Paxos.Processes;
 namespace Paxos.Bench.Systems;
 
 /// <summary>Our nodes, by the programs that <c>./run.sh</c> starts.</summary>
-internal sealed class PaxosCluster : ISystem
+internal sealed class PaxosCluster : IMemberSystem
 {
     private const string Loopback = "127.0.0.1";
     private const string AllRoles = "proposer,acceptor,learner,client";
@@ -18,9 +18,13 @@ internal sealed class PaxosCluster : ISystem
         Name = name;
         Cluster = cluster;
         Settings = new ClientSettings(Cluster.Tls?.As(TlsFolder.RootUser));
+        Members = [.. cluster.Nodes.Select(node => new Member(cluster, node))];
     }
 
     public ProcessCluster Cluster { get; }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<IMember> Members { get; }
 
     /// <summary>How the load connects, and as whom.</summary>
     public ClientSettings Settings { get; set; }
@@ -43,13 +47,21 @@ internal sealed class PaxosCluster : ISystem
     /// <summary>Three processes that each hold all four roles.</summary>
     /// <param name="name">What the tables call it.</param>
     /// <param name="program">The program <c>paxos-node</c>.</param>
-    public static async Task<PaxosCluster> StartCombinedAsync(string name, string program, bool hasTls = false)
+    public static Task<PaxosCluster> StartCombinedAsync(string name, string program, bool hasTls = false)
     {
-        var nodes = Enumerable.Range(1, 3).Select(number => new NodePlace(
-            new LocalNode($"node{number}", AllRoles, FreePorts.Take(), FreePorts.Take(), FreePorts.Take(), HasDisk: true),
-            Loopback,
-            program));
-        return await StartAsync(name, new ProcessCluster(SystemStart.NewFolder(), [.. nodes], hasTls));
+        NodePlace[] places = [.. PlaceCombined().Select(node => new NodePlace(node, Loopback, program))];
+        return StartAsync(name, new ProcessCluster(SystemStart.NewFolder(), places, hasTls));
+    }
+
+    public static IReadOnlyList<LocalNode> PlaceCombined() => [.. Enumerable.Range(1, 3).Select(number =>
+        new LocalNode($"node{number}", AllRoles, FreePorts.Take(), FreePorts.Take(), FreePorts.Take(), HasDisk: true))];
+
+    /// <summary>Any layout, with a program for each node.</summary>
+    public static Task<PaxosCluster> StartAsync(
+        string name, IReadOnlyList<LocalNode> nodes, Func<LocalNode, string> programOf, params IReadOnlyList<string> settings)
+    {
+        NodePlace[] places = [.. nodes.Select(node => new NodePlace(node, Loopback, programOf(node)))];
+        return StartAsync(name, new ProcessCluster(SystemStart.NewFolder(), places, settings));
     }
 
     /// <summary>Processes with one role each.</summary>
@@ -79,8 +91,39 @@ internal sealed class PaxosCluster : ISystem
 
     private static async Task<PaxosCluster> StartAsync(string name, ProcessCluster cluster)
     {
-        cluster.StartMissing();
-        await cluster.UntilReadyAsync();
-        return new PaxosCluster(name, cluster);
+        try
+        {
+            cluster.StartMissing();
+            await cluster.UntilReadyAsync();
+            return new PaxosCluster(name, cluster);
+        }
+        catch (TimeoutException)
+        {
+            await cluster.DisposeAsync();
+            throw;
+        }
+    }
+
+    private sealed class Member(ProcessCluster cluster, ClusterNode node) : IMember
+    {
+        public string Name => node.Name;
+
+        public bool Votes => cluster.Of("acceptor").Contains(node);
+
+        public bool Stores => cluster.Of("learner").Contains(node);
+
+        public int? ProcessId => node.IsRunning ? node.ProcessId : null;
+
+        public void Start() => node.Start();
+
+        public Task KillAsync() => node.IsRunning ? node.KillAsync() : Task.CompletedTask;
+
+        public async Task<bool> IsReadyAsync()
+        {
+            var others = Stores ? await Task.WhenAll(cluster.Of("learner").Except([node]).Select(other => other.LookAsync())) : [];
+            return await node.ObstacleAsync() is null
+                && await node.LookAsync() is { } own
+                && others.All(other => other is null || other.AppliedTo <= own.AppliedTo);
+        }
     }
 }
