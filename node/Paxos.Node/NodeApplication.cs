@@ -42,9 +42,10 @@ internal static partial class NodeApplication
             return Refuse(mistakes);
         }
 
-        var memory = MemoryShares.For(ProcessMemory.FindLimit(options.MemoryBytes), options.Roles);
-        ProcessMemory.LimitHeap(memory.Limit);
-        var app = Build(options, memory);
+        options = options with { MemoryLimit = ProcessMemory.FindLimit(options.MemoryBytes) };
+        ProcessMemory.LimitHeap(options.MemoryLimit);
+        OutOfMemoryExit.Install(options.Memory);
+        var app = Build(options);
         await using (app)
         {
             var logger = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(NodeApplication));
@@ -102,6 +103,7 @@ internal static partial class NodeApplication
             LogSetting(logger, warning);
         }
 
+        LogMemory(logger, options.MemoryLimit);
         var runtime = app.Services.GetRequiredService<NodeRuntime>();
         UseRouting(app, options);
         MapEndpoints(app, options);
@@ -150,14 +152,14 @@ internal static partial class NodeApplication
     }
 
     /// <summary>Puts the application together; nothing runs and no disk is open yet.</summary>
-    private static WebApplication Build(NodeOptions options, MemoryShares memory)
+    private static WebApplication Build(NodeOptions options)
     {
         // The empty builder reads no files and no environment variables: a node has the settings of its own table and no others.
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
         var ring = new LogRing(new LogRingOptions(), TimeProvider.System);
         builder.Logging.AddNodeLogging(options.LogFormat, options.LogLevel, ring);
         builder.Services.AddSingleton(ring);
-        builder.Services.AddSingleton(memory);
+        builder.Services.AddSingleton(options.Memory);
         builder.Services.AddSingleton<SignalLifetime>();
         builder.Services.AddSingleton<IHostLifetime>(provider => provider.GetRequiredService<SignalLifetime>());
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = ShutdownTimeout);
@@ -250,6 +252,9 @@ internal static partial class NodeApplication
 
     [LoggerMessage(3201, LogLevel.Critical, "The data folder cannot be used and the node does not start: {Reason}")]
     private static partial void LogFolder(ILogger logger, string reason);
+
+    [LoggerMessage(3219, LogLevel.Information, "The memory limit is {Limit}.")]
+    private static partial void LogMemory(ILogger logger, MemoryLimit limit);
 
     [LoggerMessage(3210, LogLevel.Warning, "{Warning}")]
     private static partial void LogSetting(ILogger logger, string warning);

@@ -32,7 +32,7 @@ internal sealed record RoleFacts(
     IReadOnlyList<AlarmKind> Alarms)
 {
     /// <summary>Reads the roles; only the owner of the event loop may call it.</summary>
-    public static RoleFacts FromRoles(IReadOnlyList<HostedRole> roles)
+    public static RoleFacts FromRoles(IReadOnlyList<HostedRole> roles, long storeRoomBytes)
     {
         var nodes = roles.Select(hosted => hosted.Role).ToList();
         var proposer = nodes.OfType<Proposer>().FirstOrDefault();
@@ -64,16 +64,18 @@ internal sealed record RoleFacts(
             reasons.Count == 0 ? NodeCondition.Ready : reasons[0].Condition,
             reasons.Count == 0 ? LeaderNotice(proposer) : reasons[0].Reason,
             [.. reasons.Select(reason => new ReportedCondition(reason.Condition.ToString(), reason.Detail)),
-                .. Notices(proposer, alarms)],
+                .. Notices(proposer, alarms, isBeyondRoom: learner?.Store.Bytes > storeRoomBytes)],
             alarms);
     }
 
     // Conditions that keep no role of this process from its work, but that the other nodes should know.
-    private static IEnumerable<ReportedCondition> Notices(Proposer? proposer, IReadOnlyList<AlarmKind> alarms)
+    private static IEnumerable<ReportedCondition> Notices(Proposer? proposer, IReadOnlyList<AlarmKind> alarms, bool isBeyondRoom)
     {
         foreach (var alarm in alarms)
         {
-            yield return new ReportedCondition(alarm == AlarmKind.StoreFull ? ReportedCondition.StoreFull : ReportedCondition.StoreCorrupt);
+            yield return alarm == AlarmKind.StoreFull
+                ? new ReportedCondition(ReportedCondition.StoreFull, isBeyondRoom ? ReportedCondition.ForMemory : "")
+                : new ReportedCondition(ReportedCondition.StoreCorrupt);
         }
 
         if (proposer is { TrimWaitsFor.Length: > 0 })

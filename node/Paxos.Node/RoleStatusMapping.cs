@@ -24,7 +24,7 @@ internal static class RoleStatusMapping
         ChangesAcceptors = proposer.Acceptors?.Phase is > ChangePhase.Recovering and < ChangePhase.Complete,
     };
 
-    public static AcceptorStatus ToStatus(Acceptor acceptor, RoleDisk? disk)
+    public static AcceptorStatus ToStatus(Acceptor acceptor, RoleDisk? disk, TimeSpan? diskFullIn)
     {
         var statistics = disk?.Statistics ?? new JournalStatistics();
         return new AcceptorStatus
@@ -42,6 +42,7 @@ internal static class RoleStatusMapping
             FsyncUnderWayMs = statistics.SyncUnderWay.TotalMilliseconds,
             FaultySlots = acceptor.FaultyCount,
             SpaceState = acceptor.HasSpace ? "Ok" : "NoSpace",
+            DiskFullInSeconds = (long?)diskFullIn?.TotalSeconds,
         };
     }
 

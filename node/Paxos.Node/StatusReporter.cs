@@ -1,5 +1,6 @@
 using Paxos.Node.ClientApi;
 using Paxos.Node.Loop;
+using Paxos.Node.Memory;
 using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Events;
@@ -38,7 +39,11 @@ internal sealed class StatusReporter : INodeStatusSource
     private readonly SecurityReporter security;
     private readonly TimeProvider timeProvider;
     private readonly ProgressHistory progress = new();
+    private readonly MemoryShares memory;
+    private readonly JournalGrowth journalGrowth = new();
     private readonly DateTimeOffset startedAt;
+    private FreeSpace? freeSpace;
+    private TimeSpan? diskFullIn;
     private ClusterHealth lastHealth = ClusterHealth.Starting;
     private ClusterHealth loggedHealth = ClusterHealth.Starting;
     private long requestedAt = long.MinValue;
@@ -63,6 +68,7 @@ internal sealed class StatusReporter : INodeStatusSource
         TimeProvider timeProvider)
     {
         this.options = options;
+        memory = options.Memory;
         this.roles = roles;
         this.membership = membership;
         this.addresses = addresses;
@@ -122,6 +128,7 @@ internal sealed class StatusReporter : INodeStatusSource
         {
             publishedAt = now;
             progress.Add(now.Milliseconds, current.ChosenSlot);
+            diskFullIn = ForecastDisk(now);
             PublishByGossip(current);
             LogClusterHealth(current.Service);
         }
@@ -141,13 +148,13 @@ internal sealed class StatusReporter : INodeStatusSource
 
     private void PublishByGossip(NodeStatus status)
     {
-        var facts = RoleFacts.FromRoles(roles);
+        var facts = RoleFacts.FromRoles(roles, memory.StoreBytes);
         membership.SetHints(new MemberHints(
             facts.Configuration?.ClusterId ?? 0,
             facts.Configuration?.Epoch ?? 0,
             facts.Ballot,
             facts.Progress,
-            ReportedCondition.Format(CombineConditions(facts, status.Condition)),
+            FormatConditions(facts, status.Condition),
             facts.Leader));
         foreach (var member in status.Members)
         {
@@ -156,6 +163,36 @@ internal sealed class StatusReporter : INodeStatusSource
                 addresses.Update(member.Name, member.PeerAddress, AddressSource.Gossip);
             }
         }
+    }
+
+    private TimeSpan? ForecastDisk(Instant now)
+    {
+        if (current.Acceptor is not { } acceptor || options.Data is not { } data)
+        {
+            return null;
+        }
+
+        journalGrowth.Add(now.Milliseconds, acceptor.JournalBytes);
+        var isBlocked = membership.Members.Any(
+            member => ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, ReportedCondition.TrimBlocked) is not null);
+        freeSpace = isBlocked ? freeSpace ?? new FreeSpace(data) : null;
+        return freeSpace?.Poll() is { } free ? journalGrowth.FindTimeLeft(now.Milliseconds, free) : null;
+    }
+
+    private string FormatConditions(RoleFacts facts, NodeCondition condition)
+    {
+        var figures = new List<ReportedCondition>();
+        if (memory.StoreBytes > 0)
+        {
+            figures.Add(new StoreRoom(options.Name, memory.StoreBytes, memory.Limit.Source).ToCondition());
+        }
+
+        if (diskFullIn is { } left)
+        {
+            figures.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
+        }
+
+        return ReportedCondition.Format(CombineConditions(facts, condition), figures);
     }
 
     // A condition of the whole process comes before those of its roles.
@@ -167,7 +204,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private ClusterFacts CreateClusterFacts(RoleFacts facts, NodeCondition condition, IReadOnlyList<Member> members)
     {
         // Gossip's entry for this node is up to a second old.
-        var own = ReportedCondition.Format(CombineConditions(facts, condition));
+        var own = FormatConditions(facts, condition);
         return new ClusterFacts(
             options.Name,
             [.. members.Select(member => member.Name == options.Name
@@ -185,7 +222,7 @@ internal sealed class StatusReporter : INodeStatusSource
 
     private NodeStatus CreateStatus()
     {
-        var facts = RoleFacts.FromRoles(roles);
+        var facts = RoleFacts.FromRoles(roles, memory.StoreBytes);
         var (condition, reason) = ConditionOf(facts);
         var now = timeProvider.GetUtcNow();
         var members = membership.Members;
@@ -196,12 +233,15 @@ internal sealed class StatusReporter : INodeStatusSource
         var cluster = CreateClusterFacts(facts, condition, members);
         var service = HealthEvaluator.Evaluate(cluster);
         requests.Health = service;
+        var room = StoreRoom.FindLeast(cluster.Members);
         return new NodeStatus
         {
             Name = options.Name,
             MemberName = options.MemberName,
             ClientUrls = options.AdvertiseClientUrls,
             QuotaBytes = options.QuotaBytes,
+            StoreRoom = room,
+            Warnings = client is not null && new StoreLimit(options.QuotaBytes, room).Warning is { } warning ? [warning] : [],
             Roles = [.. options.Roles.Select(NodeOptions.NameOf)],
             Version = ProgramVersion.Text,
             ClusterId = $"{facts.Configuration?.ClusterId ?? 0:x16}",
@@ -221,9 +261,10 @@ internal sealed class StatusReporter : INodeStatusSource
             ReportedAt = now,
             UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,
             ResidentBytes = Environment.WorkingSet,
+            Memory = MemoryStatus.Read(memory),
             Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
             Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
-            Acceptor = Find<Acceptor>() is { } acceptor ? RoleStatusMapping.ToStatus((Acceptor)acceptor.Role, acceptor.Disk) : null,
+            Acceptor = Find<Acceptor>() is { } it ? RoleStatusMapping.ToStatus((Acceptor)it.Role, it.Disk, diskFullIn) : null,
             Learner = RoleStatusMapping.ToStatus(Find<Learner>()?.Role as Learner),
             Client = RoleStatusMapping.ToStatus(client, requests),
         };

@@ -22,10 +22,14 @@ internal static partial class StandardError
     /// <summary>Writes the text, or as much of it as the reader takes in time.</summary>
     public static void Write(string text) => Write(Descriptor, text);
 
-    internal static void Write(int descriptor, string text)
+    /// <summary>The same without allocating.</summary>
+    public static void Write(ReadOnlySpan<byte> text) => Write(Descriptor, text);
+
+    internal static void Write(int descriptor, string text) => Write(descriptor, Encoding.UTF8.GetBytes(text));
+
+    private static void Write(int descriptor, ReadOnlySpan<byte> rest)
     {
         var start = Stopwatch.GetTimestamp();
-        var rest = Encoding.UTF8.GetBytes(text).AsSpan();
         while (rest.Length > 0)
         {
             var left = Timeout - Stopwatch.GetElapsedTime(start);

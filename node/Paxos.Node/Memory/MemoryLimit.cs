@@ -15,7 +15,9 @@ internal sealed record MemoryLimit(long Bytes, MemorySource Source)
     public long HeapBytes => Source == MemorySource.HeapLimit ? Bytes : Math.Max(Bytes / 2, Bytes - ProgramBytes - (Bytes / 16));
 
     /// <summary>What raises the limit, as the object of "raise".</summary>
-    public string Origin => Source switch
+    public string Origin => NameOf(Source);
+
+    public static string NameOf(MemorySource source) => source switch
     {
         MemorySource.Setting => "memory-mebibytes",
         MemorySource.Container => "the container's memory limit",
@@ -23,7 +25,7 @@ internal sealed record MemoryLimit(long Bytes, MemorySource Source)
         _ => "the machine's memory",
     };
 
-    /// <summary>The tightest of the limits that there are; a setting above the container's limit would only get the process killed.</summary>
+    /// <summary>The tightest of the limits that there are: a setting above the container's would get the process killed.</summary>
     /// <param name="setting">Bytes of <c>memory-mebibytes</c>.</param>
     /// <param name="container">Bytes that the process's control group may take.</param>
     /// <param name="heap">Bytes that the runtime's own variable gives the heap.</param>
@@ -44,7 +46,7 @@ internal sealed record MemoryLimit(long Bytes, MemorySource Source)
     public override string ToString() => $"{Bytes >> 20} MiB ({Origin})";
 }
 
-/// <summary>Where a <see cref="MemoryLimit"/> comes from. The numbers travel between nodes.</summary>
+/// <summary>Where a <see cref="MemoryLimit"/> comes from. The names travel between nodes.</summary>
 internal enum MemorySource
 {
     Machine = 0,

@@ -13,7 +13,8 @@ internal static class ProcessMemory
     {
         var available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
         var hasHeapLimit = HeapVariables.Any(name => Environment.GetEnvironmentVariable(name) is not (null or "" or "0"));
-        return MemoryLimit.Choose(setting, ControlGroup.FindMemoryLimit(Read), hasHeapLimit ? available : null, MachineBytes() ?? available);
+        var container = ControlGroup.FindMemoryLimit(Read);
+        return MemoryLimit.Choose(setting, container, hasHeapLimit ? available : null, MachineBytes() ?? available);
     }
 
     /// <summary>

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.IO.Hashing;
 using System.Text;
 using System.Text.Json.Serialization;
+using Paxos.Node.Memory;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Store;
 
@@ -81,6 +82,9 @@ internal sealed record NodeStatus
     /// <summary>The quota of the store in this node's settings; 0: none.</summary>
     public long QuotaBytes { get; init; }
 
+    /// <summary>The least room that a learner's memory has for the store; null while none reports it.</summary>
+    public StoreRoom? StoreRoom { get; init; }
+
     /// <summary>The process's roles, as in its settings: <c>proposer</c>, <c>acceptor</c>, <c>learner</c>, <c>client</c>.</summary>
     public required IReadOnlyList<string> Roles { get; init; }
 
@@ -135,7 +139,7 @@ internal sealed record NodeStatus
     /// <summary>Whether the page asks for neither a password nor a certificate.</summary>
     public bool PageIsOpen { get; init; }
 
-    /// <summary>Sentences about certificates and passwords that a person should act on. They do not make a node unready.</summary>
+    /// <summary>Sentences about certificates, passwords and space that a person should act on. They make no node unready.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
     /// <summary>When the process started, UTC.</summary>
@@ -149,6 +153,8 @@ internal sealed record NodeStatus
 
     /// <summary>Bytes of memory that the process occupies.</summary>
     public required long ResidentBytes { get; init; }
+
+    public MemoryStatus? Memory { get; init; }
 
     /// <summary>All members that gossip knows, this node among them, by name.</summary>
     public required IReadOnlyList<ClusterMember> Members { get; init; }

@@ -74,6 +74,9 @@ internal sealed record AcceptorStatus
 
     /// <summary>Ok, or NoSpace while it cannot vote because its disk is full.</summary>
     public required string SpaceState { get; init; }
+
+    /// <summary>Seconds until its disk is full at the present rate; null unless trimming is blocked and the journal grows.</summary>
+    public long? DiskFullInSeconds { get; init; }
 }
 
 /// <summary>A learner's part of the status.</summary>

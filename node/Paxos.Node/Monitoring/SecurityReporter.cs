@@ -7,6 +7,9 @@ namespace Paxos.Node.Monitoring;
 /// <summary>The part of the node's status that says how well it is protected. May be used from any thread.</summary>
 internal sealed class SecurityReporter(NodeOptions options, NodeCertificates certificates, OpenConnections connections, KnownAccess access)
 {
+    private const string Plaintext =
+        "Users are on over plaintext: passwords and tokens can be read on the way. Use TLS on client and peer ports.";
+
     public NodeStatus AddTo(NodeStatus status)
     {
         string[] faults = [.. certificates.Files.Select(files => files.FindWarning()).OfType<string>()];
@@ -15,8 +18,8 @@ internal sealed class SecurityReporter(NodeOptions options, NodeCertificates cer
             UsersEnabled = access.IsEnabled,
             PageIsOpen = !options.Tls.GuardsPage,
             Warnings = access.IsEnabled && options.TakesPlaintext
-                ? [.. faults, "Users are on over plaintext: passwords and tokens can be read on the way. Use TLS on client and peer ports."]
-                : faults,
+                ? [.. faults, Plaintext, .. status.Warnings]
+                : [.. faults, .. status.Warnings],
             Tls = !options.Tls.HasCertificates ? null : new TlsStatus
             {
                 AllowPlain = [.. options.Tls.AllowPlain.Select(NodeListener.NameOf)],

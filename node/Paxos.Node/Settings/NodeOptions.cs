@@ -1,3 +1,4 @@
+using Paxos.Node.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 
@@ -62,6 +63,12 @@ internal sealed record NodeOptions
 
     /// <summary>Bytes that the process may take; null: as the container or the machine allows.</summary>
     public long? MemoryBytes { get; init; }
+
+    /// <summary>The limit that the start has found, from that setting and the system; none until then.</summary>
+    public MemoryLimit MemoryLimit { get; init; } = new(1L << 44, MemorySource.Machine);
+
+    /// <summary>How the roles divide it.</summary>
+    public MemoryShares Memory => MemoryShares.For(MemoryLimit, Roles);
 
     /// <summary>Bytes that the store may take before an alarm stops writes that enlarge it; 0: no limit.</summary>
     public required long QuotaBytes { get; init; }

@@ -194,4 +194,7 @@ public sealed record ChangesOperation(ReadOnlyMemory<byte> Key, ReadOnlyMemory<b
 public sealed record HashOperation(long Revision) : Operation;
 
 /// <summary>Reads the store's size, revisions and alarms.</summary>
-public sealed record FiguresOperation : Operation;
+/// <param name="OmitsHistory">
+/// Whether the size is what would remain if all history were compacted. Only for reads: learners before 0.5.0 reject it as malformed.
+/// </param>
+public sealed record FiguresOperation(bool OmitsHistory = false) : Operation;

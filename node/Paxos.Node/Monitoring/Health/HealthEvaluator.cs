@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Node.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Store;
@@ -62,8 +63,8 @@ internal static class HealthEvaluator
 
         return acceptors.Spare < 0 ? ReadsOnly(readers, $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors "
                 + $"can write, {acceptors.Needed} needed; {Remedy.Describe(acceptors.Missing, -acceptors.Spare)}")
-            : facts.HasAlarm(AlarmKind.StoreFull) ? ReadsOnly(roles, SentenceOf(AlarmKind.StoreFull))
-            : Up(roles, isAlone: facts.Members.Count == 1);
+            : facts.HasAlarm(AlarmKind.StoreFull) ? ReadsOnly(roles, SentenceOf(AlarmKind.StoreFull) + ExplainFullMemory(facts))
+            : WithFillingDisk(Up(roles, isAlone: facts.Members.Count == 1), facts);
     }
 
     /// <summary>What an alarm of the store means for the cluster, and how to end it.</summary>
@@ -75,6 +76,18 @@ internal static class HealthEvaluator
             + "otherwise compare the learners with paxosctl endpoint hashkv before you disarm it",
         _ => throw new UnreachableException($"An alarm of kind {alarm}."),
     };
+
+    private static string ExplainFullMemory(ClusterFacts facts) => FormatRemedy(StoreRoom.FindLeast(
+        facts.Members.Where(member => ReportedCondition.Find(member, ReportedCondition.StoreFull) == ReportedCondition.ForMemory))
+        ?.Describe() ?? "");
+
+    private static ClusterHealth WithFillingDisk(ClusterHealth health, ClusterFacts facts) => facts.Members
+        .Where(ClusterFacts.IsRunning)
+        .Select(member => ReportedCondition.Find(member, ReportedCondition.DiskFullIn) is { } time ? $"{member.Name} in {time}" : null)
+        .OfType<string>()
+        .ToList() is [_, ..] disks
+            ? health with { Sentence = $"{health.Sentence}; trimming is blocked, and disks fill up: {string.Join(", ", disks)}" }
+            : health;
 
     private static ClusterHealth Down(string reason) => new(ClusterHealthState.DoesNotServe, 0, $"does not serve: {reason}");
 

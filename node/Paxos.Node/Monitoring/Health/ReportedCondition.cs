@@ -22,6 +22,17 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// <summary>A learner works, but its store refuses everything: alarm CORRUPT.</summary>
     public const string StoreCorrupt = "StoreCorrupt";
 
+    /// <summary>A figure: how large a store the memory of a learner holds.</summary>
+    public const string Room = "Room";
+
+    /// <summary>A figure: when an acceptor's disk is full, while trimming is blocked.</summary>
+    public const string DiskFullIn = "DiskFullIn";
+
+    /// <summary>The detail of <see cref="StoreFull"/> on a learner whose room, and not the quota, is used up.</summary>
+    public const string ForMemory = "memory";
+
+    // Nodes of every version show the first name as the member's state, so this one stands before figures alone.
+    private const string Alive = nameof(MemberState.Alive);
     private const string Separator = ", ";
     private static readonly int[] RoundingSteps = [1, 2, 5, 10, 20, 30, 50, 100, 1_000];
 
@@ -49,6 +60,23 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
         ? []
         : [.. text.Split(Separator, StringSplitOptions.RemoveEmptyEntries).Select(part => part.Split(' ', 2))
             .Select(parts => new ReportedCondition(parts[0], parts.Length > 1 ? parts[1] : ""))];
+
+    /// <summary>The detail of a condition that a member reports; null if it does not.</summary>
+    public static string? Find(Member member, string name) =>
+        Parse(member.Hints.Condition).Where(condition => condition.Name == name).Select(condition => condition.Detail).FirstOrDefault();
+
+    /// <summary>The conditions, followed by figures that say nothing against the member.</summary>
+    public static string Format(IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> figures)
+    {
+        if (figures.Count == 0)
+        {
+            return Format(conditions);
+        }
+
+        var tail = Separator + string.Join(Separator, figures);
+        var head = conditions.Count == 0 ? Alive : Format(conditions);
+        return (head.Length + tail.Length <= GossipLimits.ConditionMax ? head : conditions[0].Name) + tail;
+    }
 
     /// <summary>The conditions as text; only the first name if the whole is too long for gossip.</summary>
     public static string Format(IReadOnlyList<ReportedCondition> conditions)

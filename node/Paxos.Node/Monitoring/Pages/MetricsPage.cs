@@ -1,4 +1,5 @@
 using Paxos.Node.Logging;
+using Paxos.Node.Memory;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Protocol.Store;
 
@@ -20,6 +21,7 @@ internal static class MetricsPage
         WriteClient(text, status.Client);
         WriteTls(text, status.Tls);
         WriteTelemetry(text, logs, events);
+        WriteMemory(text, status);
         WriteProcess(text, status);
         return text.ToString();
     }
@@ -103,6 +105,11 @@ internal static class MetricsPage
         text.Gauge("paxos_acceptor_no_space", "1 while it cannot vote for want of disk.", Flag(acceptor.SpaceState != "Ok"));
         text.Gauge("paxos_acceptor_faulty_slots", "Damaged slots not yet repaired.", acceptor.FaultySlots);
         text.Gauge("paxos_acceptor_journal_bytes", "Bytes of the journal on disk.", acceptor.JournalBytes);
+        if (acceptor.DiskFullInSeconds is { } left)
+        {
+            text.Gauge("paxos_acceptor_disk_full_in_seconds", "While trimming is blocked: when its disk is full at this rate.", left);
+        }
+
         text.Counter("paxos_acceptor_journal_groups_total", "Groups written, one fsync each.", acceptor.JournalGroups);
         text.Gauge("paxos_acceptor_fsync_last_seconds", "How long the newest fsync took.", Seconds(acceptor.FsyncLastMs));
         text.Gauge(
@@ -194,6 +201,30 @@ internal static class MetricsPage
         }
 
         text.Gauge("paxos_log_streams", "Live readers of the log.", logs.SubscriptionCount);
+    }
+
+    private static void WriteMemory(PrometheusText text, NodeStatus status)
+    {
+        if (status.Memory is not { } memory)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_memory_limit_bytes", "Memory that the process may take; the label says what sets it.")
+            .Sample(memory.LimitBytes, ("source", memory.Source.ToString()));
+        text.Gauge("paxos_memory_heap_limit_bytes", "The part of it for the collected heap.", memory.HeapLimitBytes);
+        text.Gauge("paxos_memory_heap_bytes", "What the heap held after the last collection.", memory.HeapBytes);
+        if (status.Learner is not null)
+        {
+            text.Gauge("paxos_learner_store_room_bytes", "How large a store its memory holds.", memory.StoreRoomBytes);
+        }
+
+        if (status.Client is not null)
+        {
+            var limit = new StoreLimit(status.QuotaBytes, status.StoreRoom);
+            text.Gauge("paxos_store_limit_bytes", "The size beyond which writes are refused, or 0; the label says what sets it.")
+                .Sample(limit.Bytes, ("source", limit.IsMemory ? "Memory" : "Quota"));
+        }
     }
 
     private static void WriteProcess(PrometheusText text, NodeStatus status)

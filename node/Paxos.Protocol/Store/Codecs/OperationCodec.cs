@@ -42,7 +42,7 @@ public static class OperationCodec
         LeasesOperation => writer.Byte(15),
         AlarmOperation it => writer.Byte(16).Fixed64(it.MemberId).Byte((byte)it.Kind).Boolean(it.IsRaised),
         HashOperation it => writer.Byte(18).SignedVarint(it.Revision),
-        FiguresOperation => writer.Byte(19),
+        FiguresOperation it => writer.Byte(it.OmitsHistory ? (byte)26 : (byte)19),
         AdvanceOperation it => writer.Byte(20).SignedVarint(it.Revision),
         LoadBackupOperation { Access: { } access } it => EncodeBackup(it, writer.Byte(25))
             .AccessState(access.State).List(access.Roles, AccessFields.UserRole).List(access.Users, AccessFields.User),
@@ -105,7 +105,8 @@ public static class OperationCodec
             {
                 Access = new(reader.AccessState(), reader.List(AccessFields.UserRole), reader.List(AccessFields.User)),
             },
-            _ => throw new EncodingException($"An operation's kind must be 1 to 25. It is {kind}."),
+            26 => new FiguresOperation(OmitsHistory: true),
+            _ => throw new EncodingException($"An operation's kind must be 1 to 26. It is {kind}."),
         };
     }
 

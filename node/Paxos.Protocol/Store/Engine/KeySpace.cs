@@ -38,6 +38,9 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>The approximate memory of all versions, in bytes.</summary>
     public long Bytes { get; private set; }
 
+    /// <summary>The part of <see cref="Bytes"/> that no compaction frees: the present keys with their newest versions.</summary>
+    public long LiveBytes { get; private set; }
+
     /// <summary>The progress of the sweep after the last compaction; null when it is complete.</summary>
     public SweepPosition? Sweep { get; private set; }
 
@@ -57,6 +60,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     {
         count += history is null ? 1 : 0;
         Bytes += BytesOf(version) + (history is null ? BytesOf(key) : 0);
+        LiveBytes += LiveBytesOf(key, version) - (history is { } before ? LiveBytesOf(key, before.Newest) : 0);
         return KeyHistory.Append(arena, history, key, version);
     }
 
@@ -165,6 +169,9 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     private static long BytesOf(ReadOnlyMemory<byte> key) => key.Length + KeyOverheadBytes;
 
     private static long BytesOf(KeyVersion version) => version.Value.Length + VersionOverheadBytes;
+
+    private static long LiveBytesOf(ReadOnlyMemory<byte> key, in KeyVersion version) =>
+        version.IsTombstone ? 0 : BytesOf(key) + BytesOf(version);
 
     private int BeginChange()
     {

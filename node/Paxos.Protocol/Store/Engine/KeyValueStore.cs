@@ -118,6 +118,7 @@ public sealed class KeyValueStore
             ChangesOperation changes => ReadChanges(changes),
             AccessOperation change => RunAccess(change),
             HashOperation hash => Current().Hash(hash.Revision),
+            FiguresOperation { OmitsHistory: true } => ReadFigures() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes },
             FiguresOperation => ReadFigures(),
             _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
         };

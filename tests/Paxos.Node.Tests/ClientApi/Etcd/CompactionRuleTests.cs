@@ -53,15 +53,15 @@ public sealed class CompactionRuleTests
     }
 
     [Fact]
-    public void The_leading_node_counts_revisions_once_a_minute_and_keeps_the_configured_number()
+    public void The_leading_node_counts_revisions_every_five_minutes_and_keeps_the_configured_number()
     {
         var rule = new RetentionRule(TimeSpan.Zero, revisions: 100);
 
         Assert.Null(rule.FindRevisionToCompact(TimeSpan.Zero, Figures(revision: 101, compacted: 0), () => true));
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(59), Figures(revision: 500, compacted: 0), () => true));
-        Assert.Equal(400, rule.FindRevisionToCompact(TimeSpan.FromSeconds(60), Figures(revision: 500, compacted: 0), () => true));
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(120), Figures(revision: 500, compacted: 400), () => true));
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(180), Figures(revision: 900, compacted: 400), () => false));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(299), Figures(revision: 500, compacted: 0), () => true));
+        Assert.Equal(400, rule.FindRevisionToCompact(TimeSpan.FromSeconds(300), Figures(revision: 500, compacted: 0), () => true));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(600), Figures(revision: 500, compacted: 400), () => true));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(900), Figures(revision: 900, compacted: 400), () => false));
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -30,6 +31,28 @@ public sealed class StoreCompactorTests
         var old = await Assert.ThrowsAsync<RpcException>(async () => await port.Kv.RangeAsync(
             new RangeRequest { Key = Large.Key, Revision = 2 }));
         Assert.Equal("etcdserver: mvcc: required revision has been compacted", old.Status.Detail);
+    }
+
+    [Fact]
+    public async Task Keys_that_fill_most_of_the_quota_do_not_cost_the_history()
+    {
+        await using var port = await EtcdPort.StartAsync(quotaMebibytes: 1);
+        port.Reports.Current = port.Reports.Current with { Leader = "client1" };
+        await port.Kv.PutAsync(new PutRequest { Key = Large.Key, Value = ByteString.CopyFrom(new byte[950_000]) });
+        var checks = 0;
+        port.Role.Instead = (_, operation) =>
+        {
+            Interlocked.Add(ref checks, operation is FiguresOperation { OmitsHistory: false } ? 1 : 0);
+            return null;
+        };
+
+        await EtcdPort.UntilAsync(async () =>
+        {
+            await port.PutAsync("small", "1");
+            return Volatile.Read(ref checks) >= 3;
+        });
+
+        Assert.Equal(0, port.Role.CompactRevision);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
@@ -37,6 +38,7 @@ internal static class StatusSamples
         ReportedAt = Start.AddHours(5),
         UptimeMilliseconds = 5 * 3_600_000,
         ResidentBytes = 93_400_000,
+        Memory = new MemoryStatus(1L << 30, MemorySource.Container, 912 << 20, 41_000_000, 350 << 20),
         Members = Members,
         Proposer = new ProposerStatus
         {
@@ -58,6 +60,7 @@ internal static class StatusSamples
             ChosenTo = 1_234_567,
             TrimmedTo = 1_190_000,
             JournalBytes = 134_217_728,
+            DiskFullInSeconds = 7_200,
             JournalGroups = 88_412,
             FsyncLastMs = 1.24,
             FsyncMaxMs = 48.5,

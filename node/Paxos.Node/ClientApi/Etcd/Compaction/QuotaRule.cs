@@ -28,14 +28,20 @@ internal sealed class QuotaRule(long quota)
     private TimeSpan checkedAt;
     private long checkedBytes;
 
+    /// <summary>Bytes that the store may take; 0: unlimited. It follows the learners' memory.</summary>
+    public long Quota { get; set; } = quota;
+
     /// <summary>Whether there is a quota.</summary>
-    public bool IsEnabled => quota > 0;
+    public bool IsEnabled => Quota > 0;
 
     /// <summary>Whether the store is larger than the quota.</summary>
-    public bool IsExceeded(long bytes) => IsEnabled && bytes > quota;
+    public bool IsExceeded(long bytes) => IsEnabled && bytes > Quota;
 
     /// <summary>Whether the store is so near the quota that history should be compacted.</summary>
     public bool IsNear(long bytes) => IsEnabled && bytes > Threshold(6);
+
+    /// <summary>Whether it depends on the size of the present keys if history is compacted.</summary>
+    public bool NeedsMinimum(long bytes) => IsEnabled && bytes > Quota / 4 * 3;
 
     /// <summary>The revision to compact now; null for none.</summary>
     /// <param name="now">The time since any fixed moment.</param>
@@ -67,9 +73,9 @@ internal sealed class QuotaRule(long quota)
             return IntervalMax;
         }
 
-        var next = elapsed * (Math.Max(0, quota - bytes) / 4.0 / growth);
+        var next = elapsed * (Math.Max(0, Quota - bytes) / 4.0 / growth);
         return next > IntervalMax ? IntervalMax : next < IntervalMin ? IntervalMin : next;
     }
 
-    private long Threshold(int eighths) => minimumBytes + (Math.Max(0, quota - minimumBytes) / 8 * eighths);
+    private long Threshold(int eighths) => minimumBytes + (Math.Max(0, Quota - minimumBytes) / 8 * eighths);
 }

@@ -8,8 +8,8 @@ namespace Paxos.Node.ClientApi.Etcd.Compaction;
 /// <param name="revisions">How many revisions are kept; 0: no limit.</param>
 internal sealed class RetentionRule(TimeSpan time, int revisions)
 {
-    /// <summary>How often revisions are counted.</summary>
-    public static readonly TimeSpan CountInterval = TimeSpan.FromMinutes(1);
+    /// <summary>How often revisions are counted, as in etcd.</summary>
+    public static readonly TimeSpan CountInterval = TimeSpan.FromMinutes(5);
 
     private readonly RevisionTimes times = new(time);
     private TimeSpan nextCheck;

@@ -1,5 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.Loop;
+using Paxos.Node.Memory;
+using Paxos.Node.Monitoring;
 using Paxos.Node.Settings;
 using Paxos.Node.Users;
 using Paxos.Protocol;
@@ -10,13 +12,15 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 
 /// <summary>
-/// Compacts the store's history: what the settings no longer keep, and what would make the store exceed its quota. When that does not help,
-/// it raises the alarm NOSPACE; then the store refuses everything that makes it larger, until a person ends the alarm. Every client node
-/// checks the store, and the leading one compacts it.
+/// Compacts the store's history: what the settings no longer keep, and what would make the store exceed its quota or a learner's memory.
+/// When that does not help, it raises the alarm NOSPACE; then the store refuses everything that makes it larger, until a person ends the
+/// alarm. Every client node checks the store, and the leading one compacts it.
 /// </summary>
 internal sealed partial class StoreCompactor(
     EtcdStore store,
     ClientRequests requests,
+    StoreSpace space,
+    INodeStatusSource status,
     NodeOptions options,
     NodeFailure failure,
     TimeProvider timeProvider,
@@ -30,9 +34,15 @@ internal sealed partial class StoreCompactor(
     // A store under constant writes is compacted every few seconds.
     private static readonly TimeSpan ReportInterval = TimeSpan.FromMinutes(1);
 
+    // Writes that wait for others to end must not cause checks without a pause.
+    private static readonly TimeSpan DemandIntervalMin = TimeSpan.FromMilliseconds(5);
+
     private readonly long start = timeProvider.GetTimestamp();
     private readonly RetentionRule retention = new(options.RetainedTime, options.RetainedRevisions);
     private readonly QuotaRule quota = new(options.QuotaBytes);
+    private StoreLimit limit = new(options.QuotaBytes, Room: null);
+    private int clientNodes = 1;
+    private bool hasLimit;
     private long checkedTotal;
     private TimeSpan nextReport;
 
@@ -40,7 +50,7 @@ internal sealed partial class StoreCompactor(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!options.Roles.Contains(Role.Client) || !(quota.IsEnabled || retention.IsEnabled))
+        if (!options.Roles.Contains(Role.Client))
         {
             return;
         }
@@ -50,7 +60,9 @@ internal sealed partial class StoreCompactor(
             var delay = QuotaRule.IntervalMax;
             while (true)
             {
-                await Task.Delay(delay, timeProvider, stoppingToken);
+                await Task.Delay(DemandIntervalMin, timeProvider, stoppingToken);
+                await Task.WhenAny(space.Demand, Task.Delay(delay, timeProvider, stoppingToken));
+                stoppingToken.ThrowIfCancellationRequested();
                 delay = await CheckAsync(stoppingToken);
             }
         }
@@ -69,25 +81,32 @@ internal sealed partial class StoreCompactor(
     /// <returns>The time until the next check.</returns>
     private async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        // Without requests this node has not made the store larger.
-        if (requests.Total == checkedTotal && !retention.IsDue(Now))
+        // Without requests this node has not made the store larger. At the start it still looks for the learners' room, to warn early.
+        var isIdle = requests.Total == checkedTotal && !space.Demand.IsCompleted;
+        if (isIdle && hasLimit && !retention.IsDue(Now))
         {
             return QuotaRule.IntervalMax;
         }
 
+        ReadLimit();
+        var ended = space.Ended;
+        FiguresResult? figures = null;
         try
         {
-            var figures = await ReadFiguresAsync(cancellationToken);
+            if (!retention.IsDue(Now) && (isIdle || !quota.IsEnabled))
+            {
+                return QuotaRule.IntervalMax;
+            }
+
+            figures = await ReadFiguresAsync(cancellationToken);
             if (retention.FindRevisionToCompact(Now, figures, IsLeading) is { } old)
             {
                 await CompactAsync(old, cancellationToken);
                 LogRetention(old);
-            }
-            else if (quota.IsEnabled)
-            {
-                figures = await KeepBelowQuotaAsync(figures, cancellationToken);
+                figures = await SweepAsync(cancellationToken);
             }
 
+            figures = await KeepBelowQuotaAsync(figures, cancellationToken);
             return quota.DelayUntilNextCheck(Now, figures.Bytes);
         }
         catch (RpcException)
@@ -98,11 +117,32 @@ internal sealed partial class StoreCompactor(
         finally
         {
             checkedTotal = requests.Total;
+            space.Renew(ended, figures?.Bytes, limit, clientNodes);
         }
+    }
+
+    private void ReadLimit()
+    {
+        var current = status.Current;
+        var found = new StoreLimit(options.QuotaBytes, current.StoreRoom);
+        if (found.Bytes != limit.Bytes && found.Warning is { } warning)
+        {
+            LogLimit(warning);
+        }
+
+        (limit, quota.Quota) = (found, found.Bytes);
+        hasLimit = found.Room is not null || Now > ClientRequests.StartTime;
+        clientNodes = Math.Max(1, current.Members.Count(member => member.Roles.Contains("client") && member.AwayMilliseconds == 0));
     }
 
     private async Task<FiguresResult> KeepBelowQuotaAsync(FiguresResult figures, CancellationToken cancellationToken)
     {
+        // A learner before 0.5.0 does not tell it. Then it is only known after all history was compacted.
+        if (options.CompactsForQuota && quota.NeedsMinimum(figures.Bytes) && await ReadLiveFiguresAsync(cancellationToken) is { } live)
+        {
+            quota.SetMinimum(live.Bytes);
+        }
+
         for (var round = 0; options.CompactsForQuota && round < RoundsMax; round++)
         {
             if (quota.FindRevisionToCompact(Now, figures, IsLeading) is not { } target)
@@ -129,7 +169,7 @@ internal sealed partial class StoreCompactor(
         {
             var alarm = new AlarmOperation(store.Cluster.Self, AlarmKind.StoreFull, IsRaised: true);
             await store.RunAsync<AlarmResult>(Credentials.Node, alarm, RequestKind.Write, cancellationToken);
-            LogAlarm(figures.Bytes >> 10, options.QuotaBytes >> 10);
+            LogAlarm(figures.Bytes >> 10, limit.Describe());
         }
 
         return figures;
@@ -140,7 +180,7 @@ internal sealed partial class StoreCompactor(
         if (Now >= nextReport)
         {
             nextReport = Now + ReportInterval;
-            LogQuotaCompaction(revision, bytes >> 10, options.QuotaBytes >> 10);
+            LogQuotaCompaction(revision, bytes >> 10, limit.Bytes >> 10);
         }
     }
 
@@ -152,6 +192,13 @@ internal sealed partial class StoreCompactor(
 
     private Task<FiguresResult> ReadFiguresAsync(CancellationToken cancellationToken) =>
         store.RunAsync<FiguresResult>(Credentials.Node, new FiguresOperation(), RequestKind.SerializableRead, cancellationToken);
+
+    private async Task<FiguresResult?> ReadLiveFiguresAsync(CancellationToken cancellationToken) => await store.TryRunAsync(
+        Credentials.Node,
+        new FiguresOperation(OmitsHistory: true),
+        RequestKind.SerializableRead,
+        StoreGateway.DeadlineMaximum,
+        cancellationToken) as FiguresResult;
 
     private Task<CompactedResult> CompactAsync(long revision, CancellationToken cancellationToken) =>
         store.RunAsync<CompactedResult>(Credentials.Node, new CompactOperation(revision), RequestKind.Write, cancellationToken);
@@ -187,7 +234,10 @@ internal sealed partial class StoreCompactor(
     [LoggerMessage(
         2303,
         LogLevel.Warning,
-        "The store takes {Kibibytes} KiB, more than its quota of {QuotaKibibytes}: what makes it larger is refused. Delete keys or compact "
-            + "old revisions, or raise quota-mebibytes; then end the alarm with 'paxosctl alarm disarm'.")]
-    private partial void LogAlarm(long kibibytes, long quotaKibibytes);
+        "The store takes {Kibibytes} KiB, and what makes it larger is refused: {Limit}. Or delete keys and compact old revisions. Then end "
+            + "the alarm with 'paxosctl alarm disarm'.")]
+    private partial void LogAlarm(long kibibytes, string limit);
+
+    [LoggerMessage(2304, LogLevel.Warning, "{Warning}")]
+    private partial void LogLimit(string warning);
 }

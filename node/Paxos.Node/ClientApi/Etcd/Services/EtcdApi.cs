@@ -33,6 +33,7 @@ internal static class EtcdApi
             provider.GetRequiredService<TimeProvider>(),
             options.WatchProgressNotifyInterval));
         services.AddSingleton<SlowCallLog>();
+        services.AddSingleton<StoreSpace>();
         services.AddHostedService<StoreCompactor>();
         services.AddSingleton<EtcdStore>();
         services.AddSingleton<FullRangeReader>();

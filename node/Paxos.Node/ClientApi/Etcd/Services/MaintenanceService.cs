@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
@@ -30,7 +31,7 @@ internal sealed class MaintenanceService(
             // etcdctl divides by this value.
             DbSize = Math.Max(1, figures.Bytes),
             DbSizeInUse = Math.Max(1, figures.Bytes),
-            DbSizeQuota = options.QuotaBytes,
+            DbSizeQuota = new StoreLimit(options.QuotaBytes, current.StoreRoom).Bytes,
             Leader = cluster.Leader,
             RaftTerm = cluster.Term,
             RaftIndex = current.ChosenSlot,

@@ -77,7 +77,7 @@ function renderHead(status) {
     { term: 'version', value: status.version },
     { term: 'TLS', value: tlsState(status) },
     { term: 'up', value: duration(status.uptimeMilliseconds) },
-    { term: 'memory', value: bytes(status.residentBytes) },
+    { term: 'memory', value: `${bytes(status.residentBytes)}${status.memory ? ` of ${bytes(status.memory.limitBytes)}` : ''}` },
   ]);
   const notice = byId('reason');
   notice.hidden = status.ready && !status.reason;
@@ -152,6 +152,7 @@ const sections = {
   acceptor: ['Acceptor', ({ acceptor }) => acceptor && [
     { term: 'Disk', value: acceptor.diskState, tone: diskTones[acceptor.diskState] },
     { term: 'Space', value: acceptor.spaceState, tone: acceptor.spaceState === 'Ok' ? undefined : 'bad' },
+    { term: 'Disk full in', value: acceptor.diskFullInSeconds == null ? '–' : duration(acceptor.diskFullInSeconds * 1000) },
     { term: 'Votes held', value: count(acceptor.votes) },
     { term: 'Chosen to', value: count(acceptor.chosenTo) },
     { term: 'Trimmed to', value: acceptor.trimmedTo === 0 ? '–' : count(acceptor.trimmedTo) },
@@ -164,14 +165,14 @@ const sections = {
     { term: 'Promised ballot', value: acceptor.promisedBallot, wide: true },
     { term: 'Disk id', value: acceptor.diskId || '–', wide: true },
   ]],
-  learner: ['Learner', ({ learner }) => learner && [
+  learner: ['Learner', ({ learner, memory }) => learner && [
     { term: 'Applied to', value: count(learner.appliedTo) },
     { term: 'Chosen to', value: count(learner.chosenTo) },
     { term: 'Revision', value: count(learner.revision) },
     { term: 'Compacted to', value: learner.compactRevision === 0 ? '–' : count(learner.compactRevision) },
     { term: 'Keys', value: count(learner.keys) },
     { term: 'Sessions', value: count(learner.sessions) },
-    { term: 'Store', value: bytes(learner.storeBytes) },
+    { term: 'Store', value: `${bytes(learner.storeBytes)}${memory ? `, room for ${bytes(memory.storeRoomBytes)}` : ''}` },
     { term: 'Snapshot to', value: learner.snapshotSlot === 0 ? '–' : count(learner.snapshotSlot) },
     { term: 'Snapshot', value: bytes(learner.snapshotBytes) },
     { term: 'Snapshots', value: learner.snapshotState, tone: learner.snapshotState === 'Failed' ? 'bad' : undefined },

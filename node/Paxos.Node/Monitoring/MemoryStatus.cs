@@ -1,0 +1,19 @@
+using Paxos.Node.Memory;
+
+namespace Paxos.Node.Monitoring;
+
+/// <summary>The process's memory, as a part of the status.</summary>
+/// <param name="LimitBytes">What the process may take.</param>
+/// <param name="Source">Where that limit comes from.</param>
+/// <param name="HeapLimitBytes">The part of it for the collected heap.</param>
+/// <param name="HeapBytes">What the heap held after the last collection.</param>
+/// <param name="StoreRoomBytes">How large a store this process's learner holds; 0 without one.</param>
+internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long HeapLimitBytes, long HeapBytes, long StoreRoomBytes)
+{
+    public static MemoryStatus Read(MemoryShares shares)
+    {
+        var collection = GC.GetGCMemoryInfo();
+        var held = collection.HeapSizeBytes - collection.FragmentedBytes;
+        return new MemoryStatus(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, held, shares.StoreBytes);
+    }
+}
