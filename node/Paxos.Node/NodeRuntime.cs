@@ -1,6 +1,7 @@
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.Connections;
+using Paxos.Node.Disk.Threads;
 using Paxos.Node.Loop;
 using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
@@ -97,6 +98,7 @@ internal sealed partial class NodeRuntime : IDisposable
         var router = new MessageRouter(options.Name, inbox, links, requests.Complete) { OnAcceptorsResponse = acceptors.Complete };
         membership = factory.Membership;
         roles = factory.Create(router, failure.EndForDisk);
+        ReadJournals(router);
         ReturnFreeMemory();
         requests.OnDisksRead();
         reporter = new StatusReporter(
@@ -148,12 +150,25 @@ internal sealed partial class NodeRuntime : IDisposable
 
     public void Dispose() => stopping.Dispose();
 
-    // The journals were read whole, with what a snapshot covers, and an idle node would never collect that. Nobody waits for the node yet.
+    // Reading the journals has left much garbage, and an idle node would never collect that. Nobody waits for the node yet.
     private static void ReturnFreeMemory()
     {
         if (GC.GetTotalMemory(forceFullCollection: false) > SmallHeapBytes)
         {
             GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        }
+    }
+
+    private void ReadJournals(MessageRouter router)
+    {
+        foreach (var (role, _, disk) in roles)
+        {
+            JournalReplay.Run(role, disk?.JournalRecords ?? []);
+            if (role is Acceptor && disk is not null)
+            {
+                disk.Votes = new VoteReaderThread(disk.Files, disk.Index, read => router.PostFromDisk(role.Id, read), failure.EndForDisk);
+                router.OnJournalRead = disk.Votes.Enqueue;
+            }
         }
     }
 

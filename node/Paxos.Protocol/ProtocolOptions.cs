@@ -91,8 +91,29 @@ public sealed record ProtocolOptions
     /// </summary>
     public int ChunkBytesMax { get; init; } = 1 << 20;
 
+    /// <summary>
+    /// The maximum size of the chosen votes that an acceptor keeps in memory; older ones are read from its journal. 16 MiB: a learner that
+    /// has missed a few messages is answered without the disk.
+    /// </summary>
+    public long VoteTailBytesMax { get; init; } = 16 << 20;
+
+    /// <summary>
+    /// The maximum number of results that an acceptor keeps of reads of its journal. Each has the votes for one request of a learner,
+    /// <see cref="FetchResponsesMax"/> times <see cref="ChunkBytesMax"/>. 3: one for each learner that catches up at the same time.
+    /// </summary>
+    public int VotePagesMax { get; init; } = 3;
+
+    /// <summary>An acceptor keeps such a result for this time. Default 5,000: a learner has asked all its sources by then.</summary>
+    public int VotePageMilliseconds { get; init; } = 5_000;
+
+    /// <summary>The maximum number of messages that wait at an acceptor for its journal. More are dropped and repeated. 1,024.</summary>
+    public int VoteWaitersMax { get; init; } = 1_024;
+
     /// <summary>The maximum number of slots above the applied ones that a learner keeps; it fetches what it had to drop. 1,024.</summary>
     public int LearnWindowSlotsMax { get; init; } = 1_024;
+
+    /// <summary>The maximum size of their batches, not counting the last. 32 MiB: three times the most that is in flight.</summary>
+    public long LearnWindowBytesMax { get; init; } = 32 << 20;
 
     /// <summary>The maximum number of chosen batches that a learner keeps in memory for other learners. 16,384.</summary>
     public int LogSlotsMax { get; init; } = 16_384;

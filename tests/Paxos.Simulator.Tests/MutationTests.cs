@@ -7,7 +7,7 @@ namespace Paxos.Simulator.Tests;
 public sealed partial class MutationTests
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "Paxos.Simulator", "PlantedBugs");
-    private static readonly string ListFile = Path.Combine(Folder, "Planted.cs");
+    private static readonly string ListFile = Path.Combine(Folder, "PlantedBug.cs");
 
     [Fact]
     public void A_planted_bug_is_caught_and_reported_on_one_line()

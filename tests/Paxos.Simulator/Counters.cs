@@ -190,6 +190,12 @@ internal sealed class Counters
     /// <summary>Damaged slots that have a good value again.</summary>
     public long Repairs { get; set; }
 
+    /// <summary>Reads of votes that had left an acceptor's memory.</summary>
+    public long JournalReads { get; set; }
+
+    /// <summary>Those that found damage.</summary>
+    public long DamagedReads { get; set; }
+
     /// <summary>Changes of the acceptors that were decided.</summary>
     public long AcceptorChanges { get; set; }
 

@@ -18,6 +18,7 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
     private const int SegmentBytesLeast = 64 * 1024;
 
     private SimulatedJournal? journal;
+    private SimulatedVoteReader? reader;
     private BlockDisk? kept;
     private (BlockDisk Blocks, DiskId Disk, DiskState? State)? spare;
     private ulong toldGroup;
@@ -78,10 +79,12 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
             SegmentBytes = world.SegmentBytes,
             GroupBytesMax = (int)world.SegmentBytes / 2,
             PrepareStepBytes = SegmentBytesLeast / 2,
+            ExtentBytes = SegmentBytesLeast / 2,
             SyncEachGroup = !isLazy,
             NextRandom = world.Random.NextBits,
         };
         var recovered = RoleStorage.Open(Blocks, new DataFolderOwner(role.Name, $"{role.Role}"), options);
+        recovered = recovered with { Records = [.. recovered.Records, .. recovered.JournalRecords] };
         IReadOnlyList<DurableRecord> identity = [.. recovered.Records.OfType<IdentityRecord>()];
         Quarantine = recovered.QuarantineReason;
         if (recovered.Storage is not { } storage)
@@ -107,6 +110,7 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
 
         world.Counters.TornTails += recovered.TornBytes > 0 ? 1 : 0;
         journal = new SimulatedJournal(this, world, storage);
+        reader = new SimulatedVoteReader(this, world, storage.Journal.Index);
         if (isLazy || Blocks.IsClean)
         {
             ReportDurable([.. recovered.Records.Where(record => record is not (FaultyRecord or NewestGroupRecord))]);
@@ -118,6 +122,9 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
     /// <summary>Takes a step's records and the messages that wait for them; of a disk that is not trusted nothing leaves.</summary>
     public void Append(IReadOnlyList<DurableRecord> records, IReadOnlyList<Envelope> afterDurable) =>
         journal?.Append(records, afterDurable);
+
+    /// <summary>Reads votes; the acceptor is told the result later.</summary>
+    public void Read(JournalReadRequest request) => reader!.Read(request);
 
     /// <summary>The process dies, and the power with it or not.</summary>
     public void Crash(bool isPowerLost)
@@ -194,7 +201,8 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
         world.Note(TraceKind.Sync, role, default, [], records);
     }
 
-    private void RequireDamage(string found)
+    /// <summary>Its role has found damage, which faults must have done.</summary>
+    public void RequireDamage(string found)
     {
         if (!IsDamaged)
         {

@@ -1,4 +1,5 @@
 using Paxos.Protocol;
+using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 
 namespace Paxos.Simulator;
@@ -52,6 +53,10 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
         {
             world.Note(TraceKind.Event, Id, default, [], fact);
             world.Checkers.Reported(Id, fact);
+            if (fact is VotesDamaged)
+            {
+                disk!.RequireDamage($"{fact}");
+            }
         }
 
         foreach (var envelope in effects.AtOnce)

@@ -54,6 +54,9 @@ internal sealed class World
     /// <summary>Called when an acceptor is about to trim its journal, before the first write of it.</summary>
     public event Action<SimulatedProcess>? Trimming;
 
+    /// <summary>Called when an acceptor is about to read votes from its journal.</summary>
+    public event Action<SimulatedProcess>? ReadingJournal;
+
     /// <summary>Virtual time.</summary>
     public Agenda Agenda { get; } = new();
 
@@ -131,6 +134,10 @@ internal sealed class World
             {
                 Replied?.Invoke(envelope.From.Name, reply);
             }
+            else if (envelope.Message is JournalReadRequest request)
+            {
+                byName[envelope.From.Name].DiskOf(Role.Acceptor).Read(request);
+            }
             else if (envelope.Message is not AcceptorsResponse)
             {
                 byName[envelope.From.Name].Snapshots.Take(envelope.Message);
@@ -176,6 +183,9 @@ internal sealed class World
 
     /// <summary>An acceptor's journal is about to be trimmed.</summary>
     public void Trims(NodeId acceptor) => Trimming?.Invoke(byName[acceptor.Name]);
+
+    /// <summary>An acceptor's journal is about to be read.</summary>
+    public void ReadsJournal(SimulatedProcess process) => ReadingJournal?.Invoke(process);
 
     /// <summary>A disk failed: its process ends, as in production.</summary>
     public void DiskFailed(string name, Exception failure)

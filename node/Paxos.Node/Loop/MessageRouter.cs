@@ -15,6 +15,9 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
     /// <summary>Takes the learner's requests about its snapshot files.</summary>
     public Action<Message>? OnSnapshotWork { get; set; }
 
+    /// <summary>Takes the acceptor's requests for votes that are only in its journal.</summary>
+    public Action<JournalReadRequest>? OnJournalRead { get; set; }
+
     /// <summary>Takes the proposer's responses about the acceptors.</summary>
     public Action<AcceptorsResponse>? OnAcceptorsResponse { get; init; }
 
@@ -51,7 +54,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
         }
     }
 
-    /// <summary>Brings a role the result of its request about snapshot files; called on the thread that writes them.</summary>
+    /// <summary>Brings a role the result of its request about its files; called on the thread that reads or writes them.</summary>
     public void PostFromDisk(NodeId role, Message message) => inbox.PostFromDisk(role, message);
 
     /// <summary>Lets the messages to other processes leave that were delivered before.</summary>
@@ -78,6 +81,9 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
                 break;
             case AcceptorsResponse response when OnAcceptorsResponse is not null:
                 OnAcceptorsResponse(response);
+                break;
+            case JournalReadRequest request when OnJournalRead is not null:
+                OnJournalRead(request);
                 break;
             case BeginSnapshotFile or WriteSnapshotChunk or SealSnapshotFile or DropSnapshotFile or ReadSnapshotChunk
                 when OnSnapshotWork is not null:

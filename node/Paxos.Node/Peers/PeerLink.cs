@@ -40,7 +40,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     {
         this.name = name;
         this.context = context;
-        Queue = new FrameQueue(context.Self);
+        Queue = new FrameQueue(context.Self, context.Budget);
         meter = context.Meters.ForPeer(name);
         logger = context.Logger;
         running = Task.Run(() => RunAsync(stopping.Token));

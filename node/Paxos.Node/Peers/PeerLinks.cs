@@ -23,7 +23,11 @@ internal sealed record LinkContext(
     TimeProvider TimeProvider,
     NodeMeters Meters,
     LogThrottle Throttle,
-    ILogger<PeerLink> Logger);
+    ILogger<PeerLink> Logger)
+{
+    /// <summary>Bounds the sum of their queues.</summary>
+    public LinkBudget Budget { get; init; } = new();
+}
 
 /// <summary>The links to all other processes, each opened with the first message to its process.</summary>
 internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDisposable

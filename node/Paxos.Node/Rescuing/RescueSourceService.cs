@@ -13,22 +13,28 @@ namespace Paxos.Node.Rescuing;
 /// <summary>Tells a rescue what this process's disks hold, although no quorum is left to confirm them.</summary>
 internal sealed class RescueSourceService(RoleReader reader) : RescueSource.RescueSourceBase
 {
-    public override Task<InspectResponse> Inspect(InspectRequest request, ServerCallContext context) =>
-        reader.ReadAsync(roles => Inspect([.. roles], new Slot(request.VotesFrom)), context.CancellationToken);
-
-    private static InspectResponse Inspect(BaseNode[] roles, Slot votesFrom)
+    public override async Task<InspectResponse> Inspect(InspectRequest request, ServerCallContext context)
     {
+        var votesFrom = new Slot(request.VotesFrom);
+        var (response, votes) = await reader.ReadAsync(roles => Inspect([.. roles], votesFrom), context.CancellationToken);
+        if (votes is not null)
+        {
+            response.Votes = Encode(await votes.WaitAsync(context.CancellationToken) ?? throw new RpcException(
+                new Status(StatusCode.ResourceExhausted, "Too many requests wait for this acceptor's journal. Try again.")));
+        }
+
+        return response;
+    }
+
+    private static (InspectResponse Response, Task<VotesResponse?>? Votes) Inspect(BaseNode[] roles, Slot votesFrom)
+    {
+        Task<VotesResponse?>? votes = null;
         var response = new InspectResponse();
         if (roles.OfType<Acceptor>().FirstOrDefault() is { Disk: { QuarantineReason: "", Identity: { } disk } } acceptor)
         {
             response.Acceptor = Encode(new IdentityResponse(0, disk.State, disk.Disk, disk.Configuration, disk.Previous));
             (response.HighestVote, response.ChosenSlot) = (acceptor.HighestVote.Number, acceptor.ChosenTo.Number);
-            if (votesFrom != Slot.None)
-            {
-                var votes = acceptor.ReadVotes(votesFrom);
-                var covers = new SlotRange(votesFrom, votes is [.., var last] ? last.Slot : votesFrom);
-                response.Votes = Encode(new VotesResponse(0, disk.Disk, acceptor.TrimmedTo, covers, votes, [], IsLast: true));
-            }
+            votes = votesFrom == Slot.None ? null : ReadVotesAsync(acceptor, disk.Disk, votesFrom);
         }
 
         if (roles.OfType<Learner>().FirstOrDefault() is { DivergedReason: "", Configurations: { } known } learner
@@ -39,7 +45,19 @@ internal sealed class RescueSourceService(RoleReader reader) : RescueSource.Resc
             response.ChosenSlot = Math.Max(response.ChosenSlot, Slot.Max(learner.KnownChosenTo, learner.AppliedTo).Number);
         }
 
-        return response;
+        return (response, votes);
+    }
+
+    // Called on the event loop, which also completes the task.
+    private static Task<VotesResponse?> ReadVotesAsync(Acceptor acceptor, DiskId disk, Slot first)
+    {
+        var result = new TaskCompletionSource<VotesResponse?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        acceptor.ReadVotes(first, votes =>
+        {
+            var covers = new SlotRange(first, votes is [.., var last] ? last.Slot : first);
+            result.SetResult(votes is null ? null : new VotesResponse(0, disk, acceptor.TrimmedTo, covers, votes, [], IsLast: true));
+        });
+        return result.Task;
     }
 
     private static ByteString Encode(Message message) => UnsafeByteOperations.UnsafeWrap(MessageCodec.Encode(message));

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
 
 namespace Paxos.Protocol.Accepting;
 
@@ -9,12 +10,26 @@ namespace Paxos.Protocol.Accepting;
 internal sealed record VoteChunk(SlotRange Covers, IReadOnlyList<Vote> Votes, IReadOnlyList<SlotRange> Faulty);
 
 /// <summary>
-/// An acceptor's votes in memory: the newest of each slot above <see cref="TrimmedTo"/>, and the slots whose vote is damaged on its disk.
+/// An acceptor's votes: the newest of each slot above <see cref="TrimmedTo"/>, and the slots whose vote is damaged on its disk. Memory
+/// holds those that are not known to be chosen and a bounded tail of the others (rule V1). Of older ones it knows only that they exist;
+/// they are <i>loaded</i> for a while after a read of the journal.
 /// </summary>
-internal sealed class VoteLog
+internal sealed class VoteLog(ProtocolOptions options)
 {
-    private readonly SlotMap<Vote> votes = new();
-    private readonly SortedSet<Slot> faulty = [];
+    // What the objects of a vote take beside the bytes of its batch.
+    private const int VoteOverheadBytes = 256;
+
+    private readonly SlotMap<Vote> tail = new();
+    private readonly VotePages pages = new(options.VotePagesMax);
+    private readonly SlotSet voted = new();
+    private readonly SlotSet faulty = new();
+
+    // Votes up to this slot are not in the tail.
+    private Slot evictedTo;
+
+    // The slots of the last read, and the highest of them that has got a new record since it began.
+    private SlotRange reading;
+    private Slot outdatedTo;
 
     /// <summary>Slots up to it are chosen, and their votes forgotten.</summary>
     public Slot TrimmedTo { get; private set; }
@@ -22,51 +37,86 @@ internal sealed class VoteLog
     /// <summary>Slots up to it are chosen; never below <see cref="TrimmedTo"/>.</summary>
     public Slot ChosenTo { get; private set; }
 
-    public int Count => votes.Count;
-    public int FaultyCount => faulty.Count;
-    public Slot Highest => votes.Highest;
+    /// <summary>The memory that the votes of the tail take, and those that are not known to be chosen.</summary>
+    public long TailBytes { get; private set; }
+
+    public int Count => int.CreateSaturating(voted.Count);
+    public int FaultyCount => int.CreateSaturating(faulty.Count);
+    public Slot Highest => voted.Highest;
 
     /// <summary>Takes over a watermark; a lower one changes nothing.</summary>
     public void RaiseChosenTo(Slot chosenTo) => ChosenTo = Slot.Max(ChosenTo, chosenTo);
 
     /// <summary>The lowest damaged slots, as one range of at most <paramref name="countMax"/> slots; null when none is damaged.</summary>
-    public SlotRange? FirstFaulty(int countMax)
+    public SlotRange? FirstFaulty(int countMax) =>
+        faulty.First is var (first, last) ? new SlotRange(first, Slot.Min(last, first.Plus((ulong)countMax - 1))) : null;
+
+    public bool IsFaulty(Slot slot) => faulty.Contains(slot);
+
+    /// <summary>Whether the journal need not be read to tell the vote at <paramref name="slot"/>.</summary>
+    public bool IsLoaded(Slot slot) => slot > evictedTo || FindUnloaded(new SlotRange(slot, slot)) is null;
+
+    /// <summary>The first slot of <paramref name="range"/> whose vote is only in the journal; null if there is none.</summary>
+    public Slot? FindUnloaded(SlotRange range)
     {
-        if (faulty.Count == 0)
+        foreach (var (first, last) in voted.Between(range.First, Slot.Min(range.Last, evictedTo)))
+        {
+            for (var slot = first; slot <= last;)
+            {
+                if ((faulty.FindRange(slot) ?? pages.FindCovered(slot)) is not { } known)
+                {
+                    return slot;
+                }
+
+                slot = known.Last.Next;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>The vote at <paramref name="slot"/>, which must be loaded, or null; of a damaged slot nothing is known.</summary>
+    public Vote? Find(Slot slot)
+    {
+        if (!voted.Contains(slot) || faulty.Contains(slot))
         {
             return null;
         }
 
-        var last = faulty.Min;
-        while (faulty.Contains(last.Next) && last.Number - faulty.Min.Number + 1 < (ulong)countMax)
-        {
-            last = last.Next;
-        }
-
-        return new SlotRange(faulty.Min, last);
+        var vote = slot > evictedTo ? tail.Find(slot) : pages.Find(slot);
+        Invariant.Check(vote is not null, $"V2: the vote in slot {slot} is only in the journal, and would count as no vote");
+        return vote;
     }
-
-    public bool IsFaulty(Slot slot) => faulty.Contains(slot);
-
-    /// <summary>The vote at <paramref name="slot"/>, or null; of a damaged slot nothing is known.</summary>
-    public Vote? Find(Slot slot) => faulty.Contains(slot) ? null : votes.Find(slot);
 
     /// <summary>Sets the newest vote of its slot, which also repairs the slot. A trimmed slot stays trimmed.</summary>
     public void Set(Vote vote)
     {
-        if (vote.Slot > TrimmedTo)
+        var slot = vote.Slot;
+        if (slot <= TrimmedTo)
         {
-            votes.Set(vote.Slot, vote);
-            faulty.Remove(vote.Slot);
+            return;
+        }
+
+        voted.Add(new SlotRange(slot, slot));
+        faulty.Remove(slot);
+        if (slot > evictedTo)
+        {
+            TailBytes += SizeOf(vote) - (tail.Find(slot) is { } before ? SizeOf(before) : 0);
+            tail.Set(slot, vote);
+        }
+        else
+        {
+            pages.Outdate(slot);
+            outdatedTo = reading.Contains(slot) ? Slot.Max(outdatedTo, slot) : outdatedTo;
         }
     }
 
     /// <summary>Marks slots as damaged: an older vote of such a slot must not be read as its newest.</summary>
     public void MarkFaulty(SlotRange slots)
     {
-        for (var slot = Slot.Max(slots.First, TrimmedTo.Next); slot <= slots.Last; slot = slot.Next)
+        if (slots.Last > TrimmedTo)
         {
-            faulty.Add(slot);
+            faulty.Add(new SlotRange(Slot.Max(slots.First, TrimmedTo.Next), slots.Last));
         }
     }
 
@@ -76,53 +126,116 @@ internal sealed class VoteLog
         Invariant.Check(last >= TrimmedTo, $"T2: what is trimmed would fall from {TrimmedTo} to {last}");
         TrimmedTo = last;
         RaiseChosenTo(last);
-        votes.RemoveTo(last);
-        faulty.RemoveWhere(slot => slot <= last);
+        EvictTo(last);
+        voted.RemoveTo(last);
+        faulty.RemoveTo(last);
+    }
+
+    /// <summary>Leaves the oldest chosen votes to the journal, if the tail is too long.</summary>
+    public void Evict()
+    {
+        if (TailBytes <= options.VoteTailBytesMax)
+        {
+            return;
+        }
+
+        // An eighth more than necessary, because each eviction moves the rest of the tail.
+        var excess = TailBytes - (options.VoteTailBytesMax / 8 * 7);
+        var last = evictedTo;
+        foreach (var (slot, vote) in tail.From(Slot.First).TakeWhile(entry => excess > 0 && entry.Slot <= ChosenTo))
+        {
+            (last, excess) = (slot, excess - SizeOf(vote));
+        }
+
+        EvictTo(last);
+    }
+
+    /// <summary>Frees the votes that were loaded some time ago.</summary>
+    public void Tick(Instant now) => pages.RemoveBefore(now.Plus(-options.VotePageMilliseconds));
+
+    /// <summary>The slots that a read of the journal is to load, from one on that was not loaded.</summary>
+    public SlotRange BeginRead(Slot first)
+    {
+        outdatedTo = first.Previous;
+        return reading = new SlotRange(first, Slot.Min(evictedTo, first.Plus((ulong)options.FetchSlotsMax - 1)));
     }
 
     /// <summary>
-    /// What is known about the slots of <paramref name="range"/>, in chunks that together cover it. A chunk holds at most
-    /// <paramref name="bytesMax"/>, or a single larger vote. The log must not change meanwhile.
+    /// Takes the result of the read, without the slots that were trimmed or got a new record meanwhile. A vote that the journal has not
+    /// brought is damaged, whatever the reason (rule V2).
+    /// </summary>
+    public void EndRead(JournalReadResponse response, Instant now)
+    {
+        var covers = new SlotRange(Slot.Max(outdatedTo, TrimmedTo).Next, response.Covers.Last);
+        if (covers.First > covers.Last)
+        {
+            return;
+        }
+
+        foreach (var damaged in response.Faulty.Where(damaged => damaged.Last >= covers.First))
+        {
+            faulty.Add(new SlotRange(Slot.Max(damaged.First, covers.First), damaged.Last));
+        }
+
+        var read = new SlotMap<Vote>();
+        foreach (var vote in response.Votes)
+        {
+            read.Set(vote.Slot, vote);
+        }
+
+        foreach (var slot in VotedSlots(covers.First, covers.Last).Where(slot => read.Find(slot) is null))
+        {
+            faulty.Add(new SlotRange(slot, slot));
+        }
+
+        pages.Add(covers, read, now);
+    }
+
+    /// <summary>
+    /// What is known about the slots of <paramref name="range"/>, which must be loaded, in chunks that together cover it. A chunk holds at
+    /// most <paramref name="bytesMax"/>, or a single larger vote. The log must not change meanwhile.
     /// </summary>
     public IEnumerable<VoteChunk> Read(SlotRange range, int bytesMax)
     {
         var first = range.First;
         var read = new List<Vote>();
         var bytes = 0;
-        foreach (var (slot, vote) in votes.From(range.First).TakeWhile(entry => entry.Slot <= range.Last))
+        foreach (var vote in VotedSlots(range.First, range.Last).Select(Find).OfType<Vote>())
         {
             var size = vote.Batch.Bytes.Length + 64;
             bytes += size;
             if (read.Count > 0 && bytes > bytesMax)
             {
-                yield return CreateChunk(new SlotRange(first, slot.Previous), read);
-                (first, read, bytes) = (slot, [], size);
+                yield return CreateChunk(new SlotRange(first, vote.Slot.Previous), read);
+                (first, read, bytes) = (vote.Slot, [], size);
             }
 
-            if (!faulty.Contains(slot))
-            {
-                read.Add(vote);
-            }
+            read.Add(vote);
         }
 
         yield return CreateChunk(new SlotRange(first, range.Last), read);
     }
 
-    private VoteChunk CreateChunk(SlotRange covers, List<Vote> read)
+    private static long SizeOf(Vote vote) => vote.Batch.Bytes.Length + VoteOverheadBytes;
+
+    private VoteChunk CreateChunk(SlotRange covers, List<Vote> read) => new(covers, read, [.. faulty.Between(covers.First, covers.Last)]);
+
+    private IEnumerable<Slot> VotedSlots(Slot first, Slot last)
     {
-        var ranges = new List<SlotRange>();
-        foreach (var slot in faulty.GetViewBetween(covers.First, covers.Last))
+        foreach (var run in voted.Between(first, last))
         {
-            if (ranges.Count > 0 && ranges[^1].Last.Next == slot)
+            for (var slot = run.First; slot <= run.Last; slot = slot.Next)
             {
-                ranges[^1] = new SlotRange(ranges[^1].First, slot);
-            }
-            else
-            {
-                ranges.Add(new SlotRange(slot, slot));
+                yield return slot;
             }
         }
+    }
 
-        return new VoteChunk(covers, read, ranges);
+    private void EvictTo(Slot last)
+    {
+        Invariant.Check(last <= ChosenTo, $"V1: the vote in slot {last} would leave the memory, and only slots to {ChosenTo} are chosen");
+        TailBytes -= tail.From(Slot.First).TakeWhile(entry => entry.Slot <= last).Sum(entry => SizeOf(entry.Value));
+        tail.RemoveTo(last);
+        evictedTo = Slot.Max(evictedTo, last);
     }
 }

@@ -27,13 +27,15 @@ internal sealed class VoteSender(BaseNode node, VoteLog votes)
         }
     }
 
+    /// <summary>Answers for the requested slots up to the first one that is not loaded. The very first must be.</summary>
     public void OnVotesRequest(NodeId from, VotesRequest request, DiskId disk, Ballot promised)
     {
+        var slots = new SlotRange(request.Slots.First, votes.FindUnloaded(request.Slots)?.Previous ?? request.Slots.Last);
         int left = Math.Min(request.ResponsesMax, node.Options.FetchResponsesMax);
-        foreach (var chunk in votes.Read(request.Slots, node.Options.ChunkBytesMax).Take(left))
+        foreach (var chunk in votes.Read(slots, node.Options.ChunkBytesMax).Take(left))
         {
             left--;
-            var isLast = left == 0 || chunk.Covers.Last == request.Slots.Last;
+            var isLast = left == 0 || chunk.Covers.Last == slots.Last;
             var response = new VotesResponse(request.Nonce, disk, votes.TrimmedTo, chunk.Covers, chunk.Votes, chunk.Faulty, isLast)
             {
                 PromisedEpoch = promised.Epoch,

@@ -13,13 +13,18 @@ internal sealed record HeldBatch(Ballot Ballot, Batch Batch, bool IsChosen);
 /// leader that sent it reports at the same ballot that its slot is chosen, or when it was received as chosen. A batch of an older ballot
 /// may have been replaced, whatever watermark was received since.
 /// </summary>
-internal sealed class LearnWindow(int slotsMax)
+/// <param name="slotsMax">How many slots above the applied ones it holds.</param>
+/// <param name="bytesMax">The size of their batches, not counting the last. Lower slots are needed first, so the highest give way.</param>
+internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
 {
     private readonly SlotMap<HeldBatch> held = new();
 
     // Every watermark of this leadership within the window, with the hash that the batches held must agree with. A learner that waited for
     // the newest one alone would wait forever if messages were lost as fast as slots are chosen.
     private readonly SortedDictionary<Slot, ChainHash> watermarks = [];
+
+    /// <summary>The size of the batches held.</summary>
+    public long Bytes { get; private set; }
 
     /// <summary>The highest ballot received from a leader.</summary>
     public Ballot Ballot { get; private set; }
@@ -103,16 +108,18 @@ internal sealed class LearnWindow(int slotsMax)
     {
         var end = appliedTo;
         (Slot To, ChainHash? Hash) found = (appliedTo, null);
-        while (FindDecided(end.Next) is not null)
+        var bytes = 0L;
+        while (FindDecided(end.Next) is { } decided)
         {
             end = end.Next;
+            bytes += decided.Batch.Bytes.Length;
             if (watermarks.TryGetValue(end, out var hash))
             {
                 found = (end, hash);
             }
         }
 
-        return found.To > appliedTo || IsWithin(end.Next, appliedTo) ? found : (end, null);
+        return found.To > appliedTo || (IsWithin(end.Next, appliedTo) && bytes < bytesMax) ? found : (end, null);
     }
 
     /// <summary>The first slots after <paramref name="appliedTo"/> that are chosen and not decided here; null if there are none.</summary>
@@ -140,14 +147,23 @@ internal sealed class LearnWindow(int slotsMax)
 
     public void RemoveTo(Slot appliedTo)
     {
-        held.RemoveTo(appliedTo);
+        if (held.Count > 0 && held.Lowest <= appliedTo)
+        {
+            Bytes -= held.From(Slot.First).TakeWhile(entry => entry.Slot <= appliedTo).Sum(entry => (long)entry.Value.Batch.Bytes.Length);
+            held.RemoveTo(appliedTo);
+        }
+
         while (watermarks.Count > 0 && watermarks.First().Key <= appliedTo)
         {
             watermarks.Remove(watermarks.First().Key);
         }
     }
 
-    public void Clear() => held.Clear();
+    public void Clear()
+    {
+        held.Clear();
+        Bytes = 0;
+    }
 
     private bool IsWithin(Slot slot, Slot appliedTo) =>
         slot > appliedTo && slot.Number - appliedTo.Number <= (ulong)slotsMax;
@@ -172,7 +188,21 @@ internal sealed class LearnWindow(int slotsMax)
             $"P1: {batch.Ballot} proposed {before?.Batch} and {batch.Batch} in slot {slot}");
         if (before is null || batch.IsChosen || batch.Ballot > before.Ballot)
         {
+            Bytes += batch.Batch.Bytes.Length - SizeAt(slot);
             held.Set(slot, batch);
         }
+
+        while (Bytes >= bytesMax && Bytes - SizeAt(held.Highest) >= bytesMax)
+        {
+            Remove(held.Highest);
+        }
     }
+
+    private void Remove(Slot slot)
+    {
+        Bytes -= SizeAt(slot);
+        held.Remove(slot);
+    }
+
+    private int SizeAt(Slot slot) => held.Find(slot)?.Batch.Bytes.Length ?? 0;
 }

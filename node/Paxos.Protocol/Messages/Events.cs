@@ -57,6 +57,12 @@ public sealed record HandOverFailed(string Target, string Reason) : Event;
 /// <summary>Whether a phase-2 quorum of acceptors has disk space.</summary>
 public sealed record QuorumSpaceChanged(bool HasSpace) : Event;
 
+/// <summary>A read of the journal has found the votes of <paramref name="Count"/> among <paramref name="Slots"/> damaged.</summary>
+public sealed record VotesDamaged(SlotRange Slots, int Count) : Event;
+
+/// <summary>An acceptor could not read its journal just now, and tries again.</summary>
+public sealed record VotesNotRead(string Reason) : Event;
+
 /// <summary>A damaged vote was repaired.</summary>
 public sealed record FaultySlotRepaired(Slot Slot) : Event;
 

@@ -11,7 +11,8 @@ namespace Paxos.Protocol.Roles;
 /// </summary>
 public sealed class Acceptor : BaseNode
 {
-    private readonly VoteLog votes = new();
+    private readonly VoteLog votes;
+    private readonly VoteLoader loader;
     private readonly VoteSender sender;
     private readonly VoteRepair repair;
     private readonly LeaderContact leader;
@@ -22,6 +23,8 @@ public sealed class Acceptor : BaseNode
         : base(Role.Acceptor, context, random, carriesGossip)
     {
         Disk = new AcceptorDisk(this);
+        votes = new VoteLog(Options);
+        loader = new VoteLoader(this, votes);
         sender = new VoteSender(this, votes);
         repair = new VoteRepair(this, votes);
         leader = new LeaderContact(this, votes);
@@ -46,6 +49,9 @@ public sealed class Acceptor : BaseNode
     /// <summary>How many slots it holds a vote for.</summary>
     public int VoteCount => votes.Count;
 
+    /// <summary>The memory that its votes take: those that are not known to be chosen, and a bounded tail of the others.</summary>
+    public long VoteBytesInMemory => votes.TailBytes;
+
     /// <summary>How many slots' votes are damaged on its disk and not yet repaired.</summary>
     public int FaultyCount => votes.FaultyCount;
 
@@ -60,9 +66,21 @@ public sealed class Acceptor : BaseNode
         : HasSpace ? string.Empty
         : "the disk has no space for votes";
 
-    /// <summary>The votes from a slot on that fit into one message, for a rescue. Nothing shows that they are chosen.</summary>
-    public IReadOnlyList<Vote> ReadVotes(Slot first) =>
-        votes.Read(new SlotRange(first, new Slot(ulong.MaxValue)), Options.ChunkBytesMax).First().Votes;
+    /// <summary>Reads the votes from a slot on that fit into one message, for a rescue. Nothing shows that they are chosen.</summary>
+    /// <param name="onRead">Gets them, maybe after a read of the journal; none if there are no more, null if too many reads wait.</param>
+    public void ReadVotes(Slot first, Action<IReadOnlyList<Vote>?> onRead)
+    {
+        var unloaded = votes.FindUnloaded(new SlotRange(first, new Slot(ulong.MaxValue)));
+        var read = votes.Read(new SlotRange(first, unloaded?.Previous ?? new Slot(ulong.MaxValue)), Options.ChunkBytesMax).First().Votes;
+        if (read.Count > 0 || unloaded is not { } next)
+        {
+            onRead(read);
+        }
+        else if (!loader.TryWait(next, requester: null, bytes: 0, () => ReadVotes(next, onRead)))
+        {
+            onRead(null);
+        }
+    }
 
     /// <inheritdoc/>
     public override void Recover(DurableRecord record)
@@ -95,6 +113,8 @@ public sealed class Acceptor : BaseNode
                 Disk.Recover(record);
                 break;
         }
+
+        votes.Evict();
     }
 
     /// <inheritdoc/>
@@ -108,6 +128,7 @@ public sealed class Acceptor : BaseNode
         }
 
         Disk.Tick();
+        votes.Tick(Now);
         if (Disk.MayVote)
         {
             repair.Tick();
@@ -128,6 +149,12 @@ public sealed class Acceptor : BaseNode
             case FetchResponse response:
                 repair.OnFetchResponse(response);
                 break;
+            case JournalReadResponse response:
+                loader.OnRead(response);
+                break;
+            case JournalReadFailed failed:
+                loader.OnReadFailed(failed);
+                break;
             default:
                 if (!Disk.OnMessage(from, message) && Disk.MayVote)
                 {
@@ -136,6 +163,13 @@ public sealed class Acceptor : BaseNode
 
                 break;
         }
+    }
+
+    /// <inheritdoc/>
+    protected override void OnFlush()
+    {
+        votes.Evict();
+        loader.Flush();
     }
 
     /// <inheritdoc/>
@@ -175,10 +209,20 @@ public sealed class Acceptor : BaseNode
             case NominateSuccessor nomination when nomination.Ballot == Promised:
                 leader.OnNominateSuccessor(nomination);
                 break;
+            case VotesRequest request when !votes.IsLoaded(request.Slots.First):
+                Defer(from, request, request.Slots.First);
+                break;
             case VotesRequest request:
                 sender.OnVotesRequest(from, request, Disk.Id, Promised);
                 break;
         }
+    }
+
+    // The message is handled anew when the journal has been read. If too many wait it is lost, as it could be in the network.
+    private void Defer(NodeId from, Message message, Slot unloaded)
+    {
+        var bytes = (message as Accept)?.Batches.Sum(batch => (long)batch.Bytes.Length) ?? 0;
+        loader.TryWait(unloaded, message is VotesRequest ? from : null, bytes, () => OnMessage(from, message));
     }
 
     // The ballot of a message that only its leader or candidate may send; null for other messages.
@@ -211,6 +255,14 @@ public sealed class Acceptor : BaseNode
         var slot = accept.First;
         foreach (var batch in accept.Batches)
         {
+            if (!votes.IsLoaded(slot))
+            {
+                // The checks need the vote before this one (rule V3).
+                var done = (int)(slot.Number - accept.First.Number);
+                Defer(from, accept with { First = slot, Batches = [.. accept.Batches.Skip(done)] }, slot);
+                break;
+            }
+
             if (slot > TrimmedTo)
             {
                 VoteFor(accept.Ballot, slot, batch);

@@ -36,7 +36,7 @@ public sealed class Learner : AdoptingNode
         : base(Role.Learner, context, random, carriesGossip)
     {
         state = new AppliedState(Options);
-        window = new LearnWindow(Options.LearnWindowSlotsMax);
+        window = new LearnWindow(Options.LearnWindowSlotsMax, Options.LearnWindowBytesMax);
         leader = new CurrentLeader(this, state);
         divergence = new DivergenceCheck(this, state);
         recovery = new SnapshotRecovery(this, state);

@@ -1,6 +1,7 @@
 using Paxos.Node.Disk;
 using Paxos.Node.Disk.Journals;
 using Paxos.Node.Disk.Segments;
+using Paxos.Node.Disk.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
@@ -63,8 +64,12 @@ internal static class JournalBench
         var opening = Journal.Open(disk, options ?? Options());
         var opened = opening as JournalOpenResult.Opened;
         Assert.True(opened is not null, (opening as JournalOpenResult.Quarantined)?.Reason);
-        return new Found(opened.Journal, opened.Groups, opened.TornBytes);
+        return new Found(opened.Journal, [.. opened.Groups], opened.TornBytes);
     }
+
+    /// <summary>What a start has found, with the journal's records read at once and put behind the others.</summary>
+    public static RecoveredRole ReadWhole(this RecoveredRole recovered) =>
+        recovered with { Records = [.. recovered.Records, .. recovered.JournalRecords] };
 
     /// <summary>The reason of the quarantine; fails when there is none.</summary>
     public static string Quarantine(IDisk disk, JournalOptions? options = null) =>

@@ -253,6 +253,20 @@ public sealed class JournalWriterTests : IDisposable
         Assert.Equal([Message(1)], delivered);
     }
 
+    [Fact]
+    public void Answers_that_wait_for_a_disk_that_hangs_are_bounded_and_no_request_to_the_host_is_lost()
+    {
+        var bounded = NewWriter(journal, new JournalWriterOptions { WaitingMessagesMax = 2 });
+        var toHost = Message(9) with { To = NodeId.Host };
+        bounded.Pass([Promise(1)], [Message(1)]);
+
+        bounded.Pass([], [Message(2)]);
+        bounded.Pass([], [Message(3), toHost]);
+        bounded.Perform(JournalWork.WriteGroup);
+
+        Assert.Equal([Message(1), Message(2), toHost], delivered);
+    }
+
     private static VoteRecord Vote(ulong slot, int bytes) => new(
         new Ballot(0, 1, 1), new Slot(slot), Batch.Of(1, [new Execute(new SessionId(1), 1, 1, new byte[bytes])]), Slot.None);
 

@@ -152,6 +152,7 @@ public sealed class RoleDiskTests : IDisposable
             () => { },
             failure => throw new InvalidOperationException("The disk failed.", failure),
             out recovered);
+        recovered = recovered.ReadWhole();
         disk?.Start();
         return disk!;
     }

@@ -242,7 +242,7 @@ public sealed class RoleStorageTests
         }
     }
 
-    private static RecoveredRole Open(CrashableDisk disk) => RoleStorage.Open(disk, Acceptor1, JournalBench.Options());
+    private static RecoveredRole Open(CrashableDisk disk) => RoleStorage.Open(disk, Acceptor1, JournalBench.Options()).ReadWhole();
 
     private static RoleStorage Opened(CrashableDisk disk)
     {

@@ -108,7 +108,7 @@ public sealed class SpaceReleaserTests : IDisposable
     public void A_trim_deletes_its_segments_gradually()
     {
         var watched = new FaultyDisk(disk);
-        var segments = new SegmentList(watched);
+        var segments = new SegmentList(watched, new JournalIndex(extentBytes: 1));
         segments.Add(new SegmentContent(Create("old", Step), 1, Step, GroupSummary.None));
         segments.Add(new SegmentContent(Create("new", Step), 2, Step, GroupSummary.None));
 

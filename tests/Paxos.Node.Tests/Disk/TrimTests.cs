@@ -133,7 +133,7 @@ public sealed class TrimTests
     {
         var recovered = RoleStorage.Open(disk, Acceptor1, JournalBench.Options());
         Assert.Null(recovered.QuarantineReason);
-        votes = [.. recovered.Records.OfType<VoteRecord>()];
+        votes = [.. recovered.JournalRecords.OfType<VoteRecord>()];
         return recovered.Storage!;
     }
 }

@@ -42,6 +42,7 @@ public sealed class OneProcessTests : IDisposable
         var host = new NodeHost(roles, inbox, router, (_, _) => { }, TimeSpan.FromMilliseconds(100), TimeProvider.System);
         foreach (var hosted in roles)
         {
+            JournalReplay.Run(hosted.Role, hosted.Disk?.JournalRecords ?? []);
             hosted.Disk?.Start();
         }
 

@@ -1,5 +1,6 @@
 using Paxos.Node.Peers;
 using Paxos.Protocol;
+using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.Peers;
@@ -11,7 +12,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void All_queued_messages_leave_in_one_frame_in_order()
     {
-        var queue = new FrameQueue(Self);
+        var queue = new FrameQueue(Self, new LinkBudget());
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Learner), new byte[] { 2 });
 
@@ -25,7 +26,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void A_frame_has_messages_of_one_cluster_only()
     {
-        var queue = new FrameQueue(Self);
+        var queue = new FrameQueue(Self, new LinkBudget());
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Acceptor) with { ClusterId = 9 }, new byte[] { 2 });
 
@@ -37,7 +38,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void A_frame_takes_no_further_messages_beyond_its_target_size()
     {
-        var queue = new FrameQueue(Self);
+        var queue = new FrameQueue(Self, new LinkBudget());
         for (var count = 0; count < 3; count++)
         {
             queue.TryAdd(To(Role.Acceptor), new byte[(FrameQueue.FrameBytesTarget / 2) - 1]);
@@ -51,7 +52,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void Messages_beyond_the_count_bound_are_lost_and_counted()
     {
-        var queue = new FrameQueue(Self);
+        var queue = new FrameQueue(Self, new LinkBudget());
         for (var count = 0; count < FrameQueue.MessagesMax; count++)
         {
             Assert.True(queue.TryAdd(To(Role.Acceptor), new byte[] { 1 }));
@@ -64,7 +65,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void Messages_beyond_the_byte_bound_are_lost_but_one_message_always_fits()
     {
-        var queue = new FrameQueue(Self, bytesMax: 10);
+        var queue = new FrameQueue(Self, new LinkBudget(bytesMax: 10));
 
         Assert.True(queue.TryAdd(To(Role.Acceptor), new byte[20]));
         Assert.False(queue.TryAdd(To(Role.Acceptor), new byte[1]));
@@ -75,7 +76,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void Clear_drops_and_counts_all_messages()
     {
-        var queue = new FrameQueue(Self);
+        var queue = new FrameQueue(Self, new LinkBudget());
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
 
         queue.Clear();
@@ -87,11 +88,66 @@ public sealed class FrameQueueTests
     [Fact]
     public void A_frame_has_the_version_of_older_programs_until_the_acceptors_change()
     {
-        var queue = new FrameQueue(Self);
+        var queue = new FrameQueue(Self, new LinkBudget());
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Acceptor) with { Epoch = 1 }, new byte[] { 2 });
 
         Assert.Equal((1u, 2u), (queue.TakeFrame()!.Version, queue.TakeFrame()!.Version));
+    }
+
+    [Fact]
+    public void Queues_to_frozen_nodes_have_one_bound_together_and_leave_room_for_a_link_that_works()
+    {
+        var budget = new LinkBudget(bytesMax: 1_200);
+        FrameQueue[] frozen = [new(Self, budget), new(Self, budget), new(Self, budget)];
+        var working = new FrameQueue(Self, budget);
+        for (var count = 0; count < 1_000; count++)
+        {
+            Array.ForEach(frozen, queue => queue.TryAdd(To(Role.Acceptor), new byte[10]));
+        }
+
+        Assert.Equal(900, budget.Used);
+        Assert.All(Enumerable.Range(0, 15), _ => Assert.True(working.TryAdd(To(Role.Acceptor), new byte[10])));
+        Array.ForEach(frozen, queue => queue.Clear());
+        working.TakeFrame();
+        Assert.Equal(0, budget.Used);
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 1)]
+    [InlineData(2, FrameQueue.BulkAnswerBytes)]
+    public void Bulk_neither_stands_before_votes_and_small_answers_nor_takes_their_room(int kind, int bytes)
+    {
+        Message[] kinds =
+        [
+            new FetchResponse(Slot.First, [], IsLast: true),
+            new VotesResponse(1, default, Slot.None, default, [], [], IsLast: true),
+            new QueryResponse(1, default),
+        ];
+        var queue = new FrameQueue(Self, new LinkBudget(bytesMax: 1 << 20));
+        while (queue.TryAdd(To(Role.Learner) with { Message = kinds[kind] }, new byte[bytes]))
+        {
+        }
+
+        Assert.True(queue.TryAdd(To(Role.Acceptor), new byte[100]));
+        Assert.True(queue.TryAdd(To(Role.Client) with { Message = kinds[2] }, new byte[100]));
+
+        Assert.Equal([Role.Acceptor, Role.Client], queue.TakeFrame()!.Parcels.Select(parcel => (Role)parcel.ToRole));
+        Assert.Equal((uint)Role.Learner, queue.TakeFrame()!.Parcels[0].ToRole);
+    }
+
+    [Fact]
+    public void Bulk_gets_a_turn_on_a_link_that_is_never_idle()
+    {
+        var queue = new FrameQueue(Self, new LinkBudget());
+        queue.TryAdd(To(Role.Learner) with { Message = new FetchResponse(Slot.First, [], IsLast: true) }, new byte[1]);
+        queue.TryAdd(To(Role.Acceptor), new byte[FrameQueue.FrameBytesTarget]);
+        queue.TryAdd(To(Role.Acceptor), new byte[FrameQueue.FrameBytesTarget]);
+
+        var order = Enumerable.Range(0, 3).Select(_ => (Role)queue.TakeFrame()!.Parcels[0].ToRole).ToList();
+
+        Assert.Equal([Role.Acceptor, Role.Learner, Role.Acceptor], order);
     }
 
     private static Envelope To(Role role) =>

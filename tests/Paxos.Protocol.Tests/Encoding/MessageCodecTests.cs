@@ -100,6 +100,7 @@ public sealed class MessageCodecTests
             .Except(Samples.Select(sample => sample.GetType()))
             .Except([
                 typeof(ClientRequest), typeof(ClientResponse), typeof(LinkLost), typeof(DiskSpaceChanged), typeof(GroupsDurable),
+                typeof(JournalReadRequest), typeof(JournalReadResponse), typeof(JournalReadFailed),
                 typeof(TransferLeadership), typeof(Stopping),
                 typeof(AcceptorsRequest), typeof(AcceptorChangeRequest), typeof(ExpectationRequest), typeof(AcceptorsResponse),
                 typeof(BeginSnapshotFile), typeof(WriteSnapshotChunk), typeof(SealSnapshotFile), typeof(DropSnapshotFile),

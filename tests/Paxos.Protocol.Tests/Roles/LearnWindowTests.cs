@@ -106,6 +106,30 @@ public sealed class LearnWindowTests
     }
 
     [Fact]
+    public void A_learner_that_is_behind_holds_a_bounded_size_and_the_lowest_slots_first()
+    {
+        var window = new LearnWindow(1_000, bytesMax: 3 * X.Bytes.Length);
+        window.Add(Learned(1, 5, 500, [.. Enumerable.Repeat(X, 100)]), Slot.None);
+
+        window.AddChosen(At(1), X, Slot.None);
+
+        Assert.Equal(3 * X.Bytes.Length, window.Bytes);
+        Assert.Equal([1, 5, 6], Enumerable.Range(1, 200).Where(slot => window.FindDecided(At((ulong)slot)) is not null));
+        window.RemoveTo(At(5));
+        Assert.Equal(X.Bytes.Length, window.Bytes);
+    }
+
+    [Fact]
+    public void Batches_that_fill_the_window_by_their_size_may_be_applied_without_a_watermark_in_it()
+    {
+        var window = new LearnWindow(1_000, bytesMax: X.Bytes.Length + 1);
+
+        window.Add(Learned(1, 1, 9, X, X, X), Slot.None);
+
+        Assert.Equal((At(2), null), window.FindApplicable(Slot.None));
+    }
+
+    [Fact]
     public void Watermarks_of_an_older_leader_are_forgotten()
     {
         var window = new LearnWindow(10);

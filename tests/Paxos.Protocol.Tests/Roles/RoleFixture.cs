@@ -69,9 +69,12 @@ internal static class RoleFixture
     }
 
     /// <summary>An acceptor of <see cref="Three"/> after its first tick, active and confirmed by another one.</summary>
-    public static Acceptor ActiveAcceptor(int index = 0, params DurableRecord[] records)
+    public static Acceptor ActiveAcceptor(int index = 0, params DurableRecord[] records) =>
+        ActiveAcceptor(new ProtocolOptions(), index, records);
+
+    public static Acceptor ActiveAcceptor(ProtocolOptions options, int index = 0, params DurableRecord[] records)
     {
-        var acceptor = StartedAcceptor(index, records);
+        var acceptor = StartedAcceptor(options, index, records);
         var other = (index + 1) % Disks.Count;
         acceptor.Receive(AcceptorNode(other), new JournalPositionResponse(Disks[other], Incarnation, []));
         acceptor.TakeEffects();
@@ -79,9 +82,12 @@ internal static class RoleFixture
     }
 
     /// <summary>An acceptor of <see cref="Three"/> after its first tick, active and not confirmed yet.</summary>
-    public static Acceptor StartedAcceptor(int index = 0, params DurableRecord[] records)
+    public static Acceptor StartedAcceptor(int index = 0, params DurableRecord[] records) =>
+        StartedAcceptor(new ProtocolOptions(), index, records);
+
+    public static Acceptor StartedAcceptor(ProtocolOptions options, int index = 0, params DurableRecord[] records)
     {
-        var context = Context(AcceptorNames[index], Role.Acceptor, Incarnation, LearnerNode);
+        var context = Context(AcceptorNames[index], Role.Acceptor, Incarnation, LearnerNode) with { Options = options };
         var acceptor = new Acceptor(context, new Prng(2), carriesGossip: false);
         acceptor.Recover(new IdentityRecord(DiskState.Active, Disks[index], Three));
         foreach (var record in records)

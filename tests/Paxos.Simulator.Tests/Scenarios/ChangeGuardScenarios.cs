@@ -129,8 +129,11 @@ public sealed class ChangeGuardScenarios
         var (learner, acceptor) = (cluster.Node<Learner>("learner1"), cluster.Node<Acceptor>("acceptor1"));
         var state = learner.Salvage()!;
 
-        Assert.False(state.Apply([acceptor.ReadVotes(state.AppliedTo.Plus(2))]));
-        Assert.True(state.Apply([[], acceptor.ReadVotes(state.AppliedTo.Next)]));
+        var pages = new List<IReadOnlyList<Vote>>();
+        acceptor.ReadVotes(state.AppliedTo.Plus(2), page => pages.Add(page!));
+        acceptor.ReadVotes(state.AppliedTo.Next, page => pages.Add(page!));
+        Assert.False(state.Apply([pages[0]]));
+        Assert.True(state.Apply([[], pages[1]]));
 
         // The client node has sent the write several times.
         Assert.True(state.AppliedTo > learner.AppliedTo.Next);

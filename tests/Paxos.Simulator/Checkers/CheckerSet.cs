@@ -31,6 +31,7 @@ internal sealed class CheckerSet
             new ProposalChecker(),
             new PromiseChecker(),
             new DurabilityChecker(),
+            new VotesResponseChecker(),
             new IdentityChecker(),
             new WatermarkChecker(Votes.Log),
             new ReadIndexChecker(configurations),

@@ -36,6 +36,9 @@ internal sealed class EventCounter(Counters counters) : Checker
                 throw Violation($"{role} has stopped: {diverged.Reason}");
             case ForbiddenMessageDropped dropped:
                 throw Violation($"N3: {role} dropped a {dropped.Kind} of {dropped.From}");
+            case VotesDamaged:
+                counters.DamagedReads++;
+                break;
             case FaultySlotRepaired:
                 counters.Repairs++;
                 break;

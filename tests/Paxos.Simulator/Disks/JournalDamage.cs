@@ -4,7 +4,7 @@ using Paxos.Protocol;
 namespace Paxos.Simulator.Disks;
 
 /// <summary>
-/// What rots on a disk whose process is down: bytes, blocks that can no longer be read, writes that went to a wrong place, copies of the
+/// What rots on a disk: bytes, blocks that can no longer be read, writes that went to a wrong place, copies of the
 /// superblock. Never the last group, which nothing tells from a torn write, and never a neighbour of what is damaged already, unless the
 /// disk is meant to be lost: so every damage is one that the journal's format promises to notice.
 /// </summary>
@@ -19,6 +19,14 @@ internal static class JournalDamage
         1 => RotSuperblock(disk, random),
         2 => Misdirect(disk, random),
         3 => MakeUnreadable(disk, random),
+        _ => Rot(disk, random),
+    };
+
+    /// <summary>The same, but never the superblock.</summary>
+    public static string? StrikeGroup(BlockDisk disk, Prng random) => random.Next(1, 4) switch
+    {
+        1 => Misdirect(disk, random),
+        2 => MakeUnreadable(disk, random),
         _ => Rot(disk, random),
     };
 

@@ -91,9 +91,17 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
     /// <summary>Something rots on the disk of an acceptor that may be damaged and is down; nothing on that of another one.</summary>
     public void RotOne(SimulatedProcess process, Func<BlockDisk, Prng, string?> strike)
     {
+        if (!process.IsUp)
+        {
+            Rot(process, strike);
+        }
+    }
+
+    /// <summary>The same, also under an acceptor that runs.</summary>
+    public void Rot(SimulatedProcess process, Func<BlockDisk, Prng, string?> strike)
+    {
         var disk = process.DiskOf(Role.Acceptor);
-        if (!process.IsUp
-            && rates.Rot > 0
+        if (rates.Rot > 0
             && MayDamage(process)
             && !disk.Blocks.HasUnsyncedReplacement
             && strike(disk.Blocks, world.Random) is { } what)

@@ -1,6 +1,7 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Simulator.Disks;
 
 namespace Paxos.Simulator.Faults;
 
@@ -26,6 +27,7 @@ internal sealed class Nemesis
         Administrator = new Administrator(world, Damage, Crash);
         world.ProcessFailed += OnProcessFailed;
         world.Trimming += OnTrimming;
+        world.ReadingJournal += OnReadingJournal;
     }
 
     /// <summary>What happens to disks.</summary>
@@ -227,6 +229,14 @@ internal sealed class Nemesis
         {
             world.Counters.DeathsAtTrim++;
             world.Agenda.After(0, () => Crash(process));
+        }
+    }
+
+    private void OnReadingJournal(SimulatedProcess process)
+    {
+        if (!isOver && Random.Chance(rates.Rot))
+        {
+            Damage.Rot(process, JournalDamage.StrikeGroup);
         }
     }
 

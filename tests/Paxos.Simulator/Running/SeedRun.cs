@@ -39,7 +39,7 @@ internal sealed class SeedRun
         var rates = isChanging ? FaultRates.DrawChanging(random) : random.Chance(0.05) ? FaultRates.None : FaultRates.Draw(random);
         rates = rates.WithoutThese(options.Without);
         safetyMilliseconds = isChanging || hasUsers ? random.Next(5_000, 9_000) : random.Next(6_000, 14_000);
-        world = new World(random, topology, DrawOptions(random, topology), trace) { Faults = rates };
+        world = new World(random, topology, LimitMemory(DrawOptions(random, topology), seed), trace) { Faults = rates };
         book = new RequestBook(world);
         var workloadRates = isChanging ? WorkloadRates.DrawLight(random)
             : hasUsers ? WorkloadRates.DrawForUsers(random)
@@ -111,6 +111,25 @@ internal sealed class SeedRun
         FetchSlotsMax = random.Chance(0.3) ? (int)random.Next(16, 64) : 1_024,
         ReplaceAfterMilliseconds = topology.Spares > 0 ? (int)random.Next(200, 1_500) : 0,
     };
+
+    // With an odd seed, acceptors keep a few chosen votes in memory or none, and read the others from their journals. They are
+    // asked more often where learners keep little for one another, and where trims are rare.
+    private static ProtocolOptions LimitMemory(ProtocolOptions options, ulong seed)
+    {
+        var random = new Prng(~seed);
+        var snapshotFactor = random.Chance(0.5) ? 10 : 1;
+        return seed % 2 == 0 ? options : options with
+        {
+            VoteTailBytesMax = random.Chance(0.6) ? 0 : random.Next(500, 5_000),
+            LogSlotsMax = random.Chance(0.5) ? (int)random.Next(1, 4) : options.LogSlotsMax,
+            SnapshotSlots = options.SnapshotSlots * snapshotFactor,
+            SnapshotBytes = options.SnapshotBytes * snapshotFactor,
+            VotePageMilliseconds = random.Chance(0.5) ? 1_000 : options.VotePageMilliseconds,
+            VotePagesMax = (int)random.Next(1, 3),
+            VoteWaitersMax = random.Chance(0.3) ? (int)random.Next(4, 16) : options.VoteWaitersMax,
+            LearnWindowBytesMax = random.Chance(0.3) ? random.Next(2_000, 20_000) : options.LearnWindowBytesMax,
+        };
+    }
 
     private SeedResult Run()
     {

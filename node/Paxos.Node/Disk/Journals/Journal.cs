@@ -20,14 +20,18 @@ internal sealed class Journal : IDisposable
     private readonly JournalTail tail;
     private bool isUnusable;
 
-    private Journal(IDisk disk, JournalOptions options)
+    private Journal(IDisk disk, JournalOptions options, JournalIndex index)
     {
         this.disk = disk;
         this.options = options;
         preparer = new SegmentPreparer(disk, options);
-        segments = new SegmentList(disk);
+        Index = index;
+        segments = new SegmentList(disk, index);
         tail = new JournalTail(disk, options, preparer, segments);
     }
+
+    /// <summary>Where its groups are. Any thread may search it.</summary>
+    public JournalIndex Index { get; }
 
     /// <summary>The number of the last group written or found, seals included; 0 for none.</summary>
     public ulong LastSequence => tail.Chain.Sequence;
@@ -70,7 +74,8 @@ internal sealed class Journal : IDisposable
     public static JournalOpenResult Open(IDisk disk, JournalOptions options)
     {
         options.Validate();
-        var scan = new JournalScanner(disk, options).Scan();
+        var index = new JournalIndex(options.ExtentBytes);
+        var scan = new JournalScanner(disk, options, index).Scan();
         if (scan.QuarantineReason is { } reason)
         {
             return new JournalOpenResult.Quarantined(reason);
@@ -81,9 +86,9 @@ internal sealed class Journal : IDisposable
             disk.Delete(name);
         }
 
-        var journal = new Journal(disk, options);
+        var journal = new Journal(disk, options, index);
         journal.Start(scan);
-        return new JournalOpenResult.Opened(journal, scan.Groups, scan.TornBytes);
+        return new JournalOpenResult.Opened(journal, ExtentReader.Read(disk, index.List(), _ => true), scan.TornBytes);
     }
 
     /// <summary>
@@ -184,11 +189,7 @@ internal sealed class Journal : IDisposable
         EnterWriting();
 
         // Deleted groups count too: the oldest segment that is left may hold no group of records yet.
-        JournalPosition = scan.Groups
-            .Where(group => group is not RecoveredGroup.Intact { Records.Count: 0 })
-            .Select(group => group.Sequence)
-            .Append(Math.Max(1, options.OldestSequence) - 1)
-            .Max();
+        JournalPosition = Math.Max(scan.JournalPosition, Math.Max(1, options.OldestSequence) - 1);
         foreach (var content in scan.Segments)
         {
             segments.Add(content);
@@ -242,9 +243,12 @@ internal abstract record JournalOpenResult
     }
 
     /// <summary>The journal can be written.</summary>
-    /// <param name="Groups">What it holds, in order: intact groups, seals included, and those that can no longer be read.</param>
+    /// <param name="Groups">
+    /// What it holds, in order: intact groups, seals included, and those that can no longer be read. They are read from the disk as they
+    /// are enumerated, which must be before the next trim.
+    /// </param>
     /// <param name="TornBytes">Bytes that were cut off behind the last complete group.</param>
-    public sealed record Opened(Journal Journal, IReadOnlyList<RecoveredGroup> Groups, long TornBytes) : JournalOpenResult;
+    public sealed record Opened(Journal Journal, IEnumerable<RecoveredGroup> Groups, long TornBytes) : JournalOpenResult;
 
     /// <summary>
     /// What the journal promised is not known any more. Nothing was changed on disk.
@@ -253,7 +257,7 @@ internal abstract record JournalOpenResult
     public sealed record Quarantined(string Reason) : JournalOpenResult;
 }
 
-/// <summary>One group of the journal, as found at the start.</summary>
+/// <summary>One group of the journal, as it was read.</summary>
 internal abstract record RecoveredGroup(ulong Sequence, GroupSummary Summary)
 {
     /// <summary>An intact group.</summary>

@@ -6,17 +6,18 @@ namespace Paxos.Node.Disk.Journals;
 /// Follows a journal's groups by number and hash, and tells a write that a crash cut short from damage (after Alagappan et al.,
 /// "Protocol-Aware Recovery for Consensus-Based Storage", 2018). The rules are in docs/disk-format.md. It changes nothing on disk.
 /// </summary>
-internal sealed class JournalScanner(IDisk disk, JournalOptions options)
+/// <param name="index">Gets the place of each group. No group is kept in memory.</param>
+internal sealed class JournalScanner(IDisk disk, JournalOptions options, JournalIndex index)
 {
-    private readonly List<RecoveredGroup> groups = [];
     private readonly List<SegmentContent> contents = [];
     private GroupSummary content;
     private ChainEnd chain;
     private Unconfirmed? unconfirmed;
     private long tailEnd;
     private long tornBytes;
+    private ulong journalPosition;
 
-    /// <summary>Reads the whole journal, once.</summary>
+    /// <summary>Follows the whole journal, once.</summary>
     /// <exception cref="DataFolderException">A later version of this program has written a segment.</exception>
     /// <exception cref="DiskException">The disk fails, other than by single blocks that cannot be read.</exception>
     public JournalScan Scan()
@@ -31,10 +32,11 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options)
         try
         {
             var damage = CheckFirst(segment);
-            for (var index = 1; damage is null && index < names.Count; index++)
+            for (var number = 1; damage is null && number < names.Count; number++)
             {
-                var next = new SegmentFile(disk, names[index]);
-                damage = ScanSegment(segment) ?? Check(next) ?? EndSegment(next);
+                // Behind a synced group stands the next segment, so damage in its body changes nothing here. Whoever reads it finds that.
+                var next = new SegmentFile(disk, names[number]);
+                damage = ScanSegment(segment, checksBodies: !options.SyncEachGroup) ?? Check(next) ?? EndSegment(next);
                 EndContent(segment);
                 segment.Dispose();
                 segment = next;
@@ -90,7 +92,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options)
 
     /// <summary>Reads the groups of one segment.</summary>
     /// <returns>Why the journal cannot be trusted; null when it can.</returns>
-    private string? ScanSegment(SegmentFile segment)
+    private string? ScanSegment(SegmentFile segment, bool checksBodies)
     {
         chain = chain with { IsSealed = true };
         tailEnd = SegmentHeader.DataOffset;
@@ -106,9 +108,10 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options)
 
             Confirm();
             content = content.Union(header.Summary);
-            if (segment.RecordsAt(tailEnd, header) is { } records)
+            if (!checksBodies || segment.RecordsAt(tailEnd, header) is not null)
             {
-                groups.Add(new RecoveredGroup.Intact(header.Sequence, header.Summary, records));
+                index.Add(segment.Name, tailEnd, header);
+                journalPosition = header.IsSeal ? journalPosition : header.Sequence;
             }
             else if (options.SyncEachGroup)
             {
@@ -170,7 +173,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options)
     /// <summary>Reads the last segment. A crash cut short what cannot be read at its end, unless something was written behind it.</summary>
     private string? ScanTail(SegmentFile segment)
     {
-        if (ScanSegment(segment) is { } damage)
+        if (ScanSegment(segment, checksBodies: true) is { } damage)
         {
             return damage;
         }
@@ -205,7 +208,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options)
     {
         if (unconfirmed is { } damaged)
         {
-            AddFaulty(new RecoveredGroup.Faulty(damaged.Header.Sequence, damaged.Header.Summary));
+            AddFaulty(damaged.Header.Sequence, damaged.Header.Summary);
             unconfirmed = null;
         }
     }
@@ -228,14 +231,15 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options)
         }
 
         content = content.Union(summary);
-        AddFaulty(new RecoveredGroup.Faulty(last, summary));
+        AddFaulty(last, summary);
         chain = new ChainEnd(last, hash, summary, false);
         return null;
     }
 
-    private void AddFaulty(RecoveredGroup.Faulty group)
+    private void AddFaulty(ulong sequence, GroupSummary summary)
     {
-        groups.Add(group);
+        index.AddFaulty(sequence, summary);
+        journalPosition = sequence;
     }
 
     private JournalScan Result(List<string> names) => new()
@@ -244,7 +248,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options)
         Dropped = names[contents.Count..],
         TailEnd = tailEnd,
         Chain = chain,
-        Groups = groups,
+        JournalPosition = journalPosition,
         TornBytes = tornBytes,
     };
 
@@ -269,8 +273,8 @@ internal sealed record JournalScan
 
     public ChainEnd Chain { get; init; }
 
-    /// <summary>All groups in order, seals and damaged ones included.</summary>
-    public IReadOnlyList<RecoveredGroup> Groups { get; init; } = [];
+    /// <summary>The number of the last group of records, whole or damaged; 0 for none.</summary>
+    public ulong JournalPosition { get; init; }
 
     /// <summary>Bytes cut off behind the last group.</summary>
     public long TornBytes { get; init; }

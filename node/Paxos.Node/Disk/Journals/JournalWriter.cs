@@ -272,7 +272,9 @@ internal sealed class JournalWriter(
     {
         lock (gate)
         {
-            newest?.Messages.AddRange(afterDurable);
+            // Nobody repeats a request to the host, and the role has few under way.
+            var hasRoom = newest?.Messages.Count < options.WaitingMessagesMax;
+            newest?.Messages.AddRange(hasRoom ? afterDurable : afterDurable.Where(envelope => envelope.To == NodeId.Host));
             return newest is not null;
         }
     }

@@ -3,8 +3,17 @@ namespace Paxos.Node.Disk.Journals;
 /// <summary>When the journal is written, and how much may wait for it.</summary>
 internal sealed record JournalWriterOptions
 {
-    /// <summary>Bytes of records that are not yet durable, from which on the role gets no more work. Default: 64 MiB.</summary>
-    public long WaitingBytesMax { get; init; } = 64 * 1024 * 1024;
+    /// <summary>
+    /// Bytes of records that are not yet durable, from which on the role gets no more work. They are in memory twice, as batches and
+    /// encoded. Default: 24 MiB, more than the largest group, so that a disk that is behind the quorum's still writes whole ones.
+    /// </summary>
+    public long WaitingBytesMax { get; init; } = 24 * 1024 * 1024;
+
+    /// <summary>
+    /// Messages without records of their own that wait for one entry. While a disk hangs or is full, every repeated request adds one. More
+    /// are lost, as in the network. Default: 4,096.
+    /// </summary>
+    public int WaitingMessagesMax { get; init; } = 4_096;
 
     /// <summary>How long after a group a seal follows when nothing else does. Default: 10 ms.</summary>
     public TimeSpan SealAfter { get; init; } = TimeSpan.FromMilliseconds(10);

@@ -114,6 +114,9 @@ internal readonly record struct GroupSummary(SlotRange? Slots, Ballot HighestBal
     /// <summary>Of a group about no slot and no ballot.</summary>
     public static GroupSummary None => default;
 
+    /// <summary>Whether the group may be about one of <paramref name="slots"/>.</summary>
+    public bool Overlaps(SlotRange slots) => Slots is { } own && own.First <= slots.Last && slots.First <= own.Last;
+
     /// <summary>The summary of a group that holds the records of both.</summary>
     public GroupSummary Union(GroupSummary other) => new(
         Slots is { } left && other.Slots is { } right

@@ -40,6 +40,12 @@ internal sealed record JournalOptions
     /// </summary>
     public int PrepareStepBytes { get; init; } = 256 * 1024;
 
+    /// <summary>
+    /// Bytes of groups that one entry of the <see cref="JournalIndex"/> stands for. A read looks at all their headers. Default: 4 MiB,
+    /// which makes the index 22 MB for each TB.
+    /// </summary>
+    public int ExtentBytes { get; init; } = 4 * 1024 * 1024;
+
     /// <summary>64 random bits at a time, for the segments' salts.</summary>
     public required Func<ulong> NextRandom { get; init; }
 

@@ -107,13 +107,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
             bodyLength,
             records.Count,
             XxHash128.HashToUInt128(body));
-        if (!TryWrite(header, block))
-        {
-            return false;
-        }
-
-        segments.AddGroup(summary);
-        return true;
+        return TryWrite(header, block);
     }
 
     /// <summary>Writes a seal, which must fit, if the disk has room for it.</summary>
@@ -192,6 +186,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
             return false;
         }
 
+        segments.AddGroup(end - block.Length, written);
         Chain = new ChainEnd(written.Sequence, written.Hash, written.Summary, written.IsSeal);
         if (buffer.Length > KeptBufferBytes)
         {

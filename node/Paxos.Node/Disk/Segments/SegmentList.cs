@@ -3,7 +3,7 @@ using Paxos.Protocol.Log;
 namespace Paxos.Node.Disk.Segments;
 
 /// <summary>The segments in use, the oldest first, and which of them may be deleted.</summary>
-internal sealed class SegmentList(IDisk disk)
+internal sealed class SegmentList(IDisk disk, JournalIndex index)
 {
     private readonly List<SegmentContent> segments = [];
 
@@ -14,8 +14,11 @@ internal sealed class SegmentList(IDisk disk)
     public void Add(SegmentContent segment) => segments.Add(segment);
 
     /// <summary>Notes a group that was written into the newest one.</summary>
-    public void AddGroup(GroupSummary summary) =>
-        segments[^1] = segments[^1] with { Summary = segments[^1].Summary.Union(summary) };
+    public void AddGroup(long offset, GroupHeader header)
+    {
+        segments[^1] = segments[^1] with { Summary = segments[^1].Summary.Union(header.Summary) };
+        index.Add(segments[^1].Name, offset, header);
+    }
 
     /// <summary>
     /// The segments that may be deleted when nothing about the slots up to <paramref name="trimmedTo"/> is needed any more: whole ones from
@@ -40,6 +43,7 @@ internal sealed class SegmentList(IDisk disk)
 
         if (plan.Count > 0)
         {
+            index.RemoveBefore(plan.OldestSequence);
             disk.SyncFolder();
         }
     }

@@ -64,10 +64,13 @@ internal sealed class RoleStorage
             OpenCount = superblock.OpenCount + 1,
             OldestSequence = Math.Max(1, superblock.OldestSequence),
         });
-        var records = ReadRecords(disk.Path, storage.Superblock, opened.Journal, opened.Groups);
-        return new RecoveredRole(storage, records, null, opened.TornBytes);
+        var records = ReadRecords(disk.Path, storage.Superblock, opened.Journal);
+        return new RecoveredRole(storage, records, null, opened.TornBytes)
+        {
+            JournalRecords = opened.Groups.SelectMany(group => ReadRecords(disk.Path, group)),
+        };
 
-        RecoveredRole Quarantine(string reason, Superblock? known) => new(null, ReadRecords(disk.Path, known, null, []), reason, 0);
+        RecoveredRole Quarantine(string reason, Superblock? known) => new(null, ReadRecords(disk.Path, known, null), reason, 0);
     }
 
     /// <summary>Makes a record durable that is kept in the superblock.</summary>
@@ -138,20 +141,24 @@ internal sealed class RoleStorage
     public static Ballot PromisedFloorOf(Superblock superblock) =>
         superblock.PromisedFloor.IsEmpty ? Ballot.Zero : ((PromiseRecord)RecordCodec.Decode(superblock.PromisedFloor)).Ballot;
 
-    private static List<DurableRecord> ReadRecords(
-        string path, Superblock? superblock, Journal? journal, IReadOnlyList<RecoveredGroup> groups)
+    private static List<DurableRecord> ReadRecords(string path, Superblock? superblock, Journal? journal) => Decode(path, () =>
+    [
+        .. superblock is { Identity.IsEmpty: false } ? [RecordCodec.Decode(superblock.Identity)] : Array.Empty<DurableRecord>(),
+        .. journal is null ? [] : ReadSuperblockRecords(superblock!, journal),
+    ]);
+
+    private static List<DurableRecord> ReadRecords(string path, RecoveredGroup group)
+    {
+        return group is RecoveredGroup.Intact intact
+            ? Decode(path, () => [.. intact.Records.Select(RecordCodec.Decode)])
+            : [new FaultyRecord(group.Summary.Slots, group.Summary.HighestBallot)];
+    }
+
+    private static List<DurableRecord> Decode(string path, Func<List<DurableRecord>> decode)
     {
         try
         {
-            List<DurableRecord> identity = superblock is { Identity.IsEmpty: false } ? [RecordCodec.Decode(superblock.Identity)] : [];
-            return
-            [
-                .. identity,
-                .. journal is null ? [] : ReadSuperblockRecords(superblock!, journal),
-                .. groups.SelectMany(group => group is RecoveredGroup.Intact intact
-                    ? intact.Records.Select(RecordCodec.Decode)
-                    : [new FaultyRecord(group.Summary.Slots, group.Summary.HighestBallot)]),
-            ];
+            return decode();
         }
         catch (EncodingException failure)
         {
@@ -233,8 +240,14 @@ internal sealed record DataFolderOwner(string NodeName, string RoleName);
 
 /// <summary>What a start finds in a role's folder.</summary>
 /// <param name="Storage">The open state; null when it cannot be trusted.</param>
-/// <param name="Records">What an earlier incarnation has left, in order, the identity first.</param>
+/// <param name="Records">What an earlier incarnation has left in the superblock, the identity first.</param>
 /// <param name="QuarantineReason">Why the disk must not vote again, for a person; null when it may.</param>
 /// <param name="TornBytes">Bytes of a write that a crash cut short.</param>
 internal sealed record RecoveredRole(
-    RoleStorage? Storage, IReadOnlyList<DurableRecord> Records, string? QuarantineReason, long TornBytes);
+    RoleStorage? Storage, IReadOnlyList<DurableRecord> Records, string? QuarantineReason, long TornBytes)
+{
+    /// <summary>
+    /// What follows them in the journal, in order. It is read from the disk as it is enumerated, which may throw what opening throws.
+    /// </summary>
+    public IEnumerable<DurableRecord> JournalRecords { get; init; } = [];
+}

@@ -26,7 +26,7 @@ internal sealed class RoleDisk : IDisposable
 
     private RoleDisk(
         DataFolder folder,
-        RoleStorage storage,
+        RecoveredRole recovered,
         DiskStallMonitor journalMonitor,
         DiskStallMonitor filesMonitor,
         TimeProvider timeProvider,
@@ -35,7 +35,8 @@ internal sealed class RoleDisk : IDisposable
         Action<DiskException> onFailure)
     {
         this.folder = folder;
-        this.storage = storage;
+        storage = recovered.Storage!;
+        JournalRecords = recovered.JournalRecords;
         this.journalMonitor = journalMonitor;
         this.filesMonitor = filesMonitor;
         this.timeProvider = timeProvider;
@@ -51,11 +52,20 @@ internal sealed class RoleDisk : IDisposable
     /// <summary>What the role's records and messages go through.</summary>
     public IDurabilityBarrier Barrier => writer;
 
-    /// <summary>The folder's files, for the thread that writes snapshots.</summary>
+    /// <summary>What the journal held at the start; see <see cref="RecoveredRole.JournalRecords"/>.</summary>
+    public IEnumerable<DurableRecord> JournalRecords { get; }
+
+    /// <summary>Where the journal's groups are.</summary>
+    public JournalIndex Index => storage.Journal.Index;
+
+    /// <summary>The folder's files, for the thread that writes snapshots or reads votes.</summary>
     public IDisk Files { get; }
 
     /// <summary>What writes a learner's snapshots; null for others. It starts and stops with the journal's thread.</summary>
     public SnapshotThread? Snapshots { get; set; }
+
+    /// <summary>What reads an acceptor's votes; null for others. It starts and stops with the journal's thread.</summary>
+    public VoteReaderThread? Votes { get; set; }
 
     /// <summary>How the disk is doing. Any thread may read it.</summary>
     public JournalStatistics Statistics => writer.Statistics with
@@ -94,8 +104,8 @@ internal sealed class RoleDisk : IDisposable
             }
 
             recovered = RoleStorage.Open(new MonitoredDisk(folder.Disk, monitor), owner, options);
-            opened = recovered.Storage is { } storage
-                ? new RoleDisk(folder, storage, monitor, newMonitor(path), timeProvider, deliver, onReleased, onFailure)
+            opened = recovered.Storage is not null
+                ? new RoleDisk(folder, recovered, monitor, newMonitor(path), timeProvider, deliver, onReleased, onFailure)
                 : null;
             return opened;
         }
@@ -115,6 +125,7 @@ internal sealed class RoleDisk : IDisposable
         writer.OnGroupWritten = onGroupWritten;
         thread.Start();
         Snapshots?.Start();
+        Votes?.Start();
     }
 
     /// <summary>Writes what waits, seals the journal and closes the folder.</summary>
@@ -122,6 +133,9 @@ internal sealed class RoleDisk : IDisposable
     {
         Snapshots?.Dispose();
         thread.Dispose();
+
+        // After the journal's thread, which may still release a request.
+        Votes?.Dispose();
         storage.Journal.Dispose();
         folder.Dispose();
         journalMonitor.Dispose();

@@ -76,6 +76,10 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     private static EventMessage? ForLearning(NodeId role, Event fact) => fact switch
     {
         FaultySlotRepaired repaired => new(Information, 1201, "{Role}: slot {Slot} was damaged and is repaired.", role, repaired.Slot),
+        VotesDamaged damaged => new(
+            Warning, 1210, "{Role}: {Count} of the slots {Slots} are damaged on its disk. It asks learners for them; check the disk.",
+            role, damaged.Count, damaged.Slots),
+        VotesNotRead failed => new(Warning, 1211, "{Role}: cannot read its votes just now, and tries again: {Reason}", role, failed.Reason),
         CatchUpStarted started => new(
             Debug, 1202, "{Role}: misses slots {Slots} and requests them from {Source}.", role, started.Slots, started.Source),
         CaughtUp caught => new(Debug, 1203, "{Role}: has caught up to slot {AppliedTo}.", role, caught.AppliedTo),

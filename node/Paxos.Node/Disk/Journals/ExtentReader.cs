@@ -1,0 +1,79 @@
+using Paxos.Node.Disk.Segments;
+
+namespace Paxos.Node.Disk.Journals;
+
+/// <summary>
+/// Reads groups that are known to have been written, one at a time. Whatever cannot be read of them is damaged, and never passed over.
+/// </summary>
+internal static class ExtentReader
+{
+    /// <summary>The groups of some extents, in order.</summary>
+    /// <param name="isWanted">Says of an extent, and of a group, whether it is to be read; asked just before that.</param>
+    /// <exception cref="DiskException">The process lacks a descriptor or memory, or the disk fails other than by single blocks.</exception>
+    public static IEnumerable<RecoveredGroup> Read(IDisk disk, IEnumerable<JournalExtent> extents, Func<GroupSummary, bool> isWanted)
+    {
+        foreach (var extent in extents.Where(extent => isWanted(extent.Summary)))
+        {
+            using var segment = extent.IsFaulty ? null : TryOpen(disk, extent.Segment);
+            var groups = segment?.Header is null
+                ? [new RecoveredGroup.Faulty(extent.FirstSequence, extent.Summary)]
+                : Read(segment, extent, isWanted);
+            foreach (var group in groups)
+            {
+                yield return group;
+            }
+        }
+    }
+
+    private static IEnumerable<RecoveredGroup> Read(SegmentFile segment, JournalExtent extent, Func<GroupSummary, bool> isWanted)
+    {
+        var sequence = extent.FirstSequence;
+        for (long offset = extent.Offset; offset < extent.End; sequence++)
+        {
+            if (segment.HeaderAt(offset) is { } header && header.Sequence == sequence)
+            {
+                if (isWanted(header.Summary))
+                {
+                    yield return segment.RecordsAt(offset, header) is { } records
+                        ? new RecoveredGroup.Intact(sequence, header.Summary, records)
+                        : new RecoveredGroup.Faulty(sequence, header.Summary);
+                }
+
+                offset += header.PaddedLength;
+            }
+            else
+            {
+                // The next header repeats what the group held. Without that one, it may have held anything of the extent.
+                var next = FindHeader(segment, offset + Blocks.Size, extent.End, sequence + 1);
+                yield return new RecoveredGroup.Faulty(sequence, next?.Header.PreviousSummary ?? extent.Summary);
+                offset = next?.Offset ?? extent.End;
+            }
+        }
+    }
+
+    private static (long Offset, GroupHeader Header)? FindHeader(SegmentFile segment, long first, long last, ulong sequence)
+    {
+        for (var offset = first; offset <= last; offset += Blocks.Size)
+        {
+            if (segment.HeaderAt(offset) is { } header && header.Sequence == sequence)
+            {
+                return (offset, header);
+            }
+        }
+
+        return null;
+    }
+
+    // A trim may have deleted the segment meanwhile. The acceptor knows that, and tells it from damage.
+    private static SegmentFile? TryOpen(IDisk disk, string name)
+    {
+        try
+        {
+            return new SegmentFile(disk, name);
+        }
+        catch (DiskException failure) when (failure.Errno is Errno.ENOENT or Errno.EIO)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,102 @@
+using Paxos.Node.Disk.Segments;
+using Paxos.Protocol;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.Disk.Journals;
+
+/// <summary>
+/// One read of an acceptor's votes from its journal (rule V2). A slot may have several records: the last one counts, and a damaged group
+/// masks those before it. It holds one group and the votes of the response at a time.
+/// </summary>
+internal sealed class VoteReader
+{
+    private readonly JournalReadRequest request;
+    private readonly IReadOnlyList<JournalExtent> extents;
+    private readonly SlotMap<Vote> votes = new();
+    private readonly SlotSet faulty = new();
+    private SlotRange covers;
+    private long bytes;
+
+    /// <summary>Looks up where the slots are; what is written later is not read.</summary>
+    public VoteReader(JournalIndex index, JournalReadRequest request)
+    {
+        this.request = request;
+        covers = request.Slots;
+        extents = index.Find(covers);
+    }
+
+    /// <returns>A <see cref="JournalReadResponse"/>, or <see cref="JournalReadFailed"/>.</returns>
+    /// <exception cref="DiskException">The disk fails other than by single blocks: the process must end.</exception>
+    public Message Read(IDisk disk)
+    {
+        try
+        {
+            foreach (var group in ExtentReader.Read(disk, extents, summary => summary.Overlaps(covers)))
+            {
+                Add(group);
+            }
+        }
+        catch (DiskException failure) when (failure.IsTransient)
+        {
+            return new JournalReadFailed(failure.Message);
+        }
+
+        return new JournalReadResponse(
+            covers, [.. votes.From(covers.First).Select(entry => entry.Value)], [.. faulty.Between(covers.First, covers.Last)]);
+    }
+
+    private void Add(RecoveredGroup group)
+    {
+        if (group is RecoveredGroup.Intact intact)
+        {
+            foreach (var record in intact.Records)
+            {
+                if (ToVote(RecordCodec.Decode(record)) is { } vote && covers.Contains(vote.Slot))
+                {
+                    // A slice would keep the whole group in memory.
+                    Set(intact.Records.Count == 1 ? vote : vote with { Batch = Batch.Decode(vote.Batch.Bytes.ToArray()) });
+                }
+            }
+        }
+        else if (group.Summary.Slots is { } slots)
+        {
+            Mask(slots);
+        }
+    }
+
+    private static Vote? ToVote(DurableRecord record) => record switch
+    {
+        VoteRecord vote => new Vote(vote.Slot, vote.Ballot, vote.Batch, IsChosen: false),
+        ChosenRecord chosen => new Vote(chosen.Slot, Ballot.Zero, chosen.Batch, IsChosen: true),
+        _ => null,
+    };
+
+    private void Set(Vote vote)
+    {
+        Remove(vote.Slot);
+        votes.Set(vote.Slot, vote);
+        faulty.Remove(vote.Slot);
+        bytes += vote.Batch.Bytes.Length;
+        while (bytes > request.BytesMax && votes.Count > 1)
+        {
+            covers = new SlotRange(covers.First, votes.Highest.Previous);
+            Remove(votes.Highest);
+        }
+    }
+
+    private void Mask(SlotRange slots)
+    {
+        faulty.Add(slots);
+        foreach (var (slot, _) in votes.From(slots.First).TakeWhile(entry => entry.Slot <= slots.Last).ToList())
+        {
+            Remove(slot);
+        }
+    }
+
+    private void Remove(Slot slot)
+    {
+        bytes -= votes.Find(slot)?.Batch.Bytes.Length ?? 0;
+        votes.Remove(slot);
+    }
+}

@@ -1,0 +1,78 @@
+using Paxos.Protocol.Log;
+
+namespace Paxos.Node.Disk.Segments;
+
+/// <summary>Consecutive groups of one segment.</summary>
+/// <param name="Segment">The segment's file.</param>
+/// <param name="Offset">Where the first group begins.</param>
+/// <param name="Bytes">What the groups take; 0 for a single group that the start found damaged, which is not read again.</param>
+/// <param name="Summary">Every slot and the highest ballot in them.</param>
+internal readonly record struct JournalExtent(string Segment, int Offset, int Bytes, ulong FirstSequence, GroupSummary Summary)
+{
+    public int End => Offset + Bytes;
+
+    public bool IsFaulty => Bytes == 0;
+}
+
+/// <summary>
+/// A sparse index of a journal: which slots each extent is about. The headers of the groups tell the rest, so its size follows the bytes of
+/// the journal and not the number of slots. One thread adds and removes; any thread may search.
+/// </summary>
+/// <param name="extentBytes">The size from which on an extent takes no further group.</param>
+internal sealed class JournalIndex(int extentBytes)
+{
+    private readonly Lock gate = new();
+    private readonly List<JournalExtent> extents = [];
+
+    /// <summary>Notes an intact group behind all others.</summary>
+    public void Add(string segment, long offset, GroupHeader header)
+    {
+        lock (gate)
+        {
+            if (extents is [.., { IsFaulty: false } last] && last.End == offset && last.Bytes < extentBytes && last.Segment == segment)
+            {
+                extents[^1] = last with { Bytes = last.Bytes + header.PaddedLength, Summary = last.Summary.Union(header.Summary) };
+            }
+            else
+            {
+                extents.Add(new JournalExtent(segment, (int)offset, header.PaddedLength, header.Sequence, header.Summary));
+            }
+        }
+    }
+
+    /// <summary>Notes a damaged group behind all others.</summary>
+    public void AddFaulty(ulong sequence, GroupSummary summary)
+    {
+        lock (gate)
+        {
+            extents.Add(new JournalExtent(Segment: string.Empty, Offset: 0, Bytes: 0, sequence, summary));
+        }
+    }
+
+    /// <summary>Forgets the groups before <paramref name="sequence"/>, with which a segment begins.</summary>
+    public void RemoveBefore(ulong sequence)
+    {
+        lock (gate)
+        {
+            extents.RemoveAll(extent => extent.FirstSequence < sequence);
+        }
+    }
+
+    /// <summary>All extents, in the order in which they were written.</summary>
+    public IReadOnlyList<JournalExtent> List()
+    {
+        lock (gate)
+        {
+            return [.. extents];
+        }
+    }
+
+    /// <summary>The extents that may be about one of <paramref name="slots"/>, in the order in which they were written.</summary>
+    public IReadOnlyList<JournalExtent> Find(SlotRange slots)
+    {
+        lock (gate)
+        {
+            return extents.FindAll(extent => extent.Summary.Overlaps(slots));
+        }
+    }
+}

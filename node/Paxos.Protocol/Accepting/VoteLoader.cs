@@ -1,0 +1,80 @@
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Protocol.Accepting;
+
+/// <summary>
+/// Lets work wait for votes that are only in the journal, and has the host read them, one page at a time. The work then begins anew, with
+/// all its checks, as if its message had been delayed in the network.
+/// </summary>
+internal sealed class VoteLoader(BaseNode node, VoteLog votes)
+{
+    private List<Waiter> waiting = [];
+    private long waitingBytes;
+    private bool isReading;
+    private Instant retryAt;
+
+    private int PageBytes => node.Options.ChunkBytesMax * node.Options.FetchResponsesMax;
+
+    /// <summary>Calls <paramref name="resume"/> after the next read; it waits again if that has not brought its slot.</summary>
+    /// <param name="slot">The first slot that it lacks.</param>
+    /// <param name="requester">Who has one request at a time, so that this one takes the place of an earlier one; or null.</param>
+    /// <param name="bytes">The size of the batches that wait with it.</param>
+    /// <returns>False if too much waits. Senders repeat their messages.</returns>
+    public bool TryWait(Slot slot, NodeId? requester, long bytes, Action resume)
+    {
+        var waiter = new Waiter(slot, requester, bytes, resume);
+        if (requester is not null && waiting.FindIndex(other => other.Requester == requester) is >= 0 and var index)
+        {
+            waiting[index] = waiter;
+            return true;
+        }
+
+        if (waiting.Count >= node.Options.VoteWaitersMax || (bytes > 0 && waitingBytes >= PageBytes))
+        {
+            return false;
+        }
+
+        waiting.Add(waiter);
+        waitingBytes += bytes;
+        return true;
+    }
+
+    /// <summary>Begins a read for the work that has waited longest, unless one is under way.</summary>
+    public void Flush()
+    {
+        if (isReading || waiting.Count == 0 || !node.Now.HasReached(retryAt))
+        {
+            return;
+        }
+
+        // Votes leave the memory before they are durable, so the read waits for the journal as a message would (rule V2).
+        isReading = true;
+        node.Send(NodeId.Host, new JournalReadRequest(votes.BeginRead(waiting[0].Slot), PageBytes));
+    }
+
+    public void OnRead(JournalReadResponse response)
+    {
+        isReading = false;
+        var faultyBefore = votes.FaultyCount;
+        votes.EndRead(response, node.Now);
+        if (votes.FaultyCount > faultyBefore)
+        {
+            node.Report(new VotesDamaged(response.Covers, votes.FaultyCount - faultyBefore));
+        }
+
+        var resumed = waiting;
+        (waiting, waitingBytes) = ([], 0);
+        resumed.ForEach(waiter => waiter.Resume());
+    }
+
+    public void OnReadFailed(JournalReadFailed failed)
+    {
+        isReading = false;
+        retryAt = node.Now.Plus(node.Options.ResendMilliseconds);
+        node.Report(new VotesNotRead(failed.Reason));
+    }
+
+    private sealed record Waiter(Slot Slot, NodeId? Requester, long Bytes, Action Resume);
+}

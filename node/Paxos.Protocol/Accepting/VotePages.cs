@@ -1,0 +1,45 @@
+using Paxos.Protocol.Log;
+
+namespace Paxos.Protocol.Accepting;
+
+/// <summary>
+/// The results of the last few reads of the journal. They are kept for a while, because a learner that has given up waiting for a slow disk
+/// asks for the same slots again, and must then be answered at once.
+/// </summary>
+/// <param name="pagesMax">How many are kept.</param>
+internal sealed class VotePages(int pagesMax)
+{
+    private readonly List<Page> pages = [];
+
+    /// <summary>The slots of a page that covers <paramref name="slot"/>; null if none does.</summary>
+    public SlotRange? FindCovered(Slot slot) => FindPage(slot)?.Covers;
+
+    public Vote? Find(Slot slot) => FindPage(slot)?.Votes.Find(slot);
+
+    /// <summary>Adds a page in place of the oldest.</summary>
+    public void Add(SlotRange covers, SlotMap<Vote> votes, Instant now)
+    {
+        pages.Add(new Page(covers, votes, now));
+        pages.RemoveRange(0, Math.Max(0, pages.Count - pagesMax));
+    }
+
+    /// <summary>A slot has a newer record than was read. Slots are used in ascending order, so a page keeps those behind it.</summary>
+    public void Outdate(Slot slot)
+    {
+        pages.RemoveAll(page => page.Covers.Last == slot);
+        for (var index = 0; index < pages.Count; index++)
+        {
+            if (pages[index].Covers.Contains(slot))
+            {
+                pages[index] = pages[index] with { Covers = new SlotRange(slot.Next, pages[index].Covers.Last) };
+            }
+        }
+    }
+
+    /// <summary>Frees the pages that were read before <paramref name="limit"/>.</summary>
+    public void RemoveBefore(Instant limit) => pages.RemoveAll(page => !page.ReadAt.HasReached(limit));
+
+    private Page? FindPage(Slot slot) => pages.FindLast(page => page.Covers.Contains(slot));
+
+    private sealed record Page(SlotRange Covers, SlotMap<Vote> Votes, Instant ReadAt);
+}

@@ -1,0 +1,19 @@
+using Paxos.Protocol.Log;
+
+namespace Paxos.Protocol.Messages;
+
+// Between an acceptor and its host, about votes that are only in the journal. One read is under way at a time, and each gets a response.
+
+/// <summary>Asks for the newest vote of each of some slots. It leaves when the records before it are durable (rule V2).</summary>
+/// <param name="BytesMax">The maximum size of the votes in the response, not counting the first.</param>
+public sealed record JournalReadRequest(SlotRange Slots, int BytesMax) : Message;
+
+/// <summary>What the journal holds about the first of the requested slots.</summary>
+/// <param name="Covers">The slots that it covers completely; fewer than requested if it would grow too long.</param>
+/// <param name="Votes">The last record of each slot, ordered by slot.</param>
+/// <param name="Faulty">Slots whose last record may be in a group that cannot be read.</param>
+public sealed record JournalReadResponse(SlotRange Covers, IReadOnlyList<Vote> Votes, IReadOnlyList<SlotRange> Faulty) : Message;
+
+/// <summary>The process lacks a descriptor or memory for the read just now. That says nothing about the journal.</summary>
+/// <param name="Reason">For users.</param>
+public sealed record JournalReadFailed(string Reason) : Message;
