@@ -95,7 +95,11 @@ internal sealed partial class NodeRuntime : IDisposable
         this.eventLog = eventLog;
         this.failure = failure;
         this.logger = logger;
-        var router = new MessageRouter(options.Name, inbox, links, requests.Complete) { OnAcceptorsResponse = acceptors.Complete };
+        var router = new MessageRouter(options.Name, inbox, links, requests.Complete)
+        {
+            OnAcceptorsResponse = acceptors.Complete,
+            OnViewWork = new ViewThread(inbox, Guard).Enqueue,
+        };
         membership = factory.Membership;
         roles = factory.Create(router, failure.EndForDisk);
         ReadJournals(router);

@@ -255,4 +255,7 @@ public sealed record ProtocolOptions
     /// The maximum number of chunks that a learner reads for others at the same time. More requests are dropped and repeated. 16.
     /// </summary>
     public int ChunkReadsMax { get; init; } = 16;
+
+    /// <summary>The memory of the frozen views from which a learner gives large answers.</summary>
+    public Store.Views.ViewLimits Views { get; init; } = Store.Views.ViewLimits.Default;
 }

@@ -15,12 +15,15 @@ internal static class KeyVerbs
     private static Command Get(VerbBinder binder)
     {
         var grammar = new GetGrammar();
+        var stream = new Option<bool>("--stream") { Description = "Gets the keys in chunks, with the timeout for each." };
+        grammar.Command.Add(stream);
         return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
         {
             var valueOnly = grammar.PrintsValueOnly(parsed, printer.Format);
             var request = grammar.ToRequest(parsed);
-            var response = await context.CallAsync(
-                Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(request, options), cancellationToken);
+            var response = await (parsed.GetValue(stream)
+                ? new StreamedRange(context, printer, valueOnly).ReadAsync(request, cancellationToken)
+                : context.CallAsync(Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(request, options), cancellationToken));
             KeyResponseOutput.Print(printer, response, valueOnly);
         });
     }

@@ -253,7 +253,8 @@ internal class StoreGateway(
         ? new RpcException(status, new Metadata { { ServiceTrailer, health } })
         : new RpcException(status);
 
-    private static long RevisionOf(OperationResult result) => result switch
+    /// <summary>The store's revision in a result; 0 if it has none.</summary>
+    public static long RevisionOf(OperationResult result) => result switch
     {
         WrittenResult written => written.Revision,
         DeletedResult deleted => deleted.Revision,
@@ -269,6 +270,7 @@ internal class StoreGateway(
         HashResult hash => hash.Revision,
         AccessResult users => users.Revision,
         FiguresResult figures => figures.Revision,
+        ViewResult view => view.Revision,
         _ => 0,
     };
 

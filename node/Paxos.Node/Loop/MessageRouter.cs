@@ -1,5 +1,6 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Node.Loop;
 
@@ -18,6 +19,9 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
     /// <summary>Takes the acceptor's requests for votes that are only in its journal.</summary>
     public Action<JournalReadRequest>? OnJournalRead { get; set; }
 
+    /// <summary>Takes the learner's work on frozen views.</summary>
+    public Action<NodeId, ViewWork>? OnViewWork { get; init; }
+
     /// <summary>Takes the proposer's responses about the acceptors.</summary>
     public Action<AcceptorsResponse>? OnAcceptorsResponse { get; init; }
 
@@ -32,7 +36,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
             var envelope = envelopes[index];
             if (envelope.To == NodeId.Host)
             {
-                OnHostMessage(envelope.Message);
+                OnHostMessage(envelope.From, envelope.Message);
                 continue;
             }
 
@@ -72,12 +76,15 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
         }
     }
 
-    private void OnHostMessage(Message message)
+    private void OnHostMessage(NodeId from, Message message)
     {
         switch (message)
         {
             case ClientResponse response:
                 onResponse(response);
+                break;
+            case ViewWork work when OnViewWork is not null:
+                OnViewWork(from, work);
                 break;
             case AcceptorsResponse response when OnAcceptorsResponse is not null:
                 OnAcceptorsResponse(response);

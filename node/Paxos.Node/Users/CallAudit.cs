@@ -17,7 +17,7 @@ internal sealed class CallAudit(AuditLog log, KnownAccess access)
 
     private static string RangeOf(Operation? operation)
     {
-        KeyRange range = operation switch
+        KeyRange range = ((operation as BoundedReadOperation)?.Read ?? operation) switch
         {
             PutOperation it => new(it.Key, default),
             CompareAndSetOperation it => new(it.Key, default),

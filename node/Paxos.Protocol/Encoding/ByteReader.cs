@@ -93,6 +93,14 @@ public ref struct ByteReader(ReadOnlyMemory<byte> source)
         return source.Slice(start, length);
     }
 
+    /// <summary>Reads all bytes that are left.</summary>
+    public ReadOnlyMemory<byte> Rest()
+    {
+        var start = position;
+        position = source.Length;
+        return source[start..];
+    }
+
     /// <summary>Reads UTF-8 text with its length in front.</summary>
     public string Text() => System.Text.Encoding.UTF8.GetString(Bytes().Span);
 

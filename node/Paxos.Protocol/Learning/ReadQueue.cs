@@ -12,7 +12,7 @@ namespace Paxos.Protocol.Learning;
 /// that arrives after a request was sent waits for the next request. A repeated request has a new nonce, so that a response to the earlier
 /// one, made before a later write, is not taken for the response to the new one (etcd issue 21399).
 /// </summary>
-internal sealed class ReadQueue(BaseNode node, AppliedState state)
+internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponder responder)
 {
     private readonly List<(NodeId Client, Query Query)> arrived = [];
     private readonly SortedDictionary<ulong, (List<(NodeId Client, Query Query)> Reads, Instant SentAt)> requested = [];
@@ -31,19 +31,20 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state)
 
     /// <summary>
     /// Answers a read from the state as it is now. A user's read waits as a linearizable one does, because a learner that is behind does
-    /// not know which rights were revoked, or that authentication was enabled. What diagnoses a cluster without a quorum does not wait.
+    /// not know which rights were revoked, or that authentication was enabled. What diagnoses a cluster without a quorum does not wait,
+    /// and neither does a step in a view.
     /// </summary>
     public void AddSerializable(NodeId client, Query query)
     {
         if (OperationCodec.HasCaller(query.Operation)
             && StateMachine.Decode(query.Operation).Operation is CalledOperation { Caller.Kind: not CallerKind.Node } called
-            && !IsDiagnosis(called.Inner))
+            && !NeedsNoLeader(called.Inner))
         {
             Add(client, query);
         }
         else
         {
-            Respond(client, query);
+            responder.Respond(client, query);
         }
     }
 
@@ -87,15 +88,13 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state)
             count -= ready.Length;
             foreach (var (client, query) in ready)
             {
-                Respond(client, query);
+                responder.Respond(client, query);
             }
         }
     }
 
     // A learner that has not seen authentication enabled would confirm that any user is root.
-    private bool IsDiagnosis(Operation operation) => operation is FiguresOperation or AuthorizeOperation { Right: Right.AnyUser }
+    private bool NeedsNoLeader(Operation operation) =>
+        operation is FiguresOperation or ViewStep or AuthorizeOperation { Right: Right.AnyUser }
         || (operation is AuthorizeOperation { Right: Right.Root } && state.Machine.Store.Access.State.IsEnabled);
-
-    private void Respond(NodeId client, Query query) =>
-        node.SendAtOnce(client, new QueryResponse(query.RequestId, state.Machine.Read(query.Operation)));
 }

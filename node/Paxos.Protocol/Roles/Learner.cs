@@ -24,6 +24,7 @@ public sealed class Learner : AdoptingNode
     private readonly SnapshotWriter snapshots;
     private readonly SnapshotTransfer transfer;
     private readonly Subscriptions subscriptions;
+    private readonly QueryResponder responder;
     private readonly ReadQueue reads;
     private readonly WaitingWatches watches;
     private readonly PassTimeTimer passTime;
@@ -43,7 +44,8 @@ public sealed class Learner : AdoptingNode
         snapshots = new SnapshotWriter(this, state, divergence);
         transfer = new SnapshotTransfer(this, state, window, snapshots);
         subscriptions = new Subscriptions(this, state);
-        reads = new ReadQueue(this, state);
+        responder = new QueryResponder(this, state);
+        reads = new ReadQueue(this, state, responder);
         watches = new WaitingWatches(this, state);
         passTime = new PassTimeTimer(this, state);
         applier = new BatchApplier(this, state, window, snapshots, subscriptions, watches);
@@ -71,6 +73,9 @@ public sealed class Learner : AdoptingNode
 
     /// <summary>How many watches wait for changes.</summary>
     public int WatchCount => watches.Count;
+
+    /// <summary>How many frozen views it holds for large answers.</summary>
+    public int ViewCount => responder.ViewCount;
 
     /// <summary>The highest ballot received from a leader.</summary>
     public Ballot LeaderBallot => window.Ballot;
@@ -189,6 +194,7 @@ public sealed class Learner : AdoptingNode
         transfer.Tick();
         snapshots.Tick();
         Store.Repack();
+        responder.Tick();
         leader.DropSilent();
         catchUp.RequestMissing();
         passTime.Tick(leader.Node);
@@ -327,6 +333,9 @@ public sealed class Learner : AdoptingNode
                 break;
             case ReadIndexResponse response:
                 reads.OnReadIndexResponse(response);
+                break;
+            case Store.Views.ViewWorkDone done:
+                responder.OnWorkDone(done);
                 break;
             case SubscribeRequest request:
                 subscriptions.OnSubscribeRequest(from, request, Leader);

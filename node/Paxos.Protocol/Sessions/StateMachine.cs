@@ -74,13 +74,6 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         return results;
     }
 
-    /// <summary>Answers a read from the current state.</summary>
-    public ReadOnlyMemory<byte> Read(ReadOnlyMemory<byte> operation) => OperationResultCodec.Encode(Decode(operation) switch
-    {
-        ({ } read, _) => Store.Read(read),
-        (_, var failure) => failure!,
-    });
-
     private ApplyResult? Run(Command command, SessionId position)
     {
         switch (command)

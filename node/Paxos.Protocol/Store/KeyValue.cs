@@ -29,4 +29,8 @@ public sealed record KeyValue(
 /// <summary>A change of one key; etcd's <c>Event</c>.</summary>
 /// <param name="Current">The key after the change.</param>
 /// <param name="Previous">The key before the change, if it existed, was requested and is not compacted.</param>
-public sealed record Change(KeyValue Current, KeyValue? Previous);
+public sealed record Change(KeyValue Current, KeyValue? Previous)
+{
+    /// <summary>The approximate memory of the change, in bytes.</summary>
+    public long Bytes => (long)StoreLimits.ChangeOverheadBytes + Current.Key.Length + Current.Value.Length + (Previous?.Value.Length ?? 0);
+}

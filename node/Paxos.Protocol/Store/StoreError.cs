@@ -103,6 +103,12 @@ public enum StoreError
 
     /// <summary>A limit of <see cref="AccessTable"/> would be exceeded.</summary>
     AccessLimit = 33,
+
+    /// <summary>This learner does not hold the view: it never did, or has closed it.</summary>
+    ViewClosed = 34,
+
+    /// <summary>The learner has no memory left to sort a range.</summary>
+    NoRoomToSort = 35,
 }
 
 /// <summary>The results of operations whose callers are refused.</summary>

@@ -29,7 +29,7 @@ public sealed class MemoryTests : IDisposable
 
         var learner = cluster["learner2"];
         await learner.StopAsync();
-        learner.Program = await WithHeapAsync(mebibytes: 40);
+        learner.Program = await SmallHeap.WriteProgramAsync(scratch, mebibytes: 40);
         if (keepsData)
         {
             learner.Start();
@@ -57,13 +57,5 @@ public sealed class MemoryTests : IDisposable
             await cluster.Clients[0].AppendAsync(Value.AsMemory(0, 100_000));
             return cluster["client1"].Log.Contains("trimming is blocked, and disks fill up: acceptor1 in ", StringComparison.Ordinal);
         });
-    }
-
-    private async Task<string> WithHeapAsync(int mebibytes)
-    {
-        var script = scratch.Sub("limited");
-        await File.WriteAllTextAsync(script, $"#!/bin/sh\nDOTNET_GCHeapHardLimit={mebibytes << 20:x} exec '{NodeUnderTest.Path}' \"$@\"\n");
-        await Command.RunAsync("/", "chmod", "u+x", script);
-        return script;
     }
 }

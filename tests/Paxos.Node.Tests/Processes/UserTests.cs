@@ -47,7 +47,7 @@ public sealed class UserTests
         var allowed = await FindUnrefusedAsync(second, guest, Denied);
         Assert.Equal(
             [
-                "Acceptors.GetAcceptors", .. open, "ClientNode.Nodes", "ClientNode.Status", "Cluster.MemberList", "KV.RangeStream",
+                "Acceptors.GetAcceptors", .. open, "ClientNode.Nodes", "ClientNode.Status", "Cluster.MemberList",
                 "KV.Txn", "Lease.LeaseGrant", "Lease.LeaseKeepAlive", "Lease.LeaseLeases", "Lease.LeaseRevoke", "Lease.LeaseTimeToLive",
                 "Maintenance.Alarm", "Maintenance.Status",
             ],

@@ -60,7 +60,9 @@ public sealed class AccessCheckTests
     [Fact]
     public void Every_kind_of_operation_has_a_row_here()
     {
-        var kinds = typeof(Operation).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Operation)) && !type.IsAbstract);
+        // A view needs the rights of the reads in it, as ViewTableTests shows.
+        var kinds = typeof(Operation).Assembly.GetTypes()
+            .Where(type => type.IsSubclassOf(typeof(Operation)) && !type.IsAbstract && !type.IsSubclassOf(typeof(ViewOperation)));
 
         Assert.Equal([typeof(CalledOperation)], kinds.Except(All.Select(operation => operation.GetType())));
     }

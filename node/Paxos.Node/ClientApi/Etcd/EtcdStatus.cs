@@ -72,6 +72,10 @@ internal static class EtcdStatus
         _ => null,
     };
 
+    /// <summary>Whether a learner has refused an operation that came with a later version. All versions say so in these words.</summary>
+    public static bool IsUnknownOperation(Status status) =>
+        status.Detail.StartsWith("etcdserver: An operation's kind must be", StringComparison.Ordinal);
+
     private static Status From(ClientResponse response) => response.Kind switch
     {
         ClientResponseKind.Overloaded => Exhausted("too many requests"),
@@ -110,6 +114,8 @@ internal static class EtcdStatus
         StoreError.RootUserMissing => Precondition("root user does not exist"),
         StoreError.RootRoleMissing => Precondition("root user does not have root role"),
         StoreError.InvalidAuthChange => Invalid("invalid auth management"),
+
+        StoreError.NoRoomToSort => Exhausted(failed.Message),
 
         // The operation was done, but its result is no longer known: to the caller this is a write without an answer.
         StoreError.ResultForgotten => Timeout,

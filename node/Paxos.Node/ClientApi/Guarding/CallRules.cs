@@ -24,8 +24,7 @@ internal static class CallRules
 {
     private static readonly (string Service, CallRule Rule, string Methods)[] Rows =
     [
-        ("etcdserverpb.KV", CallRule.ByStore, "Range Put DeleteRange Txn"),
-        ("etcdserverpb.KV", CallRule.UserWithoutQuorum, "RangeStream"),
+        ("etcdserverpb.KV", CallRule.ByStore, "Range RangeStream Put DeleteRange Txn"),
         ("etcdserverpb.KV", CallRule.Root, "Compact"),
         ("etcdserverpb.Watch", CallRule.ByStore, "Watch"),
         ("etcdserverpb.Lease", CallRule.ByStore, "LeaseGrant LeaseRevoke LeaseKeepAlive LeaseTimeToLive LeaseLeases"),

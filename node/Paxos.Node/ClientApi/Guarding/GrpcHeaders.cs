@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Grpc.Core;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Paxos.Node.ClientApi.Guarding;
 
@@ -19,13 +20,20 @@ internal static class GrpcHeaders
             ? TimeSpan.FromSeconds(Math.Min(count * SecondsByUnit[unit], TimeSpan.SecondsPerDay))
             : null;
 
-    /// <summary>Ends a call that has sent nothing yet.</summary>
+    /// <summary>Ends a call: by its headers if it has sent nothing yet, else by trailers.</summary>
     public static void WriteFailure(HttpResponse response, RpcException failure)
     {
-        response.ContentType = ContentType;
-        response.Headers.GrpcStatus = ((int)failure.StatusCode).ToString(CultureInfo.InvariantCulture);
-        response.Headers.GrpcMessage = string.Concat(Encoding.UTF8.GetBytes(failure.Status.Detail).Select(Escape));
-        response.Headers[StoreGateway.ServiceTrailer] = failure.Trailers.GetValue(StoreGateway.ServiceTrailer);
+        if (!response.HasStarted)
+        {
+            response.ContentType = ContentType;
+        }
+
+        var fields = response.HasStarted
+            ? response.HttpContext.Features.GetRequiredFeature<IHttpResponseTrailersFeature>().Trailers
+            : response.Headers;
+        fields.GrpcStatus = ((int)failure.StatusCode).ToString(CultureInfo.InvariantCulture);
+        fields.GrpcMessage = string.Concat(Encoding.UTF8.GetBytes(failure.Status.Detail).Select(Escape));
+        fields[StoreGateway.ServiceTrailer] = failure.Trailers.GetValue(StoreGateway.ServiceTrailer);
     }
 
     // No more than gRPC demands, because some clients compare etcd's texts without decoding them.

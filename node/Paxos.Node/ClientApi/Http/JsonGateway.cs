@@ -103,8 +103,11 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         Method<TRequest, TResponse> method, UnaryServerMethod<TRequest, TResponse>? handler) =>
         Map(method, JsonErrors.ForResponse, async (http, context, type) =>
         {
-            var response = await handler!((TRequest)await ReadAsync(http, type), context);
-            await http.Response.WriteAsync(JsonMessages.Format((IMessage)response), http.RequestAborted);
+            // The service writes a large response itself.
+            if (await handler!((TRequest)await ReadAsync(http, type), context) is IMessage response)
+            {
+                await http.Response.WriteAsync(JsonMessages.Format(response), http.RequestAborted);
+            }
         });
 
     public override void AddMethod<TRequest, TResponse>(

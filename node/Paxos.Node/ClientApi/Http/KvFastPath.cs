@@ -104,8 +104,6 @@ internal sealed class KvFastPath(KvService service, NodeMeters meters, SlowCallL
             body.Advance(PrefixBytes);
             message.WriteTo(body);
         }
-
-        response.AppendTrailer("grpc-status", "0");
     }
 
     private async Task ServeAsync<TRequest, TResponse>(
@@ -124,16 +122,25 @@ internal sealed class KvFastPath(KvService service, NodeMeters meters, SlowCallL
         var (begunAt, code) = (meter.Begin(), StatusCode.Unknown);
         try
         {
-            var response = await handler(request, new HttpCallContext(http, deadline));
-            http.Response.ContentType = GrpcHeaders.ContentType;
-            await http.Response.StartAsync();
-            Write(http.Response, (IMessage)response);
+            // The service writes a large response itself.
+            if (await handler(request, new HttpCallContext(http, deadline)) is IMessage response)
+            {
+                http.Response.ContentType = GrpcHeaders.ContentType;
+                await http.Response.StartAsync();
+                Write(http.Response, response);
+            }
+
+            http.Response.AppendTrailer("grpc-status", "0");
             code = StatusCode.OK;
         }
         catch (RpcException failure)
         {
             code = timeProvider.GetUtcNow().UtcDateTime >= deadline ? StatusCode.DeadlineExceeded : failure.StatusCode;
             GrpcHeaders.WriteFailure(http.Response, failure);
+        }
+        catch (OperationCanceledException) when (http.RequestAborted.IsCancellationRequested)
+        {
+            code = StatusCode.Cancelled;
         }
         finally
         {

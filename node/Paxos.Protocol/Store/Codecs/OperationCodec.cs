@@ -30,6 +30,7 @@ public static class OperationCodec
         TransactionOperation it => writer.Byte(10).List(it.Comparisons, EncodeComparison)
             .List(it.Then, static (writer, operation) => Encode(operation, writer))
             .List(it.Else, static (writer, operation) => Encode(operation, writer)),
+        ViewOperation it => writer.Byte(27).ViewOperation(it),
         CalledOperation it => Encode(it.Inner, writer.Byte(22).Caller(it.Caller)),
         ChangesOperation { KnownAccessVersion: 0 } it => EncodeChanges(it, writer.Byte(17)),
         ChangesOperation it => EncodeChanges(it, writer.Byte(23)).SignedVarint(it.KnownAccessVersion),
@@ -106,7 +107,10 @@ public static class OperationCodec
                 Access = new(reader.AccessState(), reader.List(AccessFields.UserRole), reader.List(AccessFields.User)),
             },
             26 => new FiguresOperation(OmitsHistory: true),
-            _ => throw new EncodingException($"An operation's kind must be 1 to 26. It is {kind}."),
+            27 => depth == 0
+                ? reader.ViewOperation(static (ref reader) => Decode(ref reader, depth: 1))
+                : throw new EncodingException("Only the outermost operation may be a view's. An inner one is."),
+            _ => throw new EncodingException($"An operation's kind must be 1 to 27. It is {kind}."),
         };
     }
 

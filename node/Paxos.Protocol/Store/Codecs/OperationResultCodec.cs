@@ -44,6 +44,8 @@ public static class OperationResultCodec
             .Fixed32(it.Hash),
         FiguresResult it => writer.Byte(17).SignedVarint(it.Revision).SignedVarint(it.CompactRevision).SignedVarint(it.Keys)
             .SignedVarint(it.Bytes).Alarms(it.Alarms),
+        ViewResult it => EncodeView(it, writer.Byte(20)),
+        SliceResult it => writer.Byte(ViewFields.SliceKind).Fixed32((uint)it.Overhang).Raw(it.Bytes.Span),
         _ => throw new UnreachableException($"A result of an unknown type: {result.GetType().Name}."),
     };
 
@@ -87,9 +89,24 @@ public static class OperationResultCodec
                 reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Alarms()),
             18 => DecodeChanges(ref reader) with { AccessVersion = reader.SignedVarint() },
             19 => reader.AccessResult(),
-            _ => throw new EncodingException($"A result's kind must be 1 to 19. It is {kind}."),
+            20 when depth == 0 => new ViewResult(reader.Fixed64(), reader.SignedVarint(), reader.ScanSizes())
+            {
+                Outline = reader.Boolean() ? Decode(ref reader, depth + 1) : null,
+            },
+            ViewFields.SliceKind => DecodeSlice(ref reader),
+            _ => throw new EncodingException($"A result's kind must be 1 to 21, and 20 only in the outermost. It is {kind}."),
         };
     }
+
+    private static ByteWriter EncodeView(ViewResult result, ByteWriter writer)
+    {
+        writer.Fixed64(result.View).SignedVarint(result.Revision).ScanSizes(result.Sizes).Boolean(result.Outline is not null);
+        return result.Outline is { } outline ? Encode(outline, writer) : writer;
+    }
+
+    private static SliceResult DecodeSlice(ref ByteReader reader) => reader.Fixed32() is var overhang && overhang <= int.MaxValue
+        ? new SliceResult(reader.Rest(), (int)overhang)
+        : throw new EncodingException($"An overhang must be at most {int.MaxValue}. It is {overhang}.");
 
     private static RangeResult DecodeRange(ref ByteReader reader)
     {

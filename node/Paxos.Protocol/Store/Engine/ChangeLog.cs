@@ -54,6 +54,14 @@ internal sealed class ChangeLog(VersionPages pages)
         return low;
     }
 
+    /// <summary>The present changes, in a form that never changes: a segment is only appended to.</summary>
+    public ChangeLog Freeze(VersionPages frozen)
+    {
+        var copy = new ChangeLog(frozen) { start = start, Count = Count };
+        copy.segments.AddRange(segments);
+        return copy;
+    }
+
     /// <summary>Deletes the changes below <paramref name="revision"/>.</summary>
     public void DeleteBelow(long revision)
     {

@@ -1,3 +1,4 @@
+using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
@@ -8,7 +9,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// </summary>
 internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
 {
-    private readonly KeyRange range = new(request.Key, request.RangeEnd);
+    private readonly ChangeFilter filter = new(keys.Keys, keys.CompactRevision, request);
     private readonly List<Change> changes = [];
     private long bytes;
 
@@ -29,9 +30,12 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
             var revision = log.RevisionAt(index);
             var (countBefore, begin) = (changes.Count, index);
             var skipped = revision == request.From ? request.FromOrder : 0;
+
+            // Walking over the earlier parts of a large revision would make reading all of them quadratic.
+            index = skipped > 0 ? (int)Math.Min((long)begin + skipped, log.IndexOf(revision + 1)) : index;
             for (; index < log.Count && log.RevisionAt(index) == revision; index++)
             {
-                if (index - begin >= skipped && !TryAdd(index))
+                if (!TryAdd(index))
                 {
                     return countBefore == 0 ? ToResult(revision, index - begin) : ToResult(revision, 0, countBefore);
                 }
@@ -60,15 +64,13 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
     private bool TryAdd(int index)
     {
         var now = keys.Changes.Read(index, out var key);
-        if (!range.Contains(key.Span) || (now.IsTombstone ? request.SkipsDeletions : request.SkipsPuts))
+        if (!filter.IsWanted(key, now))
         {
             return true;
         }
 
-        // The version before the compacted revision is compacted, even if the sweep has not freed it yet.
-        var before = default(KeyVersion);
-        var hasPrevious = request.ReturnsPrevious && now.ModRevision > keys.CompactRevision
-            && keys.Keys.Find(key.Span)!.Value.TryReadAt(now.ModRevision - 1, out before);
+        var before = filter.FindPrevious(key, now);
+        var hasPrevious = !before.IsTombstone;
         var size = StoreLimits.ChangeOverheadBytes + key.Length + now.Value.Length + (hasPrevious ? key.Length + before.Value.Length : 0);
         if (changes.Count > 0 && bytes + size > StoreLimits.ChangesBytesMax)
         {
@@ -79,4 +81,19 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
         changes.Add(new Change(StoreView.ToKeyValue(key, now), hasPrevious ? StoreView.ToKeyValue(key, before) : null));
         return true;
     }
+}
+
+/// <summary>Which changes a watch gets, and with which previous keys.</summary>
+internal readonly struct ChangeFilter(KeyTree keys, long compactRevision, ChangesOperation request)
+{
+    public bool IsWanted(ReadOnlyMemory<byte> key, in KeyVersion now) =>
+        new KeyRange(request.Key, request.RangeEnd).Contains(key.Span) && !(now.IsTombstone ? request.SkipsDeletions : request.SkipsPuts);
+
+    /// <summary>
+    /// The key before a change; a deletion if there is none to tell. The version before the compacted revision is compacted, even if the
+    /// sweep has not freed it yet.
+    /// </summary>
+    public KeyVersion FindPrevious(ReadOnlyMemory<byte> key, in KeyVersion now) =>
+        request.ReturnsPrevious && now.ModRevision > compactRevision
+        && keys.Find(key.Span)!.Value.TryReadAt(now.ModRevision - 1, out var before) ? before : default;
 }

@@ -24,14 +24,26 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
 
     public OperationCounts Counts => new(puts, deletions, ranges, transactions);
 
+    /// <summary>Whether the last result lacks keys for want of room.</summary>
+    public bool IsTruncated => isTruncated;
+
     /// <summary>Executes a put, a deletion, a range or a transaction.</summary>
-    public OperationResult Run(Operation operation)
+    public OperationResult Run(Operation operation) =>
+        Run(operation, operation is RangeOperation ? StoreLimits.ResponseBytesMax : StoreLimits.WriteResponseBytesMax);
+
+    /// <summary>The same, with a result of at most <paramref name="bytesMax"/> in keys and values.</summary>
+    public OperationResult Run(Operation operation, long bytesMax)
     {
-        bytesLeft = operation is RangeOperation ? StoreLimits.ResponseBytesMax : StoreLimits.WriteResponseBytesMax;
+        bytesLeft = bytesMax;
         isTruncated = false;
         comparisonResults.Clear();
         return Validate(operation) ?? Execute(operation);
     }
+
+    /// <summary>About how many keys and changes a range visits, or the longer list of a transaction of ranges.</summary>
+    public long CountVisits(Operation read) => read is TransactionOperation transaction
+        ? Math.Max(transaction.Then.Sum(CountVisits), transaction.Else.Sum(CountVisits))
+        : new RangeReader(keys.Keys, keys.Changes, keys.Revision).CountVisits((RangeOperation)read);
 
     /// <summary>Deletes the keys of a range.</summary>
     /// <returns>The deleted keys.</returns>
@@ -123,7 +135,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     private RangeResult Read(RangeOperation range)
     {
         ranges++;
-        var result = new RangeReader(keys.Keys, keys.Revision).Read(range, bytesLeft, out var bytes);
+        var result = new RangeReader(keys.Keys, keys.Changes, keys.Revision).Read(range, bytesLeft, out var bytes);
         bytesLeft -= bytes;
         isTruncated |= result.More && (range.Limit <= 0 || result.KeyValues.Count < range.Limit);
         return result;

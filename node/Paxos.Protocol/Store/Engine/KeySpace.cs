@@ -23,6 +23,8 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     // The number of keys with a version, including deleted ones.
     private int count;
 
+    private long freezes;
+
     /// <summary>The present keys, for the writer's own reads; invalid after the next change.</summary>
     public KeyTree Keys => tree.Current;
 
@@ -45,7 +47,17 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     public SweepPosition? Sweep { get; private set; }
 
     /// <summary>The present keys, in a form that never changes.</summary>
-    public KeyTree Freeze() => tree.Freeze();
+    public (KeyTree Keys, ChangeLog Changes, FreezeMark Mark) Freeze()
+    {
+        var frozen = tree.Freeze();
+        return (frozen, Changes.Freeze(frozen.Pages), new FreezeMark(++freezes, arena.DroppedPages, tree.CopiedNodes, count));
+    }
+
+    /// <summary>The approximate memory that a view has and the present keys do not: dropped pages, and nodes that were copied.</summary>
+    /// <param name="counted">The pages that other views were charged with.</param>
+    public long MeasureKeptAlive(StoreView view, HashSet<VersionPage> counted) =>
+        (TreeNode.Bytes * Math.Min(tree.CopiedNodes - view.Mark.CopiedNodes, (view.Mark.Keys / (TreeNode.Capacity / 2)) + 1))
+        + (view.Mark.DroppedPages == arena.DroppedPages ? 0 : arena.MeasureDropped(view.Keys.Pages, counted));
 
     /// <summary>Sets the metadata of an export.</summary>
     public void Restore(StoreMetadata metadata)
@@ -209,3 +221,8 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
     }
 }
+
+/// <summary>The counters of a <see cref="KeySpace"/> when it was frozen, by which it later tells what the view keeps alive.</summary>
+/// <param name="Number">Grows with each view.</param>
+/// <param name="Keys">The keys with a version, including deleted ones.</param>
+internal readonly record struct FreezeMark(long Number, long DroppedPages, long CopiedNodes, int Keys);

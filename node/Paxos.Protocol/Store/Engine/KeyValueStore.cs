@@ -54,6 +54,9 @@ public sealed class KeyValueStore
     /// <summary>The keys, for whoever builds the store from an export.</summary>
     internal KeySpace KeySpace => keys;
 
+    /// <summary>Takes the state after a write whose answer was cut. The rest can be read from it, whatever is compacted next.</summary>
+    internal Action<StoreView>? OnAnswerCut { get; set; }
+
     /// <summary>Whether memory of compacted revisions is still to be freed.</summary>
     public bool IsSweeping => keys.Sweep is not null;
 
@@ -103,7 +106,7 @@ public sealed class KeyValueStore
 
         var result = operation switch
         {
-            PutOperation or DeleteRangeOperation or RangeOperation or TransactionOperation => operations.Run(operation),
+            PutOperation or DeleteRangeOperation or RangeOperation or TransactionOperation => RunOnKeys(operation),
             AppendOperation append => Append(append),
             CompareAndSetOperation compare => CompareAndSet(compare),
             CompactOperation compact => Compact(compact.Revision),
@@ -120,6 +123,7 @@ public sealed class KeyValueStore
             HashOperation hash => Current().Hash(hash.Revision),
             FiguresOperation { OmitsHistory: true } => ReadFigures() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes },
             FiguresOperation => ReadFigures(),
+            ViewOperation => new FailedResult(StoreError.Malformed, "A view is read outside the log."),
             _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
         };
         keys.EndRevision();
@@ -161,10 +165,28 @@ public sealed class KeyValueStore
     /// <summary>
     /// The present state, for readers on other threads. Taken seldom, because the next write must copy what it changes.
     /// </summary>
-    public StoreView Snapshot() => new(keys.Freeze(), ToMetadata(), leases.Leases);
+    public StoreView Snapshot()
+    {
+        var (tree, changes, mark) = keys.Freeze();
+        return new StoreView(tree, changes, ToMetadata(), leases.Leases) { Mark = mark };
+    }
 
     /// <summary>The present state, for the writer's own reads; invalid after the next change.</summary>
-    internal StoreView Current() => new(keys.Keys, ToMetadata(), leases.Leases);
+    internal StoreView Current() => new(keys.Keys, keys.Changes, ToMetadata(), leases.Leases);
+
+    /// <summary>Why a caller may not run a well-formed read now; null if it may.</summary>
+    internal FailedResult? FindRefusal(Caller? caller, Operation read) =>
+        access.FindRefusal(caller, read, ClusterTime) ?? alarms.FindRejection(read);
+
+    /// <summary>Whether a range, or a transaction of ranges, visits few enough keys for the event loop.</summary>
+    internal bool IsQuick(Operation read) => operations.CountVisits(read) <= Views.ViewLimits.LoopStepsMax;
+
+    /// <summary>Executes such a read, which was not refused; null if its keys and values exceed <paramref name="bytesMax"/>.</summary>
+    internal OperationResult? TryRead(Operation read, long bytesMax) =>
+        operations.Run(read, bytesMax) is var result && !operations.IsTruncated ? result : null;
+
+    /// <inheritdoc cref="KeySpace.MeasureKeptAlive"/>
+    internal long MeasureKeptAlive(StoreView view, HashSet<VersionPage> counted) => keys.MeasureKeptAlive(view, counted);
 
     /// <summary>Sets the metadata of an export.</summary>
     internal void Restore(StoreMetadata metadata)
@@ -188,6 +210,17 @@ public sealed class KeyValueStore
         Access = Access,
         Sweep = keys.Sweep,
     };
+
+    private OperationResult RunOnKeys(Operation operation)
+    {
+        var result = operations.Run(operation);
+        if (operations.IsTruncated && !OperationRules.IsReadOnly(operation))
+        {
+            OnAnswerCut?.Invoke(Snapshot());
+        }
+
+        return result;
+    }
 
     private OperationResult RunAccess(AccessOperation operation)
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Protocol.Store.Engine;
 
@@ -24,12 +25,15 @@ public static class OperationRules
         ChangesOperation changes => CheckChanges(changes, limits),
         AccessOperation access => AccessEditor.CheckForm(access),
         CalledOperation called => Check(called.Inner, limits),
+        BoundedReadOperation bounded => CheckView(HasOnlyRanges(bounded.Read), bounded.SliceBytes) ?? Check(bounded.Read, limits),
+        OpenViewOperation open => CheckView(open.Scans.Count > 0 && open.Scans.All(IsPinned), open.SliceBytes)
+            ?? open.Scans.Select(scan => Check(scan.Source, limits)).FirstOrDefault(failure => failure is not null),
         AdvanceOperation advance => CheckAdvance(advance.Revision),
         LoadBackupOperation part => BackupLoader.IsWellFormed(part)
             ? CheckAdvance(part.Revision) ?? BackupLoader.Check(part.Access)
             : new FailedResult(StoreError.Malformed, "A backup has a key or a lease that no store can have had."),
         CompactOperation or RenewLeaseOperation or RevokeLeaseOperation or TimeToLiveOperation or LeasesOperation or AlarmOperation
-            or HashOperation or FiguresOperation => null,
+            or HashOperation or FiguresOperation or ViewStep => null,
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
 
@@ -45,6 +49,18 @@ public static class OperationRules
     /// <summary>Checks the key and the end of a range.</summary>
     internal static FailedResult? CheckRange(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd, OperationLimits limits) =>
         CheckNotEmpty(key) ?? CheckBounds(key, rangeEnd, limits);
+
+    private static bool HasOnlyRanges(Operation operation) => operation is RangeOperation
+        || (operation is TransactionOperation transaction && transaction.Then.All(HasOnlyRanges) && transaction.Else.All(HasOnlyRanges));
+
+    private static bool IsPinned(Scan scan) =>
+        scan is { Source: RangeOperation or ChangesOperation, Field: >= 1 and <= Scan.FieldMax } && scan.Revision > 0;
+
+    private static FailedResult? CheckView(bool hasReads, int sliceBytes) =>
+        !hasReads ? new FailedResult(StoreError.Malformed, "A view reads ranges and changes. This one has something else, or nothing.")
+        : sliceBytes is < ViewLimits.SliceBytesMin or > ViewLimits.SliceBytesMax ? new FailedResult(
+            StoreError.Malformed, $"A slice has {ViewLimits.SliceBytesMin} to {ViewLimits.SliceBytesMax} bytes. It is given {sliceBytes}.")
+        : null;
 
     private static FailedResult? CheckPut(PutOperation put, OperationLimits limits)
     {

@@ -7,8 +7,10 @@ namespace Paxos.Protocol.Store.Engine;
 /// Reads a range with etcd's rules: the count ignores limit and filters, the limit applies after filters and order, and the default order
 /// is ascending.
 /// </summary>
-internal readonly struct RangeReader(KeyTree keys, long current)
+internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long current)
 {
+    private readonly KeyCounter counter = new(keys, changes);
+
     /// <summary>Reads at a revision that must be readable.</summary>
     /// <param name="bytesMax">The maximum size of the keys and values.</param>
     /// <param name="bytes">The size of the keys and values returned.</param>
@@ -17,54 +19,44 @@ internal readonly struct RangeReader(KeyTree keys, long current)
         var at = range.Revision <= 0 ? current : range.Revision;
         var keyRange = new KeyRange(range.Key, range.RangeEnd);
         var page = new RangePage(range, bytesMax);
-        var count = range.HasCountOnly ? Count(keyRange, at)
-            : range.SortBy == KeyField.Key && !range.IsDescending ? Fill(page, range, keyRange, at)
+        var count = range.HasCountOnly ? counter.Count(keyRange, at)
+            : RangeSorter.IsInKeyOrder(range) ? Fill(page, range, keyRange, at)
             : FillSorted(page, range, keyRange, at);
         bytes = page.Bytes;
         return new RangeResult(current, page.KeyValues, page.More, count);
     }
 
-    private static bool IsWanted(RangeOperation range, in KeyVersion version) =>
+    /// <summary>About how many keys and changes <see cref="Read"/> visits, found in logarithmic time.</summary>
+    public long CountVisits(RangeOperation range)
+    {
+        var keyRange = new KeyRange(range.Key, range.RangeEnd);
+        if (keyRange.IsSingle)
+        {
+            return 1;
+        }
+
+        var at = range.Revision <= 0 ? current : range.Revision;
+        var endsAtLimit = RangeSorter.IsInKeyOrder(range)
+            && range is { Limit: > 0, MinModRevision: 0, MaxModRevision: 0, MinCreateRevision: 0, MaxCreateRevision: 0 };
+        return counter.CountVisits(keyRange, at)
+            + (range.HasCountOnly ? 0 : Math.Min(counter.CountMax(keyRange, at), endsAtLimit ? range.Limit : long.MaxValue));
+    }
+
+    /// <summary>Whether a version passes the filters of a range.</summary>
+    public static bool IsWanted(RangeOperation range, in KeyVersion version) =>
         (range.MinModRevision == 0 || version.ModRevision >= range.MinModRevision)
         && (range.MaxModRevision == 0 || version.ModRevision <= range.MaxModRevision)
         && (range.MinCreateRevision == 0 || version.CreateRevision >= range.MinCreateRevision)
         && (range.MaxCreateRevision == 0 || version.CreateRevision <= range.MaxCreateRevision);
 
-    private static int Compare(KeyField field, in KeyVersion one, in KeyVersion other) => field switch
-    {
-        KeyField.Version => one.Version.CompareTo(other.Version),
-        KeyField.CreateRevision => one.CreateRevision.CompareTo(other.CreateRevision),
-        KeyField.ModRevision => one.ModRevision.CompareTo(other.ModRevision),
-        KeyField.Value => one.Value.Span.SequenceCompareTo(other.Value.Span),
-        _ => 0,
-    };
-
-    // The index counts only present keys. Those at an older revision must be counted one by one.
-    private long Count(KeyRange keyRange, long at)
-    {
-        if (at == current)
-        {
-            return keys.CountLive(keyRange);
-        }
-
-        var count = 0L;
-        foreach (var history in keys.Within(keyRange))
-        {
-            count += history.TryReadAt(at, out _) ? 1 : 0;
-        }
-
-        return count;
-    }
-
     private long Fill(RangePage page, RangeOperation range, KeyRange keyRange, long at)
     {
-        var isCurrent = at == current;
         var walked = 0L;
         foreach (var history in keys.Within(keyRange))
         {
-            if (isCurrent && page.More)
+            if (page.More)
             {
-                return keys.CountLive(keyRange);
+                return counter.Count(keyRange, at);
             }
 
             if (!history.TryReadAt(at, out var version))
@@ -73,7 +65,7 @@ internal readonly struct RangeReader(KeyTree keys, long current)
             }
 
             walked++;
-            if (!page.More && IsWanted(range, version))
+            if (IsWanted(range, version))
             {
                 page.Add(history.Key, version);
             }
@@ -85,7 +77,7 @@ internal readonly struct RangeReader(KeyTree keys, long current)
     private long FillSorted(RangePage page, RangeOperation range, KeyRange keyRange, long at)
     {
         var count = 0L;
-        var wanted = new List<(ReadOnlyMemory<byte> Key, KeyVersion Version)>();
+        var sorter = new RangeSorter(range, keys.Pages, capacity: 0);
         foreach (var history in keys.Within(keyRange))
         {
             if (history.TryReadAt(at, out var version))
@@ -93,21 +85,21 @@ internal readonly struct RangeReader(KeyTree keys, long current)
                 count++;
                 if (IsWanted(range, version))
                 {
-                    wanted.Add((history.Key, version));
+                    sorter.Add(history, at, version);
                 }
             }
         }
 
-        var direction = range.IsDescending ? -1 : 1;
-        var keyDirection = range.SortBy == KeyField.Key ? direction : 1;
-        wanted.Sort((one, other) =>
+        var sorted = new VersionId[sorter.Count];
+        while (sorter.Count > 0)
         {
-            var order = direction * Compare(range.SortBy, one.Version, other.Version);
-            return order != 0 ? order : keyDirection * KeyComparer.Instance.Compare(one.Key, other.Key);
-        });
-        for (var index = 0; index < wanted.Count && !page.More; index++)
+            sorted[sorter.Count - 1] = sorter.TakeLast();
+        }
+
+        for (var index = 0; index < sorted.Length && !page.More; index++)
         {
-            page.Add(wanted[index].Key, wanted[index].Version);
+            var version = keys.Pages.Read(sorted[index], out var key);
+            page.Add(key, version);
         }
 
         return count;

@@ -13,10 +13,11 @@ public sealed class StoreView
     private readonly KeyTree keys;
     private readonly ImmutableSortedDictionary<long, Lease> leases;
 
-    internal StoreView(KeyTree keys, StoreMetadata metadata, ImmutableSortedDictionary<long, Lease> leases)
+    internal StoreView(KeyTree keys, ChangeLog changes, StoreMetadata metadata, ImmutableSortedDictionary<long, Lease> leases)
     {
         this.keys = keys;
         this.leases = leases;
+        Changes = changes;
         Metadata = metadata;
     }
 
@@ -37,6 +38,32 @@ public sealed class StoreView
 
     internal KeyTree Keys => keys;
 
+    internal ChangeLog Changes { get; }
+
+    internal FreezeMark Mark { get; init; }
+
+    /// <summary>A view of what another store has answered at one revision: the keys of a range, or the changes of the revision.</summary>
+    /// <param name="changes">In the order of the answer, each key once.</param>
+    public static StoreView Of(long revision, IEnumerable<Change> changes)
+    {
+        var arena = new VersionArena();
+        var (tree, log) = (new KeyTreeEditor(arena), new ChangeLog(arena.Pages));
+        foreach (var (now, before) in changes)
+        {
+            var history = Append(before is null ? null : Append(null, before), now);
+            tree.Set(history);
+            if (now.ModRevision == revision)
+            {
+                log.Add(history.Ids.Newest);
+            }
+        }
+
+        return new StoreView(tree.Current, log, new StoreMetadata(revision, 0), ImmutableSortedDictionary<long, Lease>.Empty);
+
+        KeyHistory Append(KeyHistory? history, KeyValue pair) => KeyHistory.Append(
+            arena, history, pair.Key, new(pair.CreateRevision, pair.ModRevision, pair.Version, pair.Value) { Lease = pair.Lease });
+    }
+
     /// <summary>
     /// Reads a range with etcd's rules: the result has the current revision even if an old one is read, the count ignores limit and
     /// filters, and the last compacted revision itself is readable.
@@ -49,7 +76,7 @@ public sealed class StoreView
             return failure;
         }
 
-        return new RangeReader(keys, Revision).Read(range, StoreLimits.ResponseBytesMax, out _);
+        return new RangeReader(keys, Changes, Revision).Read(range, StoreLimits.ResponseBytesMax, out _);
     }
 
     /// <summary>
@@ -91,6 +118,11 @@ public sealed class StoreView
     internal static KeyValue ToKeyValue(ReadOnlyMemory<byte> key, in KeyVersion version, int order = 0) =>
         new(key, version.Value, version.CreateRevision, version.ModRevision, version.Version) { Lease = version.Lease, Order = order };
 
+    internal FailedResult? CheckRevision(long revision) =>
+        revision > Revision ? StoreFailures.Future(revision, Revision)
+        : revision > 0 && revision < CompactRevision ? StoreFailures.Compacted(revision, CompactRevision)
+        : null;
+
     private IEnumerable<KeyValue> ReadVersions(bool withCompacted)
     {
         foreach (var held in keys.From(ReadOnlyMemory<byte>.Empty))
@@ -102,9 +134,4 @@ public sealed class StoreView
             }
         }
     }
-
-    private FailedResult? CheckRevision(long revision) =>
-        revision > Revision ? StoreFailures.Future(revision, Revision)
-        : revision > 0 && revision < CompactRevision ? StoreFailures.Compacted(revision, CompactRevision)
-        : null;
 }

@@ -43,6 +43,9 @@ internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
         return !version.IsTombstone;
     }
 
+    /// <summary>The id of the version at <paramref name="revision"/>, which may be a deletion; 0 if there is none.</summary>
+    public VersionId FindAt(long revision) => IndexAt(revision) is >= 0 and var index ? Ids[index] : default;
+
     /// <summary>
     /// The number of versions, from the oldest on, that a compaction at <paramref name="revision"/> removes. All above it remain, and the
     /// newest one at or below it unless that is a deletion below the revision. A deletion exactly at the revision remains, because a watch

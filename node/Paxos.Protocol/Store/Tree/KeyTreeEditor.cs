@@ -25,6 +25,9 @@ internal sealed class KeyTreeEditor
     /// <summary>The present tree, for the writer's own reads; invalid after the next change.</summary>
     public KeyTree Current { get; private set; }
 
+    /// <summary>How many nodes were copied so far, because a frozen tree had them.</summary>
+    public long CopiedNodes { get; private set; }
+
     /// <summary>The present tree, in a form that never changes.</summary>
     public KeyTree Freeze()
     {
@@ -90,7 +93,16 @@ internal sealed class KeyTreeEditor
         }
     }
 
-    private TreeNode ToWritable(TreeNode node) => ReferenceEquals(node.Owner, owner) ? node : node.Copy(owner);
+    private TreeNode ToWritable(TreeNode node)
+    {
+        if (ReferenceEquals(node.Owner, owner))
+        {
+            return node;
+        }
+
+        CopiedNodes++;
+        return node.Copy(owner);
+    }
 
     private void Replace(TreeNode top)
     {

@@ -20,6 +20,9 @@ internal abstract class TreeNode(object owner)
     /// </summary>
     public const int CountMin = Capacity / 4;
 
+    /// <summary>The approximate memory of a node.</summary>
+    public const int Bytes = 850;
+
     public int Count;
 
     /// <summary>The number of keys below this node that exist at present.</summary>

@@ -20,6 +20,9 @@ internal sealed class VersionArena
     private int lastVisited;
     private int unvisitedCount;
 
+    // Shared by all views that are taken while no page is added or replaced.
+    private VersionPages? frozen;
+
     public VersionArena()
     {
         Pages = new VersionPages(pages);
@@ -28,11 +31,26 @@ internal sealed class VersionArena
     /// <summary>The present versions, for the writer's own reads.</summary>
     public VersionPages Pages { get; }
 
+    /// <summary>How many pages were dropped or replaced so far.</summary>
+    public long DroppedPages { get; private set; }
+
     /// <summary>The approximate memory that all pages keep alive.</summary>
     public long HeldBytes => pages.Sum(page => page?.HeldBytes ?? 0);
 
     /// <summary>The present versions, in a form that never changes.</summary>
-    public VersionPages Freeze() => new([.. pages]);
+    public VersionPages Freeze() => frozen ??= new([.. pages]);
+
+    /// <summary>The approximate memory of the pages that only <paramref name="older"/> has, unless they are counted already.</summary>
+    public long MeasureDropped(VersionPages older, HashSet<VersionPage> counted)
+    {
+        var bytes = 0L;
+        for (var number = 0; number < older.Count; number++)
+        {
+            bytes += older[number] is { } page && page != pages[number] && counted.Add(page) ? page.HeldBytes : 0;
+        }
+
+        return bytes;
+    }
 
     /// <summary>Adds a version. If key and value are parts of one array, that may be kept instead of a copy and must not change.</summary>
     /// <param name="previous">Another version of the key, if it has one.</param>
@@ -90,7 +108,7 @@ internal sealed class VersionArena
             unvisitedCount += unvisitedCount > 0 ? 1 : 0;
         }
 
-        pages[open] = new VersionPage();
+        (pages[open], frozen) = (new VersionPage(), null);
         pages[full]!.Close();
         Shrink(full);
     }
@@ -103,7 +121,8 @@ internal sealed class VersionArena
             return 0;
         }
 
-        pages[number] = page.IsUnused ? null : page.Repack(scratch);
+        (pages[number], frozen) = (page.IsUnused ? null : page.Repack(scratch), null);
+        DroppedPages++;
         if (page.IsUnused)
         {
             freeNumbers.Push(number);

@@ -3,6 +3,10 @@ namespace Paxos.Protocol.Store.Versions;
 /// <summary>The versions of all keys by their ids, for readers.</summary>
 internal sealed class VersionPages(List<VersionPage?> pages)
 {
+    public int Count => pages.Count;
+
+    public VersionPage? this[int number] => pages[number];
+
     public ReadOnlyMemory<byte> ReadKey(VersionId id) => pages[id.Page]!.ReadKey(id.Index);
 
     public KeyVersion Read(VersionId id) => Read(id, out _);

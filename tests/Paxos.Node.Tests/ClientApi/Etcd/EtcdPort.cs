@@ -16,6 +16,7 @@ using Paxos.Node.ClientApi.Http;
 using Paxos.Node.Connections;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
+using Paxos.Node.Memory;
 using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Events;
@@ -60,12 +61,18 @@ internal sealed class EtcdPort : IAsyncDisposable
 
     public FakeStatusSource Reports => (FakeStatusSource)app.Services.GetRequiredService<INodeStatusSource>();
 
+    public IServiceProvider Services => app.Services;
+
     public IEndpointRouteBuilder Routes => app;
 
     /// <summary>Starts the server.</summary>
     /// <param name="quotaMebibytes">How large the store may grow; 0: unlimited.</param>
     /// <param name="settings">Further settings of the node.</param>
-    public static async Task<EtcdPort> StartAsync(int quotaMebibytes = 0, params string[] settings)
+    public static Task<EtcdPort> StartAsync(int quotaMebibytes = 0, params string[] settings) =>
+        StartAsync(_ => { }, quotaMebibytes, settings);
+
+    /// <param name="replace">Replaces services of the node.</param>
+    public static async Task<EtcdPort> StartAsync(Action<IServiceCollection> replace, int quotaMebibytes = 0, params string[] settings)
     {
         string[] needed =
         [
@@ -108,6 +115,8 @@ internal sealed class EtcdPort : IAsyncDisposable
         services.AddSingleton<EventCounters>();
         services.AddEtcd(options!);
         services.AddClientPortHttp();
+        services.AddSingleton(MemoryShares.For(new MemoryLimit(1L << 30, MemorySource.Setting), options!.Roles));
+        replace(services);
         var app = builder.Build();
         app.Use(ActivatorUtilities.CreateInstance<KvFastPath>(app.Services).Wrap);
         app.UseRouting();

@@ -30,30 +30,40 @@ public sealed class SnapshotSenderTests
     }
 
     [Fact]
-    public async Task Later_writes_and_a_compaction_up_to_its_revision_do_not_change_a_snapshot()
+    public async Task Later_writes_and_a_compaction_beyond_its_revision_do_not_change_a_snapshot()
     {
         await using var port = await StartFilledAsync();
         var undisturbed = await SaveAsync(port);
-        port.Role.ApplyBefore<LeasesOperation>([.. Writes, new CompactOperation(port.Role.Revision)]);
+        port.Role.ApplyBefore<LeasesOperation>([.. Writes, new CompactOperation(port.Role.Revision + Writes.Length)]);
 
         var disturbed = await SaveAsync(port);
 
-        Assert.Equal((9, 7), (port.Role.Revision, port.Role.CompactRevision));
+        Assert.Equal((9, 9), (port.Role.Revision, port.Role.CompactRevision));
         Assert.Equal(undisturbed[^1], disturbed[^1]);
     }
 
     [Fact]
-    public async Task A_compaction_beyond_its_revision_fails_a_snapshot()
+    public async Task A_compaction_before_its_view_is_open_gives_a_newer_snapshot()
     {
         await using var port = await StartFilledAsync();
-        port.Role.ApplyBefore<TransactionOperation>([.. Writes, new CompactOperation(port.Role.Revision + Writes.Length)]);
+        port.Role.ApplyBefore<OpenViewOperation>([.. Writes, new CompactOperation(port.Role.Revision + Writes.Length)]);
 
-        var failure = await Assert.ThrowsAsync<RpcException>(() => SaveAsync(port));
+        var disturbed = await SaveAsync(port);
 
-        Assert.Equal("etcdserver: mvcc: required revision has been compacted", failure.Status.Detail);
+        Assert.Equal((await SaveAsync(port))[^1], disturbed[^1]);
     }
 
-    // More than is kept from the first pass.
+    [Fact]
+    public async Task A_learner_without_views_gives_the_same_snapshot()
+    {
+        await using var port = await StartFilledAsync();
+        await port.Kv.DeleteRangeAsync(new() { Key = EtcdPort.Bytes("k1"), RangeEnd = EtcdPort.Bytes("k3") });
+        var expected = await SaveAsync(port);
+        port.Role.IsOlder = true;
+
+        Assert.Equal(expected[^1], (await SaveAsync(port))[^1]);
+    }
+
     private static async Task<EtcdPort> StartFilledAsync()
     {
         var port = await EtcdPort.StartAsync();

@@ -1,8 +1,10 @@
+using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -13,9 +15,17 @@ internal sealed class StoreRole
 {
     private readonly KeyValueStore store = new();
     private readonly List<ClientRequest> waiting = [];
+    private ViewTable views = new(ViewLimits.Default, new Prng(1));
 
     /// <summary>Returns the test's own response to a request, or null for the store's.</summary>
     public Func<ClientRequest, Operation, ClientResponse?>? Instead { get; set; }
+
+    /// <summary>Whether it answers as a learner before version 0.5.0, which has no views.</summary>
+    public bool IsOlder { get; set; }
+
+    public int ViewCount => views.Count;
+
+    public int SlicesRead { get; private set; }
 
     public long ClusterTime { get; set; }
 
@@ -37,6 +47,12 @@ internal sealed class StoreRole
         }
 
         store.PassTime(ClusterTime);
+        views.Tick(store, default);
+        if (Caller.Unwrap(operation) is (var caller, ViewOperation viewed))
+        {
+            return [Serve(request, caller, viewed)];
+        }
+
         switch (request.Kind)
         {
             case RequestKind.Write:
@@ -51,6 +67,27 @@ internal sealed class StoreRole
             default:
                 return [Answer(request, store.Read(operation))];
         }
+    }
+
+    /// <summary>As when another learner takes over.</summary>
+    public void LoseViews() => views = new ViewTable(ViewLimits.Default, new Prng((ulong)SlicesRead + 2));
+
+    private ClientResponse Serve(ClientRequest request, Caller? caller, ViewOperation operation)
+    {
+        if (IsOlder)
+        {
+            return Answer(request, new FailedResult(StoreError.Malformed, "An operation's kind must be 1 to 25. It is 27."));
+        }
+
+        SlicesRead += operation is ReadSliceOperation ? 1 : 0;
+        var (result, work) = views.Serve(store, new ViewQuery(default, request.RequestId), caller, operation, default);
+        if (work?.Run() is not { } done)
+        {
+            return Answer(request, result!);
+        }
+
+        views.OnDone(done);
+        return new ClientResponse(request.RequestId, ClientResponseKind.Done, done.Result, string.Empty);
     }
 
     private List<ClientResponse> AnswerWaiting()

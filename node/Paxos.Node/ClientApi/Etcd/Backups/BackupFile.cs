@@ -4,7 +4,6 @@ using Google.Protobuf;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Store;
-using KeyValue = Paxos.Protocol.Store.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd.Backups;
 
@@ -13,12 +12,10 @@ internal static class BackupFile
 {
     private static readonly string[] EmptyBuckets = ["alarm", "cluster", "members", "members_removed"];
 
-    /// <param name="deletions">The deletions of the keys' revision.</param>
     /// <param name="leases">The granted seconds of each lease, read at the keys' revision or later.</param>
-    public static async Task<BoltWriter> LayOutAsync(
-        BackupKeys keys, IEnumerable<KeyValue> deletions, Dictionary<long, long> leases, BackupAccess access)
+    public static async Task<BoltWriter> LayOutAsync(BackupKeys keys, Dictionary<long, long> leases, BackupAccess access)
     {
-        var keyBucket = await keys.ScanAsync(deletions);
+        var keyBucket = await keys.ScanAsync();
 
         // A key whose lease is missing would live for ever in etcd. So a lease that has ended since is saved with 0 seconds.
         var savedLeases = leases.Keys.Union(keys.Leases).OrderBy(id => unchecked((ulong)id))

@@ -8,11 +8,15 @@ namespace Paxos.Node.ClientApi.Etcd.Backups;
 /// <summary>A bucket to write. Its keys and the sizes of its values are known beforehand; the values are read once, in order.</summary>
 /// <param name="KeyAt">The key at an index; keys ascend by their bytes.</param>
 internal sealed record BoltBucket(
-    string Name, int Count, Func<int, byte[]> KeyAt, Func<int, int> ValueBytesAt, IAsyncEnumerable<byte[]> Values)
+    string Name, int Count, Func<int, byte[]> KeyAt, Func<int, int> ValueBytesAt, IAsyncEnumerable<ReadOnlyMemory<byte>> Values)
 {
     /// <summary>A bucket whose content is in memory, ordered by key.</summary>
     public static BoltBucket From(string name, params (byte[] Key, byte[] Value)[] pairs) => new(
-        name, pairs.Length, at => pairs[at].Key, at => pairs[at].Value.Length, pairs.Select(pair => pair.Value).ToAsyncEnumerable());
+        name,
+        pairs.Length,
+        at => pairs[at].Key,
+        at => pairs[at].Value.Length,
+        pairs.Select(pair => (ReadOnlyMemory<byte>)pair.Value).ToAsyncEnumerable());
 }
 
 /// <summary>Writes a bbolt file from front to back. All pages are laid out first, so that the length is known before any value.</summary>

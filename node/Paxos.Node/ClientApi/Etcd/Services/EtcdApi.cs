@@ -1,9 +1,11 @@
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Connections;
 using Paxos.Node.Loop;
+using Paxos.Node.Memory;
 using Paxos.Node.Metering;
 using Paxos.Node.Settings;
 using Paxos.Node.Users;
@@ -29,6 +31,7 @@ internal static class EtcdApi
         services.AddSingleton(provider => new WatchRegistry(
             provider.GetRequiredService<EtcdStore>(),
             provider.GetRequiredService<LeaderRequirement>(),
+            new ByteBudget(provider.GetRequiredService<MemoryShares>().WatchBytes),
             provider.GetRequiredService<NodeFailure>().EndForBug,
             provider.GetRequiredService<TimeProvider>(),
             options.WatchProgressNotifyInterval));
@@ -36,7 +39,7 @@ internal static class EtcdApi
         services.AddSingleton<StoreSpace>();
         services.AddHostedService<StoreCompactor>();
         services.AddSingleton<EtcdStore>();
-        services.AddSingleton<FullRangeReader>();
+        services.AddSingleton<AnswerBudget>().AddSingleton<SlowCallers>().AddSingleton<ViewOpener>().AddSingleton<KvAnswers>();
         services.AddSingleton<KvService>();
         services.AddSingleton<WatchService>();
         services.AddSingleton<LeaseService>();

@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Protocol.Messages;
@@ -8,18 +9,26 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's service KV.</summary>
-internal sealed class KvService(EtcdStore store, FullRangeReader ranges, NodeOptions options) : KV.KVBase
+internal sealed class KvService(EtcdStore store, KvAnswers answers, NodeOptions options) : KV.KVBase
 {
-    public override async Task<RangeResponse> Range(RangeRequest request, ServerCallContext context)
-    {
-        var kind = request.Serializable ? RequestKind.SerializableRead : RequestKind.LinearizableRead;
-        var result = await ranges.ReadAsync(EtcdOperations.ToOperation(request), kind, context);
-        return EtcdResponses.ToResponse(result, store.HeaderAt(result.Revision));
-    }
+    public override Task<RangeResponse> Range(RangeRequest request, ServerCallContext context) =>
+        answers.AnswerAsync<RangeResult, RangeResponse>(
+            EtcdOperations.ToOperation(request), KindOf(request), new("read", request.Key.Memory), context, EtcdResponses.ToResponse);
 
+    // What etcd's streams lack is refused here too, so that a program that works with one store works with the other.
     public override Task RangeStream(
-        RangeRequest request, IServerStreamWriter<RangeStreamResponse> responseStream, ServerCallContext context) =>
-        throw new RpcException(new Status(StatusCode.Unimplemented, "etcdserver: RangeStream is not served; Range is"));
+        RangeRequest request, IServerStreamWriter<RangeStreamResponse> responseStream, ServerCallContext context)
+    {
+        var range = EtcdOperations.ToOperation(request);
+        var lacking = request.Key.IsEmpty ? null
+            : request.SortOrder != RangeRequest.Types.SortOrder.None && range is not { SortBy: KeyField.Key, IsDescending: false }
+                ? "custom sort orders"
+            : range is not { MinModRevision: 0, MaxModRevision: 0, MinCreateRevision: 0, MaxCreateRevision: 0 } ? "revision filters"
+            : null;
+        return lacking is null
+            ? answers.StreamAsync(range, KindOf(request), responseStream, context)
+            : throw new RpcException(new Status(StatusCode.Unimplemented, $"RangeStream does not support {lacking}"));
+    }
 
     public override async Task<PutResponse> Put(PutRequest request, ServerCallContext context)
     {
@@ -29,21 +38,14 @@ internal sealed class KvService(EtcdStore store, FullRangeReader ranges, NodeOpt
         return EtcdResponses.ToResponse(result, store.HeaderAt(result.Revision));
     }
 
-    public override async Task<DeleteRangeResponse> DeleteRange(DeleteRangeRequest request, ServerCallContext context)
+    public override Task<DeleteRangeResponse> DeleteRange(DeleteRangeRequest request, ServerCallContext context)
     {
         CheckSize(request);
-        var summary = new RequestSummary("delete", request.Key.Memory);
-        var operation = EtcdOperations.ToOperation(request);
-        var result = await store.RunAsync<DeletedResult>(operation, RequestKind.Write, summary, context);
-        if (request.PrevKv && result.Previous.Count < result.Deleted)
-        {
-            result = await new ResultCompleter(ranges, context).CompleteAsync(operation, result, result.Revision);
-        }
-
-        return EtcdResponses.ToResponse(result, store.HeaderAt(result.Revision));
+        return answers.AnswerAsync<DeletedResult, DeleteRangeResponse>(
+            EtcdOperations.ToOperation(request), RequestKind.Write, new("delete", request.Key.Memory), context, EtcdResponses.ToResponse);
     }
 
-    public override async Task<TxnResponse> Txn(TxnRequest request, ServerCallContext context)
+    public override Task<TxnResponse> Txn(TxnRequest request, ServerCallContext context)
     {
         var operation = EtcdOperations.ToOperation(request);
         var kind = EtcdOperations.KindOf(request);
@@ -52,13 +54,7 @@ internal sealed class KvService(EtcdStore store, FullRangeReader ranges, NodeOpt
             CheckSize(request);
         }
 
-        var result = await store.RunAsync<TransactionResult>(operation, kind, "txn", context);
-        if (result.IsTruncated)
-        {
-            result = await new ResultCompleter(ranges, context).CompleteAsync(operation, result, result.Revision);
-        }
-
-        return EtcdResponses.ToResponse(result, store.HeaderAt(result.Revision));
+        return answers.AnswerAsync<TransactionResult, TxnResponse>(operation, kind, "txn", context, EtcdResponses.ToResponse);
     }
 
     public override async Task<CompactionResponse> Compact(CompactionRequest request, ServerCallContext context)
@@ -67,6 +63,9 @@ internal sealed class KvService(EtcdStore store, FullRangeReader ranges, NodeOpt
         var result = await store.RunAsync<CompactedResult>(operation, RequestKind.Write, $"compact {request.Revision}", context);
         return new CompactionResponse { Header = store.HeaderAt(result.Revision) };
     }
+
+    private static RequestKind KindOf(RangeRequest request) =>
+        request.Serializable ? RequestKind.SerializableRead : RequestKind.LinearizableRead;
 
     private void CheckSize(IMessage request)
     {

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Protos.Etcd;
@@ -12,8 +13,14 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's service Maintenance.</summary>
 internal sealed class MaintenanceService(
-    EtcdStore store, INodeStatusSource status, AdminRelay relay, CallAudit audit, NodeOptions options, TimeProvider timeProvider)
-    : Maintenance.MaintenanceBase
+    EtcdStore store,
+    ViewOpener views,
+    SlowCallers callers,
+    INodeStatusSource status,
+    AdminRelay relay,
+    CallAudit audit,
+    NodeOptions options,
+    TimeProvider timeProvider) : Maintenance.MaintenanceBase
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
 
@@ -103,7 +110,7 @@ internal sealed class MaintenanceService(
 
     public override Task Snapshot(
         SnapshotRequest request, IServerStreamWriter<SnapshotResponse> responseStream, ServerCallContext context) =>
-        new SnapshotSender(store, options, Credentials.Of(context)).SendAsync(responseStream, context.CancellationToken);
+        new SnapshotSender(store, views, callers, context).SendAsync(responseStream);
 
     public override async Task<MoveLeaderResponse> MoveLeader(MoveLeaderRequest request, ServerCallContext context)
     {

@@ -1,21 +1,20 @@
 using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Settings;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
-using KeyValue = Paxos.Protocol.Store.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>Sends the whole store at one revision as etcd does: a bbolt file in parts, then its SHA-256.</summary>
-internal sealed class SnapshotSender(EtcdStore store, NodeOptions options, Credentials credentials)
+internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCallers callers, ServerCallContext context)
 {
     private const int PartBytes = 32 * 1024;
 
@@ -24,23 +23,25 @@ internal sealed class SnapshotSender(EtcdStore store, NodeOptions options, Crede
 
     private const int AccessAttemptsMax = 10;
 
-    /// <summary>Sends a snapshot.</summary>
-    /// <exception cref="RpcException">The store could not be read, or its revision was compacted meanwhile.</exception>
-    public async Task SendAsync(IServerStreamWriter<SnapshotResponse> target, CancellationToken cancellationToken)
+    private readonly Credentials credentials = Credentials.Of(context);
+
+    /// <summary>Sends a snapshot from a frozen view, so that a compaction meanwhile does not end it.</summary>
+    /// <exception cref="RpcException">The store could not be read, or the caller is too slow.</exception>
+    public async Task SendAsync(IServerStreamWriter<SnapshotResponse> target)
     {
-        var revision = (await ReadAsync<FiguresResult>(new FiguresOperation(), cancellationToken)).Revision;
-        var deletions = await ReadDeletionsAsync(revision, cancellationToken);
+        var cancellationToken = context.CancellationToken;
+        var (revision, opened) = await OpenAsync(cancellationToken);
+        using var flow = opened;
 
         // The leases are read after the revision is fixed: if a key's lease is not among them, it has ended since.
         var leases = await ReadLeasesAsync(cancellationToken);
 
         // So are the users: keys that were written after authentication was enabled are never saved as an open store.
         var access = await ReadAccessAsync(cancellationToken);
-        var keys = new BackupKeys(revision, options.MaxTxnOps, async operation => operation is RangeOperation
-            ? await ReadAsync<RangeResult>(operation, cancellationToken)
-            : await ReadAsync<TransactionResult>(operation, cancellationToken));
-        var file = await BackupFile.LayOutAsync(keys, deletions, leases, access);
-        await SendFileAsync(file, new SnapshotHead { ClusterId = store.Cluster.Id }, target, cancellationToken);
+        var file = await BackupFile.LayOutAsync(new BackupKeys(revision, flow), leases, access);
+        var pace = new CallerPace(context.GetHttpContext(), callers);
+        var head = new SnapshotHead { ClusterId = store.Cluster.Id };
+        await SendFileAsync(file, head, part => pace.WaitAsync(target.WriteAsync(part, cancellationToken), PartBytes));
     }
 
     /// <summary>Sends a snapshot of a state in this process's memory.</summary>
@@ -48,20 +49,15 @@ internal sealed class SnapshotSender(EtcdStore store, NodeOptions options, Crede
         StoreView view, SnapshotHead head, IServerStreamWriter<SnapshotResponse> target, CancellationToken cancellationToken)
     {
         var table = view.Metadata.Access;
+        using var flow = AnswerFlow.Of(new([.. BackupKeys.ListScans(view.Revision).Select(scan => (view, scan))]), cancellationToken);
         var file = await BackupFile.LayOutAsync(
-            new BackupKeys(view.Revision, rangesMax: int.MaxValue, operation => Task.FromResult(Read(operation))),
-            view.Export().Where(pair => pair.IsTombstone && pair.ModRevision == view.Revision),
+            new BackupKeys(view.Revision, flow),
             view.Leases.ToDictionary(lease => lease.Id, lease => lease.TimeToLiveSeconds),
             new BackupAccess(table.State, [.. table.Roles.Values], [.. table.Users.Values]));
-        await SendFileAsync(file, head, target, cancellationToken);
-
-        OperationResult Read(Operation operation) => operation is TransactionOperation reads
-            ? new TransactionResult(Succeeded: true, view.Revision, [.. reads.Then.Select(Read)])
-            : view.Read((RangeOperation)operation);
+        await SendFileAsync(file, head, part => new ValueTask(target.WriteAsync(part, cancellationToken)));
     }
 
-    private static async Task SendFileAsync(
-        BoltWriter file, SnapshotHead head, IServerStreamWriter<SnapshotResponse> target, CancellationToken cancellationToken)
+    private static async Task SendFileAsync(BoltWriter file, SnapshotHead head, Func<SnapshotResponse, ValueTask> write)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         var part = new byte[PartBytes];
@@ -86,9 +82,25 @@ internal sealed class SnapshotSender(EtcdStore store, NodeOptions options, Crede
 
         await WriteAsync(ByteString.CopyFrom(hash.GetHashAndReset()));
 
-        Task WriteAsync(ByteString blob) => target.WriteAsync(
-            new SnapshotResponse { Blob = blob, RemainingBytes = (ulong)remaining, Version = EtcdVersion.Cluster },
-            cancellationToken);
+        ValueTask WriteAsync(ByteString blob) =>
+            write(new SnapshotResponse { Blob = blob, RemainingBytes = (ulong)remaining, Version = EtcdVersion.Cluster });
+    }
+
+    // A compaction may pass the revision before its view is open. Nothing is sent yet, so a newer revision does as well.
+    private async Task<(long Revision, AnswerFlow Flow)> OpenAsync(CancellationToken cancellationToken)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var revision = (await ReadAsync<FiguresResult>(new FiguresOperation(), cancellationToken)).Revision;
+            try
+            {
+                return (revision, await views.OpenAsync(context, BackupKeys.ListScans(revision), opened: null, cancellationToken));
+            }
+            catch (RpcException failure) when (failure.Status.Equals(EtcdStatus.Compacted) && attempt < ViewOpener.AttemptsMax)
+            {
+                // The next attempt follows.
+            }
+        }
     }
 
     private Task<TResult> ReadAsync<TResult>(Operation operation, CancellationToken cancellationToken)
@@ -124,20 +136,6 @@ internal sealed class SnapshotSender(EtcdStore store, NodeOptions options, Crede
 
         throw new RpcException(new Status(
             StatusCode.Aborted, $"users or roles changed during each of {AccessAttemptsMax} attempts to read them: save again later"));
-    }
-
-    private async Task<List<KeyValue>> ReadDeletionsAsync(long revision, CancellationToken cancellationToken)
-    {
-        var deletions = new List<KeyValue>();
-        var changes = new ChangesOperation(BackupKeys.AllKeys.Key, BackupKeys.AllKeys.RangeEnd, revision) { SkipsPuts = true };
-        while (changes.From == revision)
-        {
-            var page = await ReadAsync<ChangesResult>(changes, cancellationToken);
-            deletions.AddRange(page.Changes.Select(change => change.Current).Where(pair => pair.ModRevision == revision));
-            changes = changes with { From = page.Next, FromOrder = page.NextOrder };
-        }
-
-        return deletions;
     }
 
     private async Task<Dictionary<long, long>> ReadLeasesAsync(CancellationToken cancellationToken)

@@ -87,29 +87,30 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         FindAsync(name, isNewest: false, createdUntil: 0, cancellationToken);
 
     /// <summary>
-    /// The changes of keys. The sequence ends if the next ones are compacted or forbidden; the caller must then read the keys again.
+    /// The changes of keys. The sequence ends if the next ones are compacted, forbidden or very many; the caller must then read the keys
+    /// again.
     /// </summary>
     public async IAsyncEnumerable<Event> WatchAsync(
         WatchRange range, long from, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var outbox = new WatchOutbox(cancellationToken);
+        using var outbox = new WatchOutbox(watches.Budget, cancellationToken);
         var confirmedAt = WatchRights.VersionOf(await watches.Rights.AskAtStartAsync(credentials, range, cancellationToken));
         var watcher = watches.Begin(id: 0, new WatchOptions(credentials, range, from), outbox, from - 1, confirmedAt);
         try
         {
             while (true)
             {
-                foreach (var response in await outbox.TakeAsync())
+                var item = await outbox.TakeAsync();
+                outbox.OnSent(item);
+                item.Large?.WasSent.SetResult(false);
+                if (item.Response.Canceled || item.Large is not null)
                 {
-                    if (response.Canceled)
-                    {
-                        yield break;
-                    }
+                    yield break;
+                }
 
-                    foreach (var change in response.Events)
-                    {
-                        yield return change;
-                    }
+                foreach (var change in item.Response.Events)
+                {
+                    yield return change;
                 }
             }
         }

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Users;
@@ -6,36 +7,29 @@ using Paxos.Node.Users;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's service Watch.</summary>
-internal sealed class WatchService(WatchRegistry watches, LeaderRequirement leaders) : Watch.WatchBase
+internal sealed class WatchService(WatchRegistry watches, LeaderRequirement leaders, ViewOpener views, SlowCallers callers)
+    : Watch.WatchBase
 {
     public override Task Watch(
         IAsyncStreamReader<WatchRequest> requestStream, IServerStreamWriter<WatchResponse> responseStream, ServerCallContext context) =>
         leaders.RunAsync(context, async ended =>
         {
-            var outbox = new WatchOutbox(ended);
+            using var ending = CancellationTokenSource.CreateLinkedTokenSource(ended);
+            using var outbox = new WatchOutbox(watches.Budget, ending.Token);
             var stream = new WatchStream(watches, outbox, Credentials.Of(context));
+            var sending = new WatchSender(outbox, responseStream, context, views, callers).SendAsync();
             try
             {
                 // The caller gets changes also after its last request. A failure of either direction ends the stream.
-                var sending = SendAsync(outbox, responseStream, ended);
                 await await Task.WhenAny(stream.HandleAsync(requestStream), sending);
                 await sending;
             }
             finally
             {
+                // The web server gives the call's pipe to another call afterwards, so nothing may write to it any more.
                 stream.Close();
+                await ending.CancelAsync();
+                await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         });
-
-    private static async Task SendAsync(
-        WatchOutbox outbox, IServerStreamWriter<WatchResponse> responseStream, CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            foreach (var response in await outbox.TakeAsync())
-            {
-                await responseStream.WriteAsync(response, cancellationToken);
-            }
-        }
-    }
 }

@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Event = Paxos.Node.Protos.Etcd.Event;
@@ -103,11 +102,11 @@ internal sealed class ChangeFeed(
             query = new ChangeQuery(watchers.Range, watchers.HasPrevious, position, confirmedAt);
         }
 
-        var result = await ReadAsync(query, RequestKind.LinearizableRead, EtcdStatus.Conventions.DefaultDeadline, cancellationToken);
+        var read = await ReadAsync(query, RequestKind.LinearizableRead, EtcdStatus.Conventions.DefaultDeadline, cancellationToken);
         List<Watcher> behind;
         lock (gate)
         {
-            behind = result is ChangesResult changes ? Deliver(query, changes) : [];
+            behind = read.Result is ChangesResult changes ? Deliver(query, changes, read.Omitted) : [];
             if (about.All(watcher => watchers.Contains(watcher) && watcher.Options.StartRevision < position))
             {
                 about.First().Outbox.TryAdd(about.First(), responses.Progress(id, position - 1));
@@ -162,16 +161,16 @@ internal sealed class ChangeFeed(
         }
     }
 
-    private async Task<OperationResult> ReadAsync(
+    private async Task<WholeRevisions> ReadAsync(
         ChangeQuery query, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
-        var result = await reader.ReadAsync(Credentials.Node, query.ToOperation(), kind, deadline, cancellationToken);
-        while (result is ChangesResult { AccessVersion: > 0 and var version } && FindUnconfirmed(version) is [_, ..] unconfirmed)
+        var read = await reader.ReadAsync(query.ToOperation(), kind, deadline, cancellationToken);
+        while (read.Result is ChangesResult { AccessVersion: > 0 and var version } && FindUnconfirmed(version) is [_, ..] unconfirmed)
         {
             await rights.ConfirmAsync(unconfirmed, cancellationToken);
         }
 
-        return result;
+        return read;
     }
 
     private Watcher[] FindUnconfirmed(long version)
@@ -200,19 +199,19 @@ internal sealed class ChangeFeed(
         }
     }
 
-    private void OnResult(ChangeQuery query, OperationResult result)
+    private void OnResult(ChangeQuery query, WholeRevisions read)
     {
         List<Watcher> behind;
         lock (gate)
         {
-            behind = result is ChangesResult changes ? Deliver(query, changes) : RemoveAll();
+            behind = read.Result is ChangesResult changes ? Deliver(query, changes, read.Omitted) : RemoveAll();
         }
 
         behind.ForEach(watcher => OnBehind?.Invoke(watcher));
     }
 
-    /// <returns>Watches that had no room for the changes. The feed no longer serves them.</returns>
-    private List<Watcher> Deliver(ChangeQuery query, ChangesResult result)
+    /// <returns>Watches that had no room for the changes, or must read omitted ones. The feed no longer serves them.</returns>
+    private List<Watcher> Deliver(ChangeQuery query, ChangesResult result, WatchRange? omitted)
     {
         // Changes would be lost if the result did not cover all watches or began after the position. An outdated result has nothing new.
         // If a watch has joined since the callers were confirmed, the next query brings the changes again.
@@ -229,6 +228,7 @@ internal sealed class ChangeFeed(
 
         var behind = touched.FindAll(watcher => !watcher.Outbox.TryAdd(watcher, responses.Changed(watcher.Id, watcher.PendingEvents)));
         touched.ForEach(watcher => watcher.PendingEvents.Clear());
+        behind.AddRange(omitted is { } keys ? watchers.All.Where(watcher => watcher.Options.Range.Overlaps(keys)) : []);
         RemoveBehind(behind);
         position = result.Next;
         return behind;
@@ -280,34 +280,5 @@ internal sealed class ChangeFeed(
 
         public ChangesOperation ToOperation() =>
             new(Range.Key.Memory, Range.End.Memory, From) { ReturnsPrevious = HasPrevious, KnownAccessVersion = ConfirmedAt };
-    }
-}
-
-/// <summary>
-/// Reads changes in whole revisions, because a watch gets all changes of a revision at once. The store splits a revision that is too long
-/// for one result, such as the deletion of very many keys; this class joins the parts.
-/// </summary>
-internal sealed class RevisionReader(EtcdStore store)
-{
-    /// <summary>Reads changes; the deadline and the kind hold for the first part.</summary>
-    /// <returns>A <see cref="ChangesResult"/> that ends with a whole revision, or a <see cref="FailedResult"/>.</returns>
-    /// <exception cref="RpcException">No learner answered.</exception>
-    public async Task<OperationResult> ReadAsync(
-        Credentials credentials, ChangesOperation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
-    {
-        var result = await store.TryRunAsync(credentials, operation, kind, deadline, cancellationToken);
-        var (changes, version) = (new List<Change>(), 0L);
-        while (result is ChangesResult { NextOrder: > 0 } part)
-        {
-            changes.AddRange(part.Changes);
-            version = Math.Max(version, part.AccessVersion);
-            var rest = operation with { From = part.Next, FromOrder = part.NextOrder };
-            result = await store.TryRunAsync(
-                credentials, rest, RequestKind.SerializableRead, EtcdStatus.Conventions.DefaultDeadline, cancellationToken);
-        }
-
-        return result is ChangesResult last && changes.Count > 0
-            ? last with { Changes = [.. changes, .. last.Changes], AccessVersion = Math.Max(version, last.AccessVersion) }
-            : result;
     }
 }

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -6,13 +7,13 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
 /// <summary>
-/// Serves each watch that is behind the <see cref="ChangeFeed"/> separately, until that can take over: watches that begin in the past, and
-/// those whose callers did not read for a while.
+/// Serves each watch that is behind the <see cref="ChangeFeed"/> separately, until that can take over: watches that begin in the past,
+/// those whose callers did not read for a while, and those that a very large revision concerns.
 /// </summary>
 #pragma warning disable CA1001 // A semaphore whose wait handle is not used holds nothing to dispose of.
 internal sealed class HistoryFeed(
     EtcdStore store,
-    RevisionReader reader,
+    ByteBudget budget,
     ChangeFeed feed,
     WatchRights rights,
     WatchResponses responses,
@@ -34,9 +35,10 @@ internal sealed class HistoryFeed(
             {
                 await WaitForPermitAsync(watcher.Outbox);
                 var before = watcher.Position;
+                ChangesOperation? large = null;
                 try
                 {
-                    await ReadAsync(watcher);
+                    large = await ReadAsync(watcher);
                 }
                 catch (RpcException)
                 {
@@ -44,7 +46,14 @@ internal sealed class HistoryFeed(
                 }
                 finally
                 {
+                    budget.Release(StoreLimits.ChangesBytesMax);
                     permits.Release();
+                }
+
+                if (large is not null && (large.From < watcher.Options.StartRevision || await watcher.Outbox.TrySendLargeAsync(
+                    watcher, responses.Changed(watcher.Id, [AnswerWriter.EventMarker], large.From), large)))
+                {
+                    watcher.Position = large.From + 1;
                 }
 
                 if (watcher.Position == before)
@@ -73,16 +82,26 @@ internal sealed class HistoryFeed(
         {
             await outbox.WaitForRoomAsync();
             await permits.WaitAsync(outbox.Ended);
-            if (outbox.HasRoom)
+            try
             {
-                return;
+                if (outbox.HasRoom)
+                {
+                    await budget.TakeAsync(StoreLimits.ChangesBytesMax, outbox.Ended);
+                    return;
+                }
+            }
+            catch (OperationCanceledException)
+            {
+                permits.Release();
+                throw;
             }
 
             permits.Release();
         }
     }
 
-    private async Task ReadAsync(Watcher watcher)
+    /// <returns>The next revision with events, if it is too large for one result and must flow.</returns>
+    private async Task<ChangesOperation?> ReadAsync(Watcher watcher)
     {
         var options = watcher.Options;
         var operation = new ChangesOperation(options.Range.Key.Memory, options.Range.End.Memory, watcher.Position)
@@ -91,9 +110,14 @@ internal sealed class HistoryFeed(
             SkipsPuts = options.SkipsPuts,
             SkipsDeletions = options.SkipsDeletions,
         };
-        var result = await reader.ReadAsync(
+        var result = await store.TryRunAsync(
             options.Credentials, operation, RequestKind.SerializableRead, EtcdStatus.Conventions.DefaultDeadline, watcher.Outbox.Ended);
         rights.EndIfRefused(watcher, result);
+        if (result is ChangesResult { NextOrder: > 0 } part)
+        {
+            return operation with { From = part.Next };
+        }
+
         if (result is ChangesResult changes)
         {
             var events = changes.Changes.Select(WatchResponses.ToEvent).Where(watcher.Matches).ToList();
@@ -114,5 +138,7 @@ internal sealed class HistoryFeed(
                 watcher.Outbox.TryClose(watcher, responses.Compacted(watcher.Id, compactRevision));
             }
         }
+
+        return null;
     }
 }

@@ -1,5 +1,7 @@
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Connections;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Store;
 using Lock = System.Threading.Lock;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
@@ -8,8 +10,9 @@ namespace Paxos.Node.ClientApi.Etcd.Watching;
 /// The responses that wait to be sent to one stream. It is bounded, so a caller that does not read stops only its own watches. May be used
 /// from any thread.
 /// </summary>
+/// <param name="budget">Bounds all outboxes together. A response counts until the caller has taken it.</param>
 /// <param name="ended">Cancelled when the stream has ended.</param>
-internal sealed class WatchOutbox(CancellationToken ended)
+internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : IDisposable
 {
     public const int ResponsesMax = 1_000;
 
@@ -23,9 +26,13 @@ internal sealed class WatchOutbox(CancellationToken ended)
     private TaskCompletionSource? filled;
     private TaskCompletionSource? emptied;
     private long bytes;
+    private long charged;
+    private bool isDisposed;
 
     /// <summary>Cancelled when the stream has ended.</summary>
     public CancellationToken Ended => ended;
+
+    public bool IsMemoryShort => budget.IsShort;
 
     public bool HasRoom
     {
@@ -48,12 +55,14 @@ internal sealed class WatchOutbox(CancellationToken ended)
                 return true;
             }
 
-            if (!HasRoom)
+            // A caller that has taken everything gets a small response whatever others hold.
+            var item = new Item(response, watcher.Options.AllowsFragments);
+            if (!HasRoom || (budget.IsShort && (charged > 0 || item.Size > AnswerBudget.SmallBytesMax)))
             {
                 return false;
             }
 
-            Add(watcher, response);
+            Add(watcher, item);
             return true;
         }
     }
@@ -65,9 +74,27 @@ internal sealed class WatchOutbox(CancellationToken ended)
         {
             if (!watcher.IsClosed)
             {
-                Add(watcher, response);
+                Add(watcher, new Item(response, watcher.Options.AllowsFragments));
             }
         }
+    }
+
+    /// <summary>Lets the events of a large revision flow in their turn, and waits for that; returns false if they did not.</summary>
+    /// <param name="response">With a marker for the events.</param>
+    public Task<bool> TrySendLargeAsync(Watcher watcher, WatchResponse response, ChangesOperation events)
+    {
+        var large = new LargeRevision(events, new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
+        lock (gate)
+        {
+            if (watcher.IsClosed || isDisposed)
+            {
+                return Task.FromResult(false);
+            }
+
+            Add(watcher, new Item(response, watcher.Options.AllowsFragments) { Large = large });
+        }
+
+        return large.WasSent.Task.WaitAsync(ended);
     }
 
     /// <summary>Adds the response to a request; the stream waits for room before it handles further requests.</summary>
@@ -120,8 +147,8 @@ internal sealed class WatchOutbox(CancellationToken ended)
         }
     }
 
-    /// <summary>Waits for the next response and removes it; returns it in parts if it is large and the watch allows that.</summary>
-    public async Task<IEnumerable<WatchResponse>> TakeAsync()
+    /// <summary>Waits for the next response and removes it. <see cref="OnSent"/> must follow.</summary>
+    public async ValueTask<Item> TakeAsync()
     {
         while (true)
         {
@@ -137,7 +164,7 @@ internal sealed class WatchOutbox(CancellationToken ended)
                         emptied = null;
                     }
 
-                    return item.MaySplit ? WatchFragments.Split(item.Response) : [item.Response];
+                    return item;
                 }
 
                 filled ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -148,24 +175,65 @@ internal sealed class WatchOutbox(CancellationToken ended)
         }
     }
 
-    private void Add(Watcher watcher, WatchResponse response)
+    /// <summary>Gives the memory of a response back that the caller has taken.</summary>
+    public void OnSent(Item item) => Release(item.Size);
+
+    public void Dispose()
     {
-        watcher.HasSentEvents |= response.Events.Count > 0;
-        Enqueue(new Item(response, watcher.Options.AllowsFragments));
+        lock (gate)
+        {
+            Release(charged);
+            isDisposed = true;
+            while (waiting.TryDequeue(out var item))
+            {
+                item.Large?.WasSent.SetResult(false);
+            }
+        }
+    }
+
+    private void Release(long size)
+    {
+        lock (gate)
+        {
+            if (!isDisposed)
+            {
+                charged -= size;
+                budget.Release(size);
+            }
+        }
+    }
+
+    private void Add(Watcher watcher, Item item)
+    {
+        watcher.HasSentEvents |= item.Response.Events.Count > 0;
+        Enqueue(item);
     }
 
     private void Enqueue(Item item)
     {
+        if (isDisposed)
+        {
+            return;
+        }
+
         waiting.Enqueue(item);
         bytes += item.Size;
+        charged += item.Size;
+        budget.Charge(item.Size);
         filled?.TrySetResult();
         filled = null;
     }
 
-    private readonly record struct Item(WatchResponse Response, bool MaySplit)
+    /// <param name="MaySplit">Whether a large response may be sent in fragments.</param>
+    internal readonly record struct Item(WatchResponse Response, bool MaySplit)
     {
         public int Size { get; } = Response.CalculateSize();
+
+        /// <summary>What the marker in the response stands for, if it has one.</summary>
+        public LargeRevision? Large { get; init; }
     }
+
+    internal sealed record LargeRevision(ChangesOperation Events, TaskCompletionSource<bool> WasSent);
 }
 
 /// <summary>Splits large responses for callers that cannot receive them as a whole.</summary>

@@ -24,6 +24,8 @@ internal readonly record struct WatchRange(ByteString Key, ByteString End)
         ? Key == key
         : key.Span.SequenceCompareTo(Key.Span) >= 0 && (IsOpen || key.Span.SequenceCompareTo(End.Span) < 0);
 
+    public bool Overlaps(WatchRange other) => Contains(other.Key) || other.Contains(Key);
+
     /// <summary>Whether this range contains all of another one.</summary>
     public bool Covers(WatchRange other) =>
         this == other || (!IsOneKey && Key.Span.SequenceCompareTo(other.Key.Span) <= 0 && !EndsBefore(other));

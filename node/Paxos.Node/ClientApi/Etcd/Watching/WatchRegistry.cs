@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -19,18 +20,26 @@ internal sealed class WatchRegistry
     private readonly TimeSpan reportInterval;
 
     public WatchRegistry(
-        EtcdStore store, LeaderRequirement leaders, Action<Exception> onBug, TimeProvider timeProvider, TimeSpan reportInterval)
+        EtcdStore store,
+        LeaderRequirement leaders,
+        ByteBudget budget,
+        Action<Exception> onBug,
+        TimeProvider timeProvider,
+        TimeSpan reportInterval)
     {
+        Budget = budget;
         this.store = store;
         this.leaders = leaders;
         this.timeProvider = timeProvider;
         this.reportInterval = reportInterval;
         Responses = new WatchResponses(store);
         Rights = new WatchRights(store, Responses);
-        var reader = new RevisionReader(store);
-        feed = new ChangeFeed(reader, Rights, Responses, onBug, timeProvider) { OnBehind = ServeHistory };
-        history = new HistoryFeed(store, reader, feed, Rights, Responses, onBug, timeProvider);
+        feed = new ChangeFeed(new RevisionReader(store), Rights, Responses, onBug, timeProvider) { OnBehind = ServeHistory };
+        history = new HistoryFeed(store, budget, feed, Rights, Responses, onBug, timeProvider);
     }
+
+    /// <summary>The memory of the responses that wait in all streams.</summary>
+    public ByteBudget Budget { get; }
 
     public WatchResponses Responses { get; }
 

@@ -1,0 +1,157 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Text;
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.ClientApi.Http;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Encoding;
+
+namespace Paxos.Node.ClientApi.Etcd.Answers;
+
+/// <summary>
+/// Writes large answers of one call to the web server's pipe, as fast as the caller takes them. gRPC's own writer wants a whole message
+/// in memory.
+/// </summary>
+internal sealed class AnswerWriter(ServerCallContext context, SlowCallers callers, CancellationToken cancellationToken)
+{
+    // Whether the message is compressed, and its length.
+    private const int PrefixBytes = 5;
+
+    // Field 1, with a length.
+    private const byte RangeResponseTag = 0x0A;
+
+    private readonly HttpContext http = context.GetHttpContext();
+    private readonly CallerPace pace = new(context.GetHttpContext(), callers);
+    private int unflushed;
+
+    /// <summary>The element that stands for the keys of a scan in a response.</summary>
+    public static KeyValue KeyMarker { get; } = EtcdResponses.ToKeyValue(AnswerLayout.Marker);
+
+    /// <summary>The same for events.</summary>
+    public static Event EventMarker { get; } = new() { Kv = KeyMarker };
+
+    private bool IsGrpc => http.Response.ContentType?.StartsWith(GrpcHeaders.ContentType, StringComparison.Ordinal) != false;
+
+    /// <summary>Writes a response, with the entries of one of the flow's scans in the place of each marker.</summary>
+    /// <param name="lengths">The bytes that each marker stands for.</param>
+    /// <exception cref="RpcException">The response is too long, the flow fails, or the caller is too slow.</exception>
+    public async Task WriteAsync(IMessage response, IMessage marker, AnswerFlow? flow, IReadOnlyList<long> lengths)
+    {
+        var isGrpc = IsGrpc;
+        var pieces = (isGrpc ? AnswerLayout.ForProtobuf(response, marker, lengths) : AnswerLayout.ForJson(response, marker)).Pieces;
+        if (isGrpc)
+        {
+            await BeginMessageAsync(pieces.Sum(piece => (long)piece.Length) + lengths.Sum());
+        }
+
+        await WriteAsync(pieces[0]);
+        for (var index = 0; index < lengths.Count; index++)
+        {
+            await (isGrpc ? CopyAsync(flow!, lengths[index]) : WriteJsonAsync(flow!, lengths[index], marker.Descriptor.Parser));
+            await WriteAsync(pieces[index + 1]);
+        }
+
+        await FlushAsync();
+    }
+
+    /// <summary>The same for one response of a watch.</summary>
+    public async Task WriteEventsAsync(WatchResponse response, AnswerFlow flow, long length)
+    {
+        await WriteAsync(IsGrpc ? default : """{"result":"""u8.ToArray());
+        await WriteAsync(response, EventMarker, flow, [length]);
+        await WriteAsync(IsGrpc ? default : "}\n"u8.ToArray());
+        await FlushAsync();
+    }
+
+    /// <summary>Writes the keys of a flow as chunks of <c>RangeStream</c>: one for the keys that begin in each slice.</summary>
+    /// <param name="last">What the last chunk has beside its keys.</param>
+    public async Task WriteChunksAsync(AnswerFlow flow, RangeResponse last)
+    {
+        var left = flow.Sizes[0].Bytes;
+        do
+        {
+            var length = left > 0 ? await flow.PeekEntriesAsync() : 0;
+            left -= length;
+            var rest = left == 0 ? last.ToByteArray() : [];
+            var head = new ByteWriter().Byte(RangeResponseTag).Varint((ulong)(length + rest.Length)).Finish();
+            await BeginMessageAsync(head.Length + length + rest.Length);
+            await WriteAsync(head);
+            await CopyAsync(flow, length);
+            await WriteAsync(rest);
+        }
+        while (left > 0);
+        await FlushAsync();
+    }
+
+    private async Task BeginMessageAsync(long length)
+    {
+        if (length > uint.MaxValue)
+        {
+            throw new RpcException(new Status(
+                StatusCode.ResourceExhausted,
+                $"etcdserver: gRPC takes at most {uint.MaxValue} bytes. This answer has {length}: give a limit, or use RangeStream"));
+        }
+
+        if (!http.Response.HasStarted)
+        {
+            http.Response.ContentType = GrpcHeaders.ContentType;
+            await http.Response.StartAsync();
+        }
+
+        var prefix = new byte[PrefixBytes];
+        BinaryPrimitives.WriteUInt32BigEndian(prefix.AsSpan(1), (uint)length);
+        await WriteAsync(prefix);
+    }
+
+    private async Task CopyAsync(AnswerFlow flow, long length)
+    {
+        while (length > 0)
+        {
+            var piece = await flow.ReadAsync(length);
+            length -= piece.Length;
+            await WriteAsync(piece);
+        }
+    }
+
+    private async Task WriteJsonAsync(AnswerFlow flow, long length, MessageParser parser)
+    {
+        var separator = string.Empty;
+        await foreach (var entry in flow.ReadEntriesAsync(length))
+        {
+            await WriteAsync(Encoding.UTF8.GetBytes(separator + JsonMessages.Format(parser.ParseFrom(entry.Span))));
+            separator = ",";
+        }
+    }
+
+    private async ValueTask WriteAsync(ReadOnlyMemory<byte> bytes)
+    {
+        while (!bytes.IsEmpty)
+        {
+            if (!http.Response.HasStarted)
+            {
+                await http.Response.StartAsync();
+            }
+
+            var count = Math.Min(bytes.Length, AnswerBudget.SliceBytes);
+            http.Response.BodyWriter.Write(bytes.Span[..count]);
+            bytes = bytes[count..];
+            unflushed += count;
+            if (unflushed >= AnswerBudget.SliceBytes / 2)
+            {
+                await FlushAsync();
+            }
+        }
+    }
+
+    private async ValueTask FlushAsync()
+    {
+        if (unflushed > 0)
+        {
+            await pace.WaitAsync(http.Response.BodyWriter.FlushAsync(cancellationToken).AsTask(), unflushed);
+            unflushed = 0;
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+    }
+}

@@ -1,0 +1,76 @@
+using Grpc.Core;
+using Microsoft.AspNetCore.Http.Features;
+using Paxos.Node.Logging;
+
+namespace Paxos.Node.ClientApi.Etcd.Answers;
+
+/// <summary>
+/// Ends a call whose caller takes a large answer too slowly, so that it holds its room and its view for a bounded time. The node waits for
+/// a caller for <see cref="Patience"/>, and every byte that the caller takes earns some of that time back.
+/// </summary>
+internal sealed class CallerPace(HttpContext http, SlowCallers callers)
+{
+    /// <summary>Longer than any pause of a caller that works, and shorter than a learner keeps an unused view.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    /// <summary>The slowest pace that is served for ever.</summary>
+    public const int BytesPerSecondMin = 64 << 10;
+
+    private TimeSpan left = Patience;
+
+    /// <summary>Waits until the caller has taken a write.</summary>
+    /// <exception cref="RpcException">The caller is too slow, and its call was reset.</exception>
+    public async ValueTask WaitAsync(Task write, long bytes)
+    {
+        left += TimeSpan.FromSeconds((double)bytes / BytesPerSecondMin);
+        if (!write.IsCompleted)
+        {
+            var start = callers.Clock.GetTimestamp();
+            await write.WaitAsync(left, callers.Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            left -= callers.Clock.GetElapsedTime(start);
+            if (!write.IsCompleted)
+            {
+                throw await callers.EndAsync(
+                    http, write, $"its caller fell {Patience.TotalSeconds} s behind a pace of {BytesPerSecondMin >> 10} KiB a second");
+            }
+        }
+
+        await write;
+        left = TimeSpan.FromTicks(Math.Clamp(left.Ticks, 0, Patience.Ticks));
+    }
+}
+
+/// <summary>Ends the calls of callers that do not read. May be used from any thread.</summary>
+internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle throttle, ILogger<SlowCallers> logger)
+{
+    // HTTP/2's ENHANCE_YOUR_CALM, which gRPC's clients report as RESOURCE_EXHAUSTED.
+    private const int ExcessiveLoad = 0xB;
+
+    public TimeProvider Clock => timeProvider;
+
+    /// <summary>Resets a call: a status would wait behind the bytes that the caller does not take. So the log has the reason.</summary>
+    /// <param name="write">The write that waits for the caller.</param>
+    public async Task<RpcException> EndAsync(HttpContext http, Task write, string reason)
+    {
+        if (throttle.TryEnter(nameof(SlowCallers), out var suppressed))
+        {
+            LogEnded(http.Request.Path, http.Connection.RemoteIpAddress?.ToString() ?? "a socket", reason, suppressed);
+        }
+
+        if (http.Features.Get<IHttpResetFeature>() is { } stream)
+        {
+            stream.Reset(ExcessiveLoad);
+        }
+        else
+        {
+            http.Abort();
+        }
+
+        await write.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return new RpcException(new Status(StatusCode.ResourceExhausted, $"etcdserver: the call was ended, because {reason}"));
+    }
+
+    [LoggerMessage(
+        3230, LogLevel.Warning, "A call of {Path} from {Caller} was ended, because {Reason} ({Suppressed} more since the last line).")]
+    private partial void LogEnded(string path, string caller, string reason, long suppressed);
+}

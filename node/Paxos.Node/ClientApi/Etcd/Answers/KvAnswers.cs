@@ -1,0 +1,132 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Http;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Views;
+
+namespace Paxos.Node.ClientApi.Etcd.Answers;
+
+/// <summary>
+/// Runs the operations of etcd's service KV whose answers have any size. A small answer is returned. A large one is written to the caller
+/// here, as it flows from a learner.
+/// </summary>
+internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget budget, SlowCallers callers)
+{
+    /// <summary>After a learner has not known views, reads do not ask it for one for this long.</summary>
+    private static readonly TimeSpan OlderLearnerTime = TimeSpan.FromSeconds(5);
+
+    // A range with a limit up to this is taken for small. Locks and elections have a limit of 1.
+    private const int FewKeys = 8;
+
+    private long olderLearnerAt;
+
+    /// <summary>Answers a call.</summary>
+    /// <param name="toResponse">Makes the response of a result.</param>
+    /// <returns>The response; null if it was written already, which only the node's own handlers are told in this way.</returns>
+    /// <exception cref="RpcException">The call fails, or its response was written already and the status is OK.</exception>
+    public async Task<TResponse> AnswerAsync<TResult, TResponse>(
+        Operation operation,
+        RequestKind kind,
+        RequestSummary summary,
+        ServerCallContext context,
+        Func<TResult, ResponseHeader, TResponse> toResponse)
+        where TResult : OperationResult
+        where TResponse : class, IMessage
+    {
+        using var room = kind == RequestKind.Write && MayBeLarge(operation)
+            ? await budget.TakeWriteAsync(store.DeadlineOf(context), context.CancellationToken)
+            : null;
+        var result = await RunAsync(operation, kind, summary, context);
+        var header = store.HeaderAt(StoreGateway.RevisionOf(result));
+        if (result is ViewResult || CutAnswer.IsCut(operation, result))
+        {
+            var opened = result as ViewResult;
+            var cut = new CutAnswer(operation, opened?.Outline ?? result, header.Revision);
+            await WriteAsync(cut, opened, context, whole => toResponse((TResult)whole, header));
+        }
+        else if (toResponse((TResult)result, header) is var response
+            && (room is null || response.CalculateSize() <= AnswerBudget.SmallBytesMax))
+        {
+            return response;
+        }
+        else
+        {
+            await CreateWriter(context).WriteAsync(response, AnswerWriter.KeyMarker, flow: null, []);
+        }
+
+        // gRPC's handler has no other way to end a unary call without a message of its own.
+        return context is HttpCallContext ? null! : throw new RpcException(Status.DefaultSuccess);
+    }
+
+    /// <summary>Answers a call of <c>RangeStream</c>.</summary>
+    /// <exception cref="RpcException">The call fails.</exception>
+    public async Task StreamAsync(
+        RangeOperation range, RequestKind kind, IServerStreamWriter<RangeStreamResponse> target, ServerCallContext context)
+    {
+        var result = await RunAsync(range, kind, new RequestSummary("read", range.Key), context);
+        var header = store.HeaderAt(StoreGateway.RevisionOf(result));
+        if (result is RangeResult small && !CutAnswer.IsCut(range, small))
+        {
+            await target.WriteAsync(new() { RangeResponse = EtcdResponses.ToResponse(small, header) }, context.CancellationToken);
+            return;
+        }
+
+        var opened = result as ViewResult;
+        var scans = new CutAnswer(range, opened?.Outline ?? result, header.Revision).Scans;
+        using var flow = await views.OpenAsync(context, scans, opened, context.CancellationToken);
+        var last = new RangeResponse { Header = header, More = flow.Sizes[0].More, Count = flow.Sizes[0].Count };
+        await CreateWriter(context).WriteChunksAsync(flow, last);
+    }
+
+    private static RpcException Exhausted(string text) => new(new Status(StatusCode.ResourceExhausted, $"etcdserver: {text}"));
+
+    private static bool MayBeLarge(Operation write) => write switch
+    {
+        DeleteRangeOperation delete => delete.ReturnsPrevious && !delete.RangeEnd.IsEmpty,
+        RangeOperation range => !range.RangeEnd.IsEmpty && !range.HasCountOnly && range.Limit is <= 0 or > FewKeys,
+        TransactionOperation transaction => transaction.Then.Any(MayBeLarge) || transaction.Else.Any(MayBeLarge),
+        _ => false,
+    };
+
+    private AnswerWriter CreateWriter(ServerCallContext context) => new(context, callers, context.CancellationToken);
+
+    private async Task<OperationResult> RunAsync(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
+    {
+        var seenAt = Volatile.Read(ref olderLearnerAt);
+        if (kind != RequestKind.Write && (seenAt == 0 || callers.Clock.GetElapsedTime(seenAt) >= OlderLearnerTime))
+        {
+            try
+            {
+                var bounded = new BoundedReadOperation(operation, AnswerBudget.SmallBytesMax, AnswerBudget.SliceBytes);
+                return await store.RunAsync<OperationResult>(bounded, kind, summary, context);
+            }
+            catch (RpcException failure) when (EtcdStatus.IsUnknownOperation(failure.Status))
+            {
+                Volatile.Write(ref olderLearnerAt, callers.Clock.GetTimestamp());
+            }
+        }
+
+        return await store.RunAsync<OperationResult>(operation, kind, summary, context);
+    }
+
+    private async Task WriteAsync(CutAnswer cut, ViewResult? opened, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
+    {
+        try
+        {
+            using var flow = cut.IsUnreadable
+                ? throw Exhausted(
+                    $"beyond {StoreLimits.WriteResponseBytesMax} bytes a range must stand before or after all writes to its keys")
+                : await views.OpenAsync(context, cut.Scans, opened, context.CancellationToken);
+            var response = toResponse(cut.Complete(flow.Sizes, AnswerLayout.Marker));
+            long[] lengths = [.. flow.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
+            await CreateWriter(context).WriteAsync(response, AnswerWriter.KeyMarker, flow, lengths);
+        }
+        catch (RpcException failure) when (cut.HasWritten)
+        {
+            throw Exhausted(
+                $"the request was executed at revision {cut.Revision}, but its answer could not be read ({failure.Status.Detail})");
+        }
+    }
+}

@@ -1,0 +1,69 @@
+using System.Buffers.Binary;
+using System.Diagnostics;
+using Paxos.Protocol.Encoding;
+
+namespace Paxos.Protocol.Store.Codecs;
+
+/// <summary>How the operations of views and their results are encoded.</summary>
+internal static class ViewFields
+{
+    /// <summary>The kind of a <see cref="SliceResult"/>.</summary>
+    public const byte SliceKind = 21;
+
+    /// <summary>What precedes the bytes of a slice: the kind and the overhang. Its size is fixed, so a slice is written in place.</summary>
+    public const int SliceHeadBytes = 1 + sizeof(int);
+
+    public static void WriteSliceHead(Span<byte> target, int overhang)
+    {
+        target[0] = SliceKind;
+        BinaryPrimitives.WriteInt32LittleEndian(target[1..], overhang);
+    }
+
+    public static ByteWriter ViewOperation(this ByteWriter writer, ViewOperation operation) => operation switch
+    {
+        BoundedReadOperation it => OperationCodec.Encode(it.Read, writer.Byte(1).Varint((ulong)it.BytesMax).Varint((ulong)it.SliceBytes)),
+        OpenViewOperation it => writer.Byte(2).Varint((ulong)it.SliceBytes)
+            .List(it.Scans, static (writer, scan) => OperationCodec.Encode(scan.Source, writer).Byte((byte)scan.Field)),
+        MeasureViewOperation it => writer.Byte(3).Fixed64(it.View),
+        ReadSliceOperation it => writer.Byte(4).Fixed64(it.View).Varint((ulong)it.Index),
+        CloseViewOperation it => writer.Byte(5).Fixed64(it.View),
+        _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+    };
+
+    /// <param name="readInner">Reads an operation that is no view's.</param>
+    public static ViewOperation ViewOperation(this ref ByteReader reader, ItemReader<Operation> readInner)
+    {
+        switch (reader.Byte())
+        {
+            case 1:
+                var (bytesMax, sliceBytes) = (reader.Number(), reader.Number());
+                return new BoundedReadOperation(readInner(ref reader), bytesMax, sliceBytes);
+            case 2:
+                return ReadOpen(ref reader, readInner);
+            case 3:
+                return new MeasureViewOperation(reader.Fixed64());
+            case 4:
+                return new ReadSliceOperation(reader.Fixed64(), reader.Number());
+            case 5:
+                return new CloseViewOperation(reader.Fixed64());
+            case var kind:
+                throw new EncodingException($"The kind of a view's operation must be 1 to 5. It is {kind}.");
+        }
+    }
+
+    public static ByteWriter ScanSizes(this ByteWriter writer, IReadOnlyList<ScanSize> sizes) =>
+        writer.List(sizes, static (writer, size) => writer.SignedVarint(size.Bytes).Boolean(size.More).SignedVarint(size.Count));
+
+    public static IReadOnlyList<ScanSize> ScanSizes(this ref ByteReader reader) =>
+        reader.List(static (ref reader) => new ScanSize(reader.SignedVarint(), reader.Boolean(), reader.SignedVarint()));
+
+    private static OpenViewOperation ReadOpen(ref ByteReader reader, ItemReader<Operation> readInner)
+    {
+        var sliceBytes = reader.Number();
+        return new OpenViewOperation(reader.List((ref reader) => new Scan(readInner(ref reader), reader.Byte())), sliceBytes);
+    }
+
+    private static int Number(this ref ByteReader reader) => reader.Varint() is var number && number <= int.MaxValue
+        ? (int)number
+        : throw new EncodingException($"A size or an index must be at most {int.MaxValue}. It is {number}.");
+}

@@ -1,0 +1,108 @@
+using System.Numerics;
+using Paxos.Protocol.Store.Versions;
+
+namespace Paxos.Protocol.Store.Views;
+
+/// <summary>A key or an event of a scan. The default value stands for a step that found none.</summary>
+/// <param name="Cursor">From where the scan gives this entry again.</param>
+/// <param name="Previous">Of an event, the key before it; a deletion if it has none.</param>
+internal readonly record struct ScanEntry(long Cursor, ReadOnlyMemory<byte> Key, KeyVersion Version, KeyVersion Previous = default)
+{
+    public bool IsEmpty => Key.IsEmpty;
+}
+
+/// <summary>
+/// Entries in the bytes that etcd's clients read: the protocol buffers <c>mvccpb.KeyValue</c> and <c>mvccpb.Event</c>, each as an element
+/// of a repeated field. A client node passes them on as they are.
+/// </summary>
+internal static class EtcdEntries
+{
+    private const int LengthDelimited = 2;
+
+    public static int SizeOf(in ScanEntry entry, bool isEvent) =>
+        FieldSize(isEvent ? EventSize(entry) : KeyValueSize(entry.Key.Length, entry.Version));
+
+    public static void Write(ref SliceWriter writer, int field, in ScanEntry entry, bool isEvent)
+    {
+        if (!isEvent)
+        {
+            WriteKeyValue(ref writer, field, entry.Key.Span, entry.Version);
+            return;
+        }
+
+        writer.WriteField((field << 3) | LengthDelimited, EventSize(entry));
+        writer.WriteField(1 << 3, entry.Version.IsTombstone ? 1 : 0);
+        WriteKeyValue(ref writer, 2, entry.Key.Span, entry.Version);
+        if (!entry.Previous.IsTombstone)
+        {
+            WriteKeyValue(ref writer, 3, entry.Key.Span, entry.Previous);
+        }
+    }
+
+    private static void WriteKeyValue(ref SliceWriter writer, int field, ReadOnlySpan<byte> key, in KeyVersion version)
+    {
+        writer.WriteField((field << 3) | LengthDelimited, KeyValueSize(key.Length, version));
+        writer.WriteField((1 << 3) | LengthDelimited, key.Length);
+        writer.Write(key);
+        writer.WriteField(2 << 3, version.CreateRevision);
+        writer.WriteField(3 << 3, version.ModRevision);
+        writer.WriteField(4 << 3, version.Version);
+        writer.WriteField((5 << 3) | LengthDelimited, version.Value.Length);
+        writer.Write(version.Value.Span);
+        writer.WriteField(6 << 3, version.Lease);
+    }
+
+    private static int EventSize(in ScanEntry entry) => NumberSize(entry.Version.IsTombstone ? 1 : 0)
+        + FieldSize(KeyValueSize(entry.Key.Length, entry.Version))
+        + (entry.Previous.IsTombstone ? 0 : FieldSize(KeyValueSize(entry.Key.Length, entry.Previous)));
+
+    private static int KeyValueSize(int keyBytes, in KeyVersion version) => FieldSize(keyBytes) + NumberSize(version.CreateRevision)
+        + NumberSize(version.ModRevision) + NumberSize(version.Version) + FieldSize(version.Value.Length) + NumberSize(version.Lease);
+
+    private static int FieldSize(int length) => NumberSize(length) + length;
+
+    // A tag and seven bits in each byte. A field that is 0 or empty is left out.
+    private static int NumberSize(long number) => number == 0 ? 0 : 2 + (BitOperations.Log2((ulong)number) / 7);
+}
+
+/// <summary>Keeps of all bytes written those that fall into one slice.</summary>
+/// <param name="position">Where the first byte written belongs; negative if its entry began in an earlier slice.</param>
+internal ref struct SliceWriter(Span<byte> slice, int position)
+{
+    private const int FieldBytesMax = 11;
+
+    private readonly Span<byte> slice = slice;
+
+    public int Position { get; private set; } = position;
+
+    public void Write(scoped ReadOnlySpan<byte> bytes)
+    {
+        var (from, until) = (Math.Max(0, -Position), Math.Min(bytes.Length, slice.Length - Position));
+        if (from < until)
+        {
+            bytes[from..until].CopyTo(slice[(Position + from)..]);
+        }
+
+        Position += bytes.Length;
+    }
+
+    /// <summary>Writes a tag and a variable-length number, unless the number is 0.</summary>
+    public void WriteField(int tag, long number)
+    {
+        if (number == 0)
+        {
+            return;
+        }
+
+        Span<byte> field = stackalloc byte[FieldBytesMax];
+        field[0] = (byte)tag;
+        var (length, rest) = (1, (ulong)number);
+        for (; rest >= 0x80; rest >>= 7)
+        {
+            field[length++] = (byte)(rest | 0x80);
+        }
+
+        field[length++] = (byte)rest;
+        Write(field[..length]);
+    }
+}

@@ -1,0 +1,132 @@
+using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Versions;
+
+namespace Paxos.Protocol.Store.Views;
+
+/// <summary>A frozen store that a learner holds for one call.</summary>
+/// <param name="Reader">Null while no call has asked for it yet.</param>
+internal sealed record HeldView(ulong Id, NodeId Client, StoreView View, ViewReader? Reader)
+{
+    public Instant UsedAt { get; set; }
+}
+
+/// <summary>
+/// The views that a learner holds, within bounds of number, time and memory. A view never delays the sweep, which is replicated state:
+/// it keeps what the sweep drops alive, and is closed when that is too much. Its call goes on in a new view unless it is compacted by then.
+/// </summary>
+/// <param name="limits">The memory that views may take.</param>
+internal sealed class HeldViews(ViewLimits limits)
+{
+    // In the order of their opening.
+    private readonly List<HeldView> views = [];
+    private readonly Dictionary<ulong, HeldView> byId = [];
+    private KeyValueStore? store;
+    private long sortBytes;
+    private Instant now;
+    private Instant checkedAt;
+
+    public int Count => views.Count;
+
+    /// <summary>The memory that is left for sorting.</summary>
+    public long SortRoom => Room + SortSlack - sortBytes;
+
+    // What the store does not use of its share is free, as after the deletion whose keys a view still has.
+    private long Room => limits.ViewBytes + Math.Max(0, limits.StoreBytes - store!.Bytes);
+
+    // The store counts much more for each key and version than they take, so one sort of everything always fits, as a backup needs it.
+    private long SortSlack => RangeSorter.KeyBytes * ((long)store!.KeyCount + store.KeySpace.Changes.Count);
+
+    /// <summary>Closes all views if a snapshot has replaced the store, because each would keep all of the old one.</summary>
+    public void Follow(KeyValueStore current, Instant at)
+    {
+        now = at;
+        if (!ReferenceEquals(store, current))
+        {
+            RemoveAll(_ => true);
+            store = current;
+            store.OnAnswerCut = view => Add(new HeldView(Id: 0, default, view, Reader: null) { UsedAt = now });
+        }
+    }
+
+    public void Add(HeldView held)
+    {
+        if (views.Count == ViewLimits.ViewsMax)
+        {
+            Remove(views.MinBy(view => view.UsedAt.Milliseconds)!);
+        }
+
+        views.Add(held);
+        sortBytes += held.Reader?.SortBytes ?? 0;
+        if (held.Reader is not null)
+        {
+            byId[held.Id] = held;
+        }
+    }
+
+    public HeldView? Find(NodeId client, ulong id) => byId.TryGetValue(id, out var held) && held.Client == client ? held : null;
+
+    /// <summary>A view in which the revisions of all scans are readable.</summary>
+    public StoreView? FindCovering(IReadOnlyList<Scan> scans) =>
+        views.Select(held => held.View).LastOrDefault(view => scans.All(scan => view.CheckRevision(scan.Revision) is null));
+
+    public void Remove(HeldView held)
+    {
+        views.RemoveAt(views.FindIndex(other => ReferenceEquals(other, held)));
+        byId.Remove(held.Id);
+        sortBytes -= held.Reader?.SortBytes ?? 0;
+    }
+
+    /// <summary>Closes the views that nobody reads, and the oldest ones while all together keep too much alive.</summary>
+    public void CloseBeyondBounds()
+    {
+        if (views.Count == 0 || now.Since(checkedAt) < ViewLimits.CheckMilliseconds)
+        {
+            return;
+        }
+
+        checkedAt = now;
+        RemoveAll(held => now.Since(held.UsedAt) >= ViewLimits.IdleMilliseconds);
+        var (bytes, counted) = (Math.Max(0, sortBytes - SortSlack), new HashSet<VersionPage>());
+        var costly = views.Select(held => held.View).Distinct().OrderByDescending(view => view.Mark.Number)
+            .SkipWhile(view => (bytes += store!.MeasureKeptAlive(view, counted)) <= Room).ToHashSet();
+        RemoveAll(held => costly.Contains(held.View));
+    }
+
+    private void RemoveAll(Predicate<HeldView> match) => views.FindAll(match).ForEach(Remove);
+}
+
+/// <summary>The bounds of a learner's views.</summary>
+/// <param name="ViewBytes">The memory for what only views keep alive, and for sorting.</param>
+/// <param name="StoreBytes">The memory for the store. Views may also use what it leaves free.</param>
+public sealed record ViewLimits(long ViewBytes, long StoreBytes)
+{
+    /// <summary>Views at once. Client nodes read far fewer at a time; one more closes the one that was unused for longest.</summary>
+    public const int ViewsMax = 1_024;
+
+    /// <summary>After this time without a step a view is closed. It is longer than a client node waits for its caller.</summary>
+    public const int IdleMilliseconds = 45_000;
+
+    /// <summary>How often the memory of views is added up.</summary>
+    public const int CheckMilliseconds = 250;
+
+    /// <summary>Queries whose work waits or runs. Further ones are dropped, and their client nodes repeat them.</summary>
+    public const int WorkMax = 1_024;
+
+    /// <summary>The keys and changes that a read may visit in the event loop: a tenth of a millisecond.</summary>
+    public const int LoopStepsMax = 1_000;
+
+    /// <summary>What is measured when a view is opened: enough for a usual page of a list, which saves it a round trip.</summary>
+    public const int OpeningSteps = 4_096;
+
+    /// <summary>What a further step measures: a few milliseconds, for which the slices of other views wait.</summary>
+    public const int MeasuringSteps = 32_768;
+
+    /// <summary>The smallest slice. A view notes 24 bytes for each.</summary>
+    public const int SliceBytesMin = 16;
+
+    /// <summary>The largest slice, which is far below the size of a message.</summary>
+    public const int SliceBytesMax = 1 << 20;
+
+    /// <summary>The limits of a process that does not know its memory.</summary>
+    public static ViewLimits Default { get; } = new(ViewBytes: 256L << 20, StoreBytes: 0);
+}

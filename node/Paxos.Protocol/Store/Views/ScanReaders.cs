@@ -1,0 +1,126 @@
+using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Versions;
+
+namespace Paxos.Protocol.Store.Views;
+
+/// <summary>Walks one <see cref="Scan"/> in a view. Each step of a walk is short, and may give an empty entry.</summary>
+internal abstract class ScanReader
+{
+    /// <summary>As in a <see cref="RangeResult"/>, once <see cref="Walk"/> has ended.</summary>
+    public bool More { get; protected set; }
+
+    /// <summary>The same.</summary>
+    public long Count { get; protected set; }
+
+    /// <summary>The most memory that it takes.</summary>
+    public virtual long Bytes => 0;
+
+    public static ScanReader Create(StoreView view, Scan scan) =>
+        scan.Source is RangeOperation range ? new RangeScanReader(view, range) : new ChangeScanReader(view, (ChangesOperation)scan.Source);
+
+    /// <summary>The first walk, over all entries.</summary>
+    public abstract IEnumerable<ScanEntry> Walk();
+
+    /// <summary>The entries from one that the first walk gave. They may go on beyond its last.</summary>
+    public abstract IEnumerable<ScanEntry> From(long cursor);
+}
+
+/// <summary>The keys of a range. In the order of the keys it keeps nothing, and a cursor is the id of any version of the key.</summary>
+internal sealed class RangeScanReader(StoreView view, RangeOperation range) : ScanReader
+{
+    private readonly KeyRange keys = new(range.Key, range.RangeEnd);
+    private readonly KeyCounter counter = new(view.Keys, view.Changes);
+
+    // In any other order, a cursor is an index of this.
+    private VersionId[]? sorted;
+
+    public override long Bytes => range.HasCountOnly || RangeSorter.IsInKeyOrder(range) ? 0 : (long)RangeSorter.KeyBytes * SortedMax;
+
+    private int SortedMax => RangeSorter.CountKept(range, counter.CountMax(keys, range.Revision));
+
+    public override IEnumerable<ScanEntry> Walk()
+    {
+        foreach (var term in counter.ListTerms(keys, range.Revision))
+        {
+            Count += term;
+            yield return default;
+        }
+
+        var found = 0L;
+        foreach (var entry in range.HasCountOnly ? [] : RangeSorter.IsInKeyOrder(range) ? WalkKeys(keys) : Sort().Concat(WalkSorted(0)))
+        {
+            if (!entry.IsEmpty && ++found > range.Limit && range.Limit > 0)
+            {
+                More = true;
+                yield break;
+            }
+
+            yield return entry;
+        }
+    }
+
+    public override IEnumerable<ScanEntry> From(long cursor) =>
+        sorted is null ? WalkKeys(keys with { From = view.Keys.Pages.ReadKey(new VersionId(cursor)) }) : WalkSorted(cursor);
+
+    private IEnumerable<ScanEntry> WalkKeys(KeyRange rest)
+    {
+        foreach (var history in view.Keys.Within(rest))
+        {
+            var id = history.FindAt(range.Revision);
+            yield return id == default || id.IsTombstone ? default : Read(id.Bits, id);
+        }
+    }
+
+    private IEnumerable<ScanEntry> WalkSorted(long first)
+    {
+        for (var index = first; index < sorted!.Length; index++)
+        {
+            yield return Read(index, sorted[index]);
+        }
+    }
+
+    private IEnumerable<ScanEntry> Sort()
+    {
+        var sorter = new RangeSorter(range, view.Keys.Pages, RangeSorter.CountKept(range, Count));
+        foreach (var history in view.Keys.Within(keys))
+        {
+            if (history.TryReadAt(range.Revision, out var version) && RangeReader.IsWanted(range, version))
+            {
+                sorter.Add(history, range.Revision, version);
+            }
+
+            yield return default;
+        }
+
+        sorted = new VersionId[sorter.Count];
+        while (sorter.Count > 0)
+        {
+            sorted[sorter.Count - 1] = sorter.TakeLast();
+            yield return default;
+        }
+    }
+
+    private ScanEntry Read(long cursor, VersionId id)
+    {
+        var version = view.Keys.Pages.Read(id, out var key);
+        return !RangeReader.IsWanted(range, version) ? default
+            : new ScanEntry(cursor, key, range.HasKeysOnly ? version with { Value = default } : version);
+    }
+}
+
+/// <summary>The events of one revision. A cursor is an index of the change log.</summary>
+internal sealed class ChangeScanReader(StoreView view, ChangesOperation request) : ScanReader
+{
+    private readonly ChangeFilter filter = new(view.Keys, view.CompactRevision, request);
+
+    public override IEnumerable<ScanEntry> Walk() => From(view.Changes.IndexOf(request.From));
+
+    public override IEnumerable<ScanEntry> From(long cursor)
+    {
+        for (var (index, end) = ((int)cursor, view.Changes.IndexOf(request.From + 1)); index < end; index++)
+        {
+            var now = view.Changes.Read(index, out var key);
+            yield return filter.IsWanted(key, now) ? new ScanEntry(index, key, now, filter.FindPrevious(key, now)) : default;
+        }
+    }
+}

@@ -1,0 +1,121 @@
+using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Protocol.Store.Views;
+
+/// <summary>
+/// Gives the entries of some scans as one string of bytes, in slices of equal size. A first walk measures it and notes where each slice
+/// begins, so slices can be read in any order and again. One thread at a time may use it, which need not be the store's.
+/// </summary>
+public sealed class ViewReader
+{
+    private readonly IReadOnlyList<Scan> scans;
+    private readonly ScanReader[] readers;
+    private readonly int sliceBytes;
+    private readonly List<SliceStart> starts = [];
+    private readonly List<ScanSize> sizes = [];
+    private readonly IEnumerator<bool> measuring;
+
+    // For each scan, the cursor of its first entry and the offset behind its last.
+    private readonly List<(long First, long End)> bounds = [];
+
+    /// <param name="scans">At least one; each with a view in which its revision is readable.</param>
+    public ViewReader(IReadOnlyList<(StoreView View, Scan Scan)> scans, int sliceBytes)
+    {
+        this.scans = [.. scans.Select(pair => pair.Scan)];
+        this.sliceBytes = sliceBytes;
+        readers = [.. scans.Select(pair => ScanReader.Create(pair.View, pair.Scan))];
+        SortBytes = readers.Sum(reader => reader.Bytes);
+        measuring = WalkAll().GetEnumerator();
+    }
+
+    /// <summary>The most memory that sorting takes.</summary>
+    public long SortBytes { get; }
+
+    /// <summary>Goes on measuring.</summary>
+    /// <param name="steps">How many keys or changes it may visit.</param>
+    /// <returns>The size of each scan; none until all are measured.</returns>
+    public IReadOnlyList<ScanSize> Measure(int steps)
+    {
+        while (steps-- > 0 && measuring.MoveNext())
+        {
+        }
+
+        return sizes.Count == scans.Count ? sizes : [];
+    }
+
+    /// <summary>The encoded <see cref="SliceResult"/>, or a <see cref="FailedResult"/> if no such slice has been measured.</summary>
+    public ReadOnlyMemory<byte> ReadSlice(int index)
+    {
+        if (sizes.Count < scans.Count || index >= starts.Count)
+        {
+            return OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, $"The view has no slice {index}."));
+        }
+
+        var (offset, start) = ((long)index * sliceBytes, starts[index]);
+        var length = (int)Math.Min(sliceBytes, bounds[^1].End - offset);
+        var encoded = GC.AllocateUninitializedArray<byte>(ViewFields.SliceHeadBytes + length);
+        var writer = new SliceWriter(encoded.AsSpan(ViewFields.SliceHeadBytes), (int)(start.Offset - offset));
+        for (var scan = start.Scan; writer.Position < length; scan++)
+        {
+            Write(ref writer, scan, scan == start.Scan ? start.Cursor : bounds[scan].First, Math.Min(length, bounds[scan].End - offset));
+        }
+
+        ViewFields.WriteSliceHead(encoded, overhang: writer.Position - length);
+        return encoded;
+    }
+
+    private void Write(ref SliceWriter writer, int scan, long cursor, long until)
+    {
+        if (writer.Position >= until)
+        {
+            return;
+        }
+
+        var (field, isEvent) = (scans[scan].Field, scans[scan].Source is ChangesOperation);
+        foreach (var entry in readers[scan].From(cursor))
+        {
+            if (!entry.IsEmpty)
+            {
+                EtcdEntries.Write(ref writer, field, entry, isEvent);
+                if (writer.Position >= until)
+                {
+                    return;
+                }
+            }
+        }
+
+        Invariant.Check(false, $"a view's scan ends {until - writer.Position} bytes before what was measured");
+    }
+
+    private IEnumerable<bool> WalkAll()
+    {
+        var offset = 0L;
+        for (var scan = 0; scan < readers.Length; scan++)
+        {
+            var (begin, first, isEvent) = (offset, 0L, scans[scan].Source is ChangesOperation);
+            foreach (var entry in readers[scan].Walk())
+            {
+                if (!entry.IsEmpty)
+                {
+                    first = offset == begin ? entry.Cursor : first;
+                    var end = offset + EtcdEntries.SizeOf(entry, isEvent);
+                    while ((long)starts.Count * sliceBytes < end)
+                    {
+                        starts.Add(new SliceStart(scan, entry.Cursor, offset));
+                    }
+
+                    offset = end;
+                }
+
+                yield return true;
+            }
+
+            bounds.Add((first, offset));
+            sizes.Add(new ScanSize(offset - begin, readers[scan].More, readers[scan].Count));
+        }
+    }
+
+    /// <summary>The entry that has the first byte of a slice.</summary>
+    private readonly record struct SliceStart(int Scan, long Cursor, long Offset);
+}

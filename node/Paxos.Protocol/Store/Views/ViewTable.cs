@@ -1,0 +1,145 @@
+using System.Diagnostics;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Protocol.Store.Views;
+
+/// <summary>
+/// Serves each <see cref="ViewOperation"/> on the store's thread. It only checks and freezes there; walking and encoding are
+/// <see cref="ViewWork"/> for another thread.
+/// </summary>
+/// <param name="random">Gives the ids of views, which no other learner and no later incarnation may give again.</param>
+public sealed class ViewTable(ViewLimits limits, Prng random)
+{
+    private static readonly FailedResult Closed = new(StoreError.ViewClosed, "The view is closed: open it again.");
+
+    private readonly HeldViews views = new(limits);
+    private readonly HashSet<ViewQuery> working = [];
+
+    /// <summary>How many views are open.</summary>
+    public int Count => views.Count;
+
+    /// <summary>Closes the views that are beyond the bounds. From the first tick on, a write whose answer is cut leaves a view.</summary>
+    public void Tick(KeyValueStore store, Instant now)
+    {
+        views.Follow(store, now);
+        views.CloseBeyondBounds();
+    }
+
+    /// <summary>Takes a query, after its read index if it needs one.</summary>
+    /// <returns>Its result, or the work that makes it. Neither if the query is dropped: its work is under way, or too much is.</returns>
+    public (OperationResult? Result, ViewWork? Work) Serve(
+        KeyValueStore store, ViewQuery query, Caller? caller, ViewOperation operation, Instant now)
+    {
+        if (operation is BoundedReadOperation bounded && TryAnswer(store, caller, bounded) is { } small)
+        {
+            return (small, null);
+        }
+
+        if (working.Count >= ViewLimits.WorkMax || working.Contains(query))
+        {
+            return default;
+        }
+
+        views.Follow(store, now);
+        var (result, work) = operation switch
+        {
+            BoundedReadOperation read => OpenRead(store, query, read, now),
+            OpenViewOperation open => OpenScans(store, query, caller, open, now),
+            ViewStep step => Step(query, step, now),
+            _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
+        };
+        if (work is not null)
+        {
+            working.Add(query);
+        }
+
+        return (result, work);
+    }
+
+    /// <summary>Notes that work has ended.</summary>
+    public void OnDone(ViewWorkDone done) => working.Remove(done.Query);
+
+    private static OperationResult? TryAnswer(KeyValueStore store, Caller? caller, BoundedReadOperation bounded) =>
+        OperationRules.Check(bounded) ?? store.FindRefusal(caller, bounded.Read)
+        ?? (store.IsQuick(bounded.Read) ? store.TryRead(bounded.Read, bounded.BytesMax) : null);
+
+    // Ranges of a single key cost nothing, and meet the same comparisons and the same checks of their revisions.
+    private static Operation WithoutKeys(Operation read) => read is TransactionOperation all
+        ? all with { Then = [.. all.Then.Select(WithoutKeys)], Else = [.. all.Else.Select(WithoutKeys)] }
+        : (RangeOperation)read with { RangeEnd = default, HasCountOnly = true };
+
+    private static OperationResult Cut(OperationResult result) => result is TransactionResult all
+        ? all with { Results = [.. all.Results.Select(Cut)], IsTruncated = true }
+        : (RangeResult)result with { More = true, Count = 0 };
+
+    private (OperationResult?, ViewWork?) OpenRead(KeyValueStore store, ViewQuery query, BoundedReadOperation read, Instant now)
+    {
+        var result = store.TryRead(WithoutKeys(read.Read), bytesMax: 0)!;
+        if (result is FailedResult)
+        {
+            return (result, null);
+        }
+
+        // The list that the comparisons chose may have no range at all.
+        var outline = Cut(result);
+        var scans = new CutAnswer(read.Read, outline, store.Revision).Scans;
+        return scans.Count == 0
+            ? (result, null)
+            : Open(query, store.Snapshot(), new OpenViewOperation(scans, read.SliceBytes), outline, now);
+    }
+
+    private (OperationResult?, ViewWork?) OpenScans(
+        KeyValueStore store, ViewQuery query, Caller? caller, OpenViewOperation open, Instant now)
+    {
+        if ((OperationRules.Check(open) ?? open.Scans.Select(scan => store.FindRefusal(caller, scan.Source)).FirstOrDefault(IsFailure))
+            is { } refusal)
+        {
+            return (refusal, null);
+        }
+
+        var present = store.Current();
+        var unreadable = open.Scans.Select(scan => present.CheckRevision(scan.Revision)).FirstOrDefault(IsFailure);
+        var view = unreadable is null ? store.Snapshot() : views.FindCovering(open.Scans);
+        return view is null ? (unreadable, null) : Open(query, view, open, outline: null, now);
+
+        static bool IsFailure(FailedResult? failure) => failure is not null;
+    }
+
+    private (OperationResult?, ViewWork?) Open(
+        ViewQuery query, StoreView view, OpenViewOperation open, OperationResult? outline, Instant now)
+    {
+        var reader = new ViewReader([.. open.Scans.Select(scan => (view, scan))], open.SliceBytes);
+        if (reader.SortBytes > Math.Max(0, views.SortRoom))
+        {
+            return (new FailedResult(
+                StoreError.NoRoomToSort,
+                $"Sorting these keys takes {reader.SortBytes} bytes, and the learner has {Math.Max(0, views.SortRoom)} left for that. "
+                + "Try again later, give a limit, or raise the learner's memory."), null);
+        }
+
+        var held = new HeldView(random.NextBits() | 1, query.Client, view, reader) { UsedAt = now };
+        views.Add(held);
+        var head = new ViewResult(held.Id, view.Revision, []) { Outline = outline };
+        return (null, ViewWork.Measure(query, reader, head, ViewLimits.OpeningSteps));
+    }
+
+    private (OperationResult?, ViewWork?) Step(ViewQuery query, ViewStep step, Instant now)
+    {
+        if (views.Find(query.Client, step.View) is not { } held)
+        {
+            return (Closed, null);
+        }
+
+        held.UsedAt = now;
+        switch (step)
+        {
+            case ReadSliceOperation slice:
+                return (null, ViewWork.ReadSlice(query, held.Reader!, slice.Index));
+            case MeasureViewOperation:
+                return (null, ViewWork.Measure(query, held.Reader!, new(held.Id, held.View.Revision, []), ViewLimits.MeasuringSteps));
+            default:
+                views.Remove(held);
+                return (Closed, null);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+using Paxos.Protocol.Store.Codecs;
+
+namespace Paxos.Protocol.Store.Views;
+
+/// <summary>
+/// A few milliseconds of work on a frozen view, from a learner to its host. The host runs one at a time, outside the event loop, and gives
+/// the learner what it returns.
+/// </summary>
+public sealed record ViewWork : Message
+{
+    private readonly Func<ReadOnlyMemory<byte>> run;
+
+    private ViewWork(ViewQuery query, Func<ReadOnlyMemory<byte>> run)
+    {
+        (Query, this.run) = (query, run);
+    }
+
+    /// <summary>The query that it answers.</summary>
+    public ViewQuery Query { get; }
+
+    /// <summary>Does the work.</summary>
+    public ViewWorkDone Run() => new(Query, run());
+
+    internal static ViewWork Measure(ViewQuery query, ViewReader reader, ViewResult head, int steps) =>
+        new(query, () => OperationResultCodec.Encode(head with { Sizes = reader.Measure(steps) }));
+
+    internal static ViewWork ReadSlice(ViewQuery query, ViewReader reader, int index) => new(query, () => reader.ReadSlice(index));
+}
+
+/// <summary>The outcome of <see cref="ViewWork"/>, from the host to the learner.</summary>
+/// <param name="Result">The encoded result of the query.</param>
+public sealed record ViewWorkDone(ViewQuery Query, ReadOnlyMemory<byte> Result) : Message;
+
+/// <summary>A query by its client node and its id there.</summary>
+public readonly record struct ViewQuery(NodeId Client, ulong RequestId);

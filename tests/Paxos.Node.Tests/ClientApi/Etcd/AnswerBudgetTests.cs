@@ -1,0 +1,141 @@
+using Grpc.Core;
+using Grpc.Net.Client;
+using Microsoft.Extensions.DependencyInjection;
+using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.Etcd.Watching;
+using Paxos.Node.Memory;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol;
+using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
+
+namespace Paxos.Node.Tests.ClientApi.Etcd;
+
+/// <summary>Callers that do not read hold a bounded amount for a bounded time, and others are served meanwhile.</summary>
+public sealed class AnswerBudgetTests
+{
+    // Room for two answers on each connection.
+    private static readonly MemoryShares Shares = MemoryShares.For(new MemoryLimit(1L << 30, MemorySource.Setting), [Role.Client]) with
+    {
+        AnswerBytes = 4 << 20,
+        WatchBytes = 1 << 20,
+    };
+
+    private static RangeRequest All => new() { Key = Bytes("k"), RangeEnd = Bytes("l") };
+
+    [Fact]
+    public async Task A_connection_that_does_not_read_is_refused_more_answers_and_others_are_served()
+    {
+        await using var port = await StartAsync(services => services.AddSingleton(Shares));
+        var written = await LargeAnswerTests.FillAsync(port, scale: 3);
+        using var idle = Connect(port);
+        var client = new KV.KVClient(idle);
+        using var first = client.RangeStream(All);
+        using var second = client.RangeStream(All);
+        await Task.WhenAll(first.ResponseStream.MoveNext(), second.ResponseStream.MoveNext());
+
+        using var third = client.RangeStream(All, deadline: DateTime.UtcNow.AddSeconds(6));
+        var refusal = await Assert.ThrowsAsync<RpcException>(third.ResponseStream.MoveNext);
+
+        Assert.Equal("etcdserver: too many requests", refusal.Status.Detail);
+        Assert.Contains("this node's 4 MiB", refusal.Trailers.GetValue("paxos-service"), StringComparison.Ordinal);
+        Assert.InRange(port.Role.SlicesRead, 2, 40);
+        Assert.Equal(written, (await port.Kv.RangeAsync(All)).Kvs);
+    }
+
+    [Theory]
+    [InlineData("stream")]
+    [InlineData("snapshot")]
+    public async Task A_caller_that_does_not_read_is_ended_and_its_room_and_view_are_freed(string call)
+    {
+        await using var port = await StartAsync(WithHastyClock);
+        await LargeAnswerTests.FillAsync(port);
+        using var idle = Connect(port);
+        using var range = call == "stream" ? new KV.KVClient(idle).RangeStream(All) : null;
+        using var save = call == "stream" ? null : new Maintenance.MaintenanceClient(idle).Snapshot(new());
+
+        var budget = port.Services.GetRequiredService<AnswerBudget>();
+        await UntilAsync(() => Task.FromResult(port.Role.SlicesRead > 0 && port.Role.ViewCount == 0 && budget.UsedBytes == 0));
+
+        var failure = await Assert.ThrowsAsync<RpcException>(async () =>
+            await (range?.ResponseStream.ReadAllAsync().CountAsync() ?? save!.ResponseStream.ReadAllAsync().CountAsync()));
+        Assert.Equal(StatusCode.ResourceExhausted, failure.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_caller_that_goes_away_frees_its_room_and_view()
+    {
+        await using var port = await StartAsync();
+        await LargeAnswerTests.FillAsync(port);
+        using var idle = Connect(port);
+        var budget = port.Services.GetRequiredService<AnswerBudget>();
+
+        using (var call = new KV.KVClient(idle).RangeStream(All))
+        {
+            await call.ResponseStream.MoveNext();
+            Assert.True(budget.UsedBytes > 0 && port.Role.ViewCount == 1);
+        }
+
+        await UntilAsync(() => Task.FromResult(port.Role.ViewCount == 0 && budget.UsedBytes == 0));
+    }
+
+    [Fact]
+    public async Task Watches_that_do_not_read_share_one_bound_and_give_way_to_those_that_do()
+    {
+        await using var port = await StartAsync(WithHastyClock);
+        using var idle = Connect(port);
+        var stalled = Enumerable.Range(0, 20).Select(_ => new Watch.WatchClient(idle).Watch()).ToList();
+        foreach (var call in stalled)
+        {
+            await call.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = Bytes("k") } });
+            await call.ResponseStream.MoveNext();
+        }
+
+        var budget = port.Services.GetRequiredService<WatchRegistry>().Budget;
+        var most = 0L;
+        for (var number = 0; number < 30; number++)
+        {
+            await port.PutAsync("k", new string('v', 100_000));
+            most = Math.Max(most, budget.Used);
+        }
+
+        await using var reader = port.Watch();
+        await reader.CreateAsync("k", from: 2);
+
+        Assert.Equal(30, (await reader.EventsAsync(30)).Count);
+        Assert.InRange(most, 100_000, 4 * Shares.WatchBytes);
+        stalled.ForEach(call => call.Dispose());
+        await UntilAsync(() => Task.FromResult(budget.Used == 0));
+    }
+
+    [Fact]
+    public async Task Those_who_wait_for_bytes_get_them_in_order_and_one_that_gives_up_lets_the_next_in()
+    {
+        var budget = new ByteBudget(10);
+        using var impatient = new CancellationTokenSource();
+        await budget.TakeAsync(6, default);
+        var (large, small, last) = (budget.TakeAsync(9, impatient.Token), budget.TakeAsync(4, default), budget.TakeAsync(99, default));
+        Assert.False(small.IsCompleted || budget.TryTake(1));
+
+        await impatient.CancelAsync();
+        await small;
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => large);
+        Assert.Equal((10, false), (budget.Used, last.IsCompleted));
+        budget.Release(10);
+        await last;
+    }
+
+    // With a fixed window the client takes no more than that ahead of the test.
+    private static GrpcChannel Connect(EtcdPort port) => GrpcChannel.ForAddress(
+        port.Address, new GrpcChannelOptions { HttpHandler = new SocketsHttpHandler(), DisposeHttpClient = true });
+
+    private static void WithHastyClock(IServiceCollection services) => services.AddSingleton(Shares)
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<SlowCallers>(provider, new HastyClock()));
+
+    /// <summary>Its timers run twenty times as fast.</summary>
+    private sealed class HastyClock : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, dueTime / 20, period);
+    }
+}
