@@ -251,7 +251,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node above it is killed and started again. A learner holds the whole store in memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "Memory; a node keeps within it. A learner holds the whole store, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -1299,7 +1299,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node above it is killed and started again. A learner holds the whole store in memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "Memory; a node keeps within it. A learner holds the whole store, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -2373,7 +2373,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node above it is killed and started again. A learner holds the whole store in memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "Memory; a node keeps within it. A learner holds the whole store, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -3466,7 +3466,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node above it is killed and started again. A learner holds the whole store in memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "Memory; a node keeps within it. A learner holds the whole store, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -4663,7 +4663,7 @@ spec:
                     maximum: 4096
                     default: 64
                   quotaMebibytes:
-                    description: "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. A learner takes up to three times as much memory. In MiB."
+                    description: "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. It ends sooner at about a third of a learner's memory. In MiB."
                     type: integer
                     format: int32
                     minimum: 0

@@ -27,7 +27,7 @@ spec:
     resources:
       limits:
         memory: 1Gi
-  # At most a third of that, so that no learner runs out of memory: writes beyond it are rejected.
+  # At most a third of that, or writes are refused before the quota is reached; see docs/memory.md.
   consensus:
     quotaMebibytes: 256
   clients:

@@ -44,6 +44,7 @@ public static class Planner
         NodeWaitRule.Apply(view, plan);
         AccessRule.Apply(view, plan);
         CertificateRule.AddMoveWait(view, plan);
+        CapacityRule.Apply(view, plan);
         return view.Cluster.Spec.Paused
             ? new Plan([], plan.Waits)
             {

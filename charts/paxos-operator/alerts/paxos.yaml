@@ -60,7 +60,7 @@
     expr: max by (namespace, paxos_dev_cluster) (paxos_alarm{alarm="NOSPACE"}) > 0
     labels: {severity: critical}
     annotations:
-      summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} is at its quota and rejects writes that enlarge it.
+      summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} is at its limit and rejects writes that enlarge it.
       description: >-
         Delete keys that are not needed, remove old revisions with "paxosctl compaction REVISION", or raise spec.consensus.quotaMebibytes
         together with the learners' memory. Then clear the alarm with "paxosctl alarm disarm": it does not end by itself.
@@ -81,6 +81,25 @@
       description: >-
         A learner is missing or cannot write its snapshots: "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n
         {{ $labels.namespace }}" names it. Bring it back, or reduce spec.learners.replicas to the learners that run.
+- name: paxos-memory
+  rules:
+  - alert: PaxosStoreNearMemory
+    # History is compacted before that, so only present keys keep a store there.
+    expr: paxos_learner_store_bytes > 0.9 * paxos_learner_store_room_bytes
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: The store takes more than 90 % of what the memory of {{ $labels.pod }} in {{ $labels.namespace }} holds.
+      description: >-
+        At 100 % writes that enlarge it are refused. Raise spec.learners.resources.limits.memory, or delete keys.
+  - alert: PaxosMemoryNearLimit
+    expr: paxos_memory_heap_bytes > 0.9 * paxos_memory_heap_limit_bytes
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.pod }} in {{ $labels.namespace }} uses more than 90 % of its heap."
+      description: >-
+        The node ends when the heap is full. Raise resources.limits.memory of its role in the spec.
 - name: paxos-tls
   rules:
   - alert: PaxosCertificateEnding
@@ -114,6 +133,15 @@
       description: >-
         Raise spec.acceptors.storage.size: the claims grow while the nodes run. If the storage class does not allow that, find out
         first why acceptors do not trim their journals (the alert PaxosTrimBlocked).
+  - alert: PaxosDiskFullSoon
+    expr: paxos_acceptor_disk_full_in_seconds < 21600
+    for: 2m
+    labels: {severity: critical}
+    annotations:
+      summary: The disk of {{ $labels.pod }} in {{ $labels.namespace }} is full in {{ $value | humanizeDuration }} at the present rate.
+      description: >-
+        Trimming waits for a learner: "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" names it. Bring it
+        back. To gain time, raise spec.acceptors.storage.size: the claims grow while the nodes run.
   - alert: PaxosDiskFilling
     # From the kubelets' metrics, for claims as the operator names them.
     expr: |-

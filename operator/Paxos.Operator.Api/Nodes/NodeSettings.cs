@@ -67,6 +67,9 @@ public static class NodeVersion
     /// <summary>The first version with TLS and users.</summary>
     public const string Security = "0.4.0";
 
+    /// <summary>The first version that refuses writes before the store outgrows a learner's memory.</summary>
+    public const string MemoryBudget = "0.5.0";
+
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
     public static bool CanReconfigure(string version) => NumbersOf(version).CompareTo(NumbersOf(Reconfiguration)) >= 0;
 

@@ -186,6 +186,6 @@ public sealed record ResourceLimits
     [Field("Processor time.", Unit = "cores")]
     public Quantity? Cpu { get; init; }
 
-    [Field("Memory; a node above it is killed and started again. A learner holds the whole store in memory.", Unit = "bytes")]
+    [Field("Memory; a node keeps within it. A learner holds the whole store, up to about a third of this.", Unit = "bytes")]
     public Quantity? Memory { get; init; }
 }

@@ -46,8 +46,8 @@ public sealed record ConsensusSpec
     public int SnapshotMebibytes { get; init; } = 64;
 
     [Field(
-        "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. A learner takes up to three times as "
-            + "much memory.",
+        "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. It ends sooner at about a third of a "
+            + "learner's memory.",
         Unit = "MiB",
         Minimum = 0,
         Maximum = 1_048_576)]

@@ -1,3 +1,4 @@
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Validation;
@@ -11,7 +12,7 @@ public static class ClusterRules
     /// <summary>The files of a journal: the current one, the one in reserve, and two that wait for trimming.</summary>
     private const int SegmentsOnDiskMin = 4;
 
-    /// <summary>The memory of a learner in sizes of its store. It is largest after a restart.</summary>
+    /// <summary>The memory of a learner before 0.5.0, in sizes of its store. It is largest after a restart.</summary>
     private const int MemoryPerStoreMax = 3;
 
     /// <summary>Checks a resource. Each of its fields must already match its schema.</summary>
@@ -22,7 +23,7 @@ public static class ClusterRules
         CheckDurations(cluster.Spec, findings);
         CheckDisks(cluster.Spec, findings);
         CheckResources(cluster.Spec, findings);
-        CheckQuota(cluster.Spec, findings);
+        CheckQuota(cluster, findings);
         CheckRequestSize(cluster.Spec, findings);
         PublishRules.Check(cluster, findings);
         PlacementRules.Check(cluster.Spec, findings);
@@ -172,11 +173,23 @@ public static class ClusterRules
         }
     }
 
-    private static void CheckQuota(ClusterSpec spec, FindingList findings)
+    private static void CheckQuota(PaxosCluster cluster, FindingList findings)
     {
-        var quota = spec.Consensus.QuotaMebibytes;
-        if (spec.Learners.Resources.Limits.Memory is { } limit
-            && (quota == 0 || limit.Value < (decimal)MemoryPerStoreMax * quota * (1 << 20)))
+        var quota = cluster.Spec.Consensus.QuotaMebibytes;
+        if (cluster.Spec.Learners.Resources.Limits.Memory is not { } limit)
+        {
+            return;
+        }
+
+        if (NodeVersion.IsAtLeast(cluster, NodeVersion.MemoryBudget))
+        {
+            if (NodeMemory.FindShortfall((long)Math.Min(limit.Value, long.MaxValue), quota) is { } shortfall)
+            {
+                findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
+                    $"spec.consensus.quotaMebibytes is {quota} and spec.learners.resources.limits.memory {limit}: {shortfall}");
+            }
+        }
+        else if (quota == 0 || limit.Value < (decimal)MemoryPerStoreMax * quota * (1 << 20))
         {
             findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
                 $"spec.consensus.quotaMebibytes is {quota} and spec.learners.resources.limits.memory {limit}: a learner takes up to "

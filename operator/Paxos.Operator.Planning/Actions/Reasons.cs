@@ -56,6 +56,12 @@ public static class Reasons
 
     public const string PodCrashes = "PodCrashes";
 
+    /// <summary>A node has ended for lack of memory.</summary>
+    public const string OutOfMemory = "OutOfMemory";
+
+    /// <summary>Trimming is blocked, and an acceptor's disk is full within a day.</summary>
+    public const string DiskFilling = "DiskFilling";
+
     public const string PodUnschedulable = "PodUnschedulable";
 
     /// <summary>A pod has no host, because its claim has no volume.</summary>

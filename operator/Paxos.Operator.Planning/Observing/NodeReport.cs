@@ -72,7 +72,8 @@ public sealed partial record NodeReport
     /// <param name="DiskId">The disk's id; empty while the disk is blank.</param>
     /// <param name="DiskState">Blank, Recorded or Active; only an active disk votes.</param>
     /// <param name="TrimmedTo">The last slot whose votes it has trimmed.</param>
-    public sealed record AcceptorReport(string DiskId, string DiskState, long TrimmedTo);
+    /// <param name="DiskFullInSeconds">While trimming is blocked, when its disk is full at the present rate.</param>
+    public sealed record AcceptorReport(string DiskId, string DiskState, long TrimmedTo, long? DiskFullInSeconds = null);
 
     /// <param name="AppliedTo">The last slot that it applied.</param>
     /// <param name="SnapshotSlot">The last slot in its newest durable snapshot.</param>

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
@@ -102,6 +103,19 @@ public sealed class NodeView(
     /// <summary>Why the pod has no host; null if it has one or the reason is unknown.</summary>
     public string? Unschedulable => Pod?.Status?.Conditions?.FirstOrDefault(condition =>
         condition is { Type: "PodScheduled", Status: "False" })?.Message;
+
+    /// <summary>The memory limit that its container really has, which a LimitRange may have set; null for none.</summary>
+    public ResourceQuantity? MemoryLimit =>
+        Pod?.Spec?.Containers?.FirstOrDefault(container => container.Name == NodePod.Container)?.Resources?.Limits is { } limits
+        && limits.TryGetValue("memory", out var limit)
+            ? limit
+            : null;
+
+    /// <summary>When its program last ended, if that was for lack of memory: by itself, or killed by the kernel.</summary>
+    public DateTimeOffset? RanOutOfMemoryAt => (Container?.State?.Terminated ?? Container?.LastState?.Terminated) is { } end
+        && (end.Reason == "OOMKilled" || end.Message?.Contains(NodeMemory.LastWords, StringComparison.Ordinal) == true)
+            ? ToUtc(end.FinishedAt) ?? CreatedAt
+            : null;
 
     private V1ContainerStatus? Container =>
         Pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == NodePod.Container);

@@ -3,6 +3,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Reporting;
 
@@ -159,11 +160,18 @@ public static class ConditionReport
         else
         {
             var isEnough = voting >= view.Majority;
-            var reason = !HadQuorum(view) ? Reasons.NotFormed : isEnough ? Reasons.NoLeader : Reasons.QuorumLost;
+            var reason = !HadQuorum(view) ? Reasons.NotFormed
+                : isEnough ? Reasons.NoLeader
+                : FindOutOfMemory(view) is null ? Reasons.QuorumLost
+                : Reasons.OutOfMemory;
             found.Add(
                 QuorumAvailable, false, reason, ServiceSummary.PrependTo(view, $"{counts}{(isEnough ? ", and no proposer leads" : "")}."));
         }
     }
+
+    // Its disk is whole, so nothing needs a rescue.
+    private static NodeView? FindOutOfMemory(ClusterView view) =>
+        view.Acceptors.FirstOrDefault(node => CapacityRule.IsOutOfMemory(view, node));
 
     private static int CountUnresponsive(ClusterView view, string role) =>
         view.OfRole(role).Count(node => node is { IsMember: true, IsPodReady: true, IsResponding: false });
@@ -177,7 +185,13 @@ public static class ConditionReport
     private static void AddDegraded(ConditionList found, ClusterView view, List<PlannedWait> degraded)
     {
         var votesMax = view.Acceptors.Count(node => node.IsVoting) + CountUnresponsive(view, NodeNames.Acceptor);
-        if (HadQuorum(view) && votesMax < view.Majority)
+        var isQuorumLost = HadQuorum(view) && votesMax < view.Majority;
+        if (isQuorumLost && FindOutOfMemory(view) is { } ended)
+        {
+            found.Add(Degraded, true, Reasons.OutOfMemory,
+                $"Too few acceptors vote: nothing can be written until some come back. {CapacityRule.DescribeEnd(view, ended)}");
+        }
+        else if (isQuorumLost)
         {
             found.Add(Degraded, true, Reasons.QuorumLost, "Too few acceptors vote: nothing can be written until some come back. If a "
                 + "majority of their disks is lost for good, paxosctl rescue plan shows what can be saved; the operator never runs it.");

@@ -34,6 +34,10 @@ public static class NextSteps
         [Reasons.ImageNotPulled] = $"Correct spec.image or spec.version: {Edit}. A pod that cannot start is replaced first, so reverting "
             + "the change is enough.",
         [Reasons.PodCrashes] = $"Find the cause: kubectl logs {Pod} --previous. If it is the last change of the spec, revert it: {Edit}.",
+        [Reasons.OutOfMemory] = $"Raise resources.limits.memory of the role that the message names: {Edit}. Its data is intact, so keep "
+            + "its claim. A pod that cannot start is replaced first.",
+        [Reasons.DiskFilling] = $"Bring back the learners: kubectl get pods {Selector},paxos.dev/role=learner -o wide. To gain time, raise "
+            + $"spec.acceptors.storage.size: {Edit}.",
         [Reasons.PodUnschedulable] = $"Find out what the hosts lack: kubectl describe pod {Pod}. Make room, or change spec.placement or "
             + "the role's resources.",
         [Reasons.ClaimNotBound] = $"Find out why it gets no volume: kubectl describe pvc {Selector}, kubectl get storageclass.",

@@ -8,7 +8,7 @@ namespace Paxos.Operator.Planning.Rules;
 internal static class NodeWaitRule
 {
     /// <summary>The reasons that mean a failure. The others also occur during changes.</summary>
-    private static readonly string[] Failures = [Reasons.ImageNotPulled, Reasons.PodCrashes, Reasons.AcceptorBlank];
+    private static readonly string[] Failures = [Reasons.ImageNotPulled, Reasons.PodCrashes, Reasons.OutOfMemory, Reasons.AcceptorBlank];
 
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
@@ -57,6 +57,7 @@ internal static class NodeWaitRule
             { Waiting.Reason: "ImagePullBackOff" or "ErrImagePull" or "InvalidImageName" } => (Reasons.ImageNotPulled,
                 $"The image of {pod} cannot be pulled: {node.Waiting!.Message ?? node.Waiting.Reason}. Correct spec.image or "
                     + "spec.version; the pod is then replaced first."),
+            _ when CapacityRule.IsOutOfMemory(view, node) => (Reasons.OutOfMemory, CapacityRule.DescribeEnd(view, node)),
             { Waiting.Reason: "CrashLoopBackOff" } => (Reasons.PodCrashes,
                 $"{name} crashes: kubectl logs {pod} --previous shows why. Revert the last change of the spec; the pod is then replaced "
                     + "first."),

@@ -57,7 +57,10 @@ internal static class ClusterKinds
     // Most objects in the caches are pods, and the hash in their annotations is enough to compare their templates.
     private static void TrimPod(V1Pod pod)
     {
-        pod.Spec = new V1PodSpec { NodeName = pod.Spec?.NodeName };
+        // The memory limit may come from the namespace and not from the template.
+        var limited = pod.Spec?.Containers?.Where(container => container.Resources?.Limits?.ContainsKey("memory") == true)
+            .Select(container => new V1Container { Name = container.Name, Resources = new() { Limits = container.Resources.Limits } });
+        pod.Spec = new V1PodSpec { NodeName = pod.Spec?.NodeName, Containers = limited?.ToArray() };
         pod.Metadata.ManagedFields = null;
     }
 

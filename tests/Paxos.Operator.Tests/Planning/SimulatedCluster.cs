@@ -302,7 +302,7 @@ internal sealed class SimulatedCluster
         Service = Sentence is null ? null : new("Serves", 1, Sentence),
         Proposer = pod.Role == NodeNames.Proposer ? new(Leader == pod.Node ? "Leading" : "Standby", "0.7.1") : null,
         Acceptor = pod.Role == NodeNames.Acceptor
-            ? new(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo)
+            ? new(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo, pod.DiskFullInSeconds)
             : null,
         Learner = pod.Role == NodeNames.Learner
             ? new($"disk-{pod.Node}", 1_000, Snapshots.TryGetValue(pod.Node, out var slot) ? slot : 1_000)

@@ -73,6 +73,14 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
     /// <summary>Whether its disk is empty though the cluster is formed.</summary>
     public bool IsBlank { get; set; }
 
+    /// <summary>The limit that a LimitRange gave it.</summary>
+    public string? DefaultMemoryLimit { get; set; }
+
+    /// <summary>How its container last ended.</summary>
+    public V1ContainerStateTerminated? LastEnd { get; set; }
+
+    public long? DiskFullInSeconds { get; set; }
+
     /// <summary>Whether its program runs.</summary>
     public bool IsRunning => State is PodState.Ready or PodState.Unready or PodState.Silent or PodState.Unheard;
 
@@ -103,14 +111,20 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
             CreationTimestamp = created.UtcDateTime,
             DeletionTimestamp = State == PodState.Terminating ? since.UtcDateTime : null,
         },
-        Spec = new V1PodSpec { NodeName = "host1", Containers = template.Spec.Containers },
+        Spec = new V1PodSpec { NodeName = "host1", Containers = Containers() },
         Status = new V1PodStatus
         {
             Phase = IsRunning ? "Running" : "Pending",
             Conditions = Conditions(hasGoodDisk),
-            ContainerStatuses = State == PodState.NoHost ? null : [new V1ContainerStatus { Name = "node", State = ContainerState() }],
+            ContainerStatuses = State == PodState.NoHost
+                ? null
+                : [new V1ContainerStatus { Name = "node", State = ContainerState(), LastState = new() { Terminated = LastEnd } }],
         },
     };
+
+    private IList<V1Container> Containers() => DefaultMemoryLimit is not { } limit
+        ? template.Spec.Containers
+        : [new() { Name = "node", Resources = new() { Limits = new Dictionary<string, ResourceQuantity> { ["memory"] = new(limit) } } }];
 
     private List<V1PodCondition> Conditions(bool hasGoodDisk)
     {

@@ -59,8 +59,8 @@ public sealed class StoreSpaceTests
     {
         using var gone = new CancellationTokenSource();
         Assert.True(await Take(space, Room));
-        var late = space.TakeAsync(Room, TimeSpan.Zero, TimeProvider.System, default).AsTask();
-        var cancelled = space.TakeAsync(Room, Timeout.InfiniteTimeSpan, TimeProvider.System, gone.Token).AsTask();
+        var late = space.TakeAsync(Room, TimeSpan.Zero, TimeProvider.System, default);
+        var cancelled = space.TakeAsync(Room, Timeout.InfiniteTimeSpan, TimeProvider.System, gone.Token);
         await gone.CancelAsync();
         await Assert.ThrowsAsync<TimeoutException>(() => late);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
@@ -107,5 +107,5 @@ public sealed class StoreSpaceTests
     }
 
     private static Task<bool> Take(StoreSpace from, long bytes) =>
-        from.TakeAsync(bytes, Timeout.InfiniteTimeSpan, TimeProvider.System, default).AsTask();
+        from.TakeAsync(bytes, Timeout.InfiniteTimeSpan, TimeProvider.System, default);
 }

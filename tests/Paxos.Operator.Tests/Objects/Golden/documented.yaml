@@ -385,7 +385,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "579c9658076e64b5"
+    paxos.dev/applied-hash: "82e5c36a3be66156"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -417,7 +417,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e1c11a9634330e09
+        paxos.dev/template-hash: "014ed08dfc8d04d1"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -567,7 +567,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "2fbb69f3a878e1a0"
+    paxos.dev/applied-hash: "9199d12206145ac0"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -599,7 +599,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: c9266c04e52fde5d
+        paxos.dev/template-hash: d886beea206aacb3
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -749,7 +749,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: ea7ff986c0430bfe
+    paxos.dev/applied-hash: a20f5b19a661b7ee
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -781,7 +781,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "085fe0a62c29b425"
+        paxos.dev/template-hash: "03898643f96b8e4c"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -931,7 +931,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: f7e107c95637aa00
+    paxos.dev/applied-hash: "2b86fd5e756f8b11"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -963,7 +963,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "085049e63c1577ab"
+        paxos.dev/template-hash: e4ab56258f762857
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1108,7 +1108,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: f3e8c5a3eb103d80
+    paxos.dev/applied-hash: "8fb80d43bc49f3ce"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1140,7 +1140,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "7a948fa6d7ebb41d"
+        paxos.dev/template-hash: "326b0b9e90f8d471"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1298,7 +1298,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "23aaf3c2f98d70c7"
+    paxos.dev/applied-hash: a46688c28358a899
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1330,7 +1330,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "3be6e573d0bde20f"
+        paxos.dev/template-hash: e5e60fb14c47fc0f
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos

@@ -385,7 +385,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "965162772210b086"
+    paxos.dev/applied-hash: b9849f7a5bb9a4f1
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -417,7 +417,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "89ce8eb0d912f3f8"
+        paxos.dev/template-hash: e6ed88a5744e66ea
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -565,7 +565,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "25c91178e5d89690"
+    paxos.dev/applied-hash: f450923c7739301f
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -597,7 +597,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: cd99f5ab23b5eefc
+        paxos.dev/template-hash: "83b8496c5b9b3965"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -745,7 +745,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "5d25176bdf3df668"
+    paxos.dev/applied-hash: "1fc613e0616fcf58"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -777,7 +777,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "60176cabefb8ffd5"
+        paxos.dev/template-hash: "61b2a586ba6c67ef"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -925,7 +925,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "6041a1a421373c96"
+    paxos.dev/applied-hash: "81ef421d849d42b2"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -957,7 +957,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: db615c83506c9319
+        paxos.dev/template-hash: aec985619bfc7cb3
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1100,7 +1100,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "4fc85c3e1b97b947"
+    paxos.dev/applied-hash: "7ab1879f33388d38"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1132,7 +1132,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "3946212ac098a8cb"
+        paxos.dev/template-hash: "022c30762eb29a03"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1288,7 +1288,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "6e4c312903af3ce1"
+    paxos.dev/applied-hash: e3bf086df6c1d5eb
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1320,7 +1320,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "0d9a555238479822"
+        paxos.dev/template-hash: "0a66b9daca163c02"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal

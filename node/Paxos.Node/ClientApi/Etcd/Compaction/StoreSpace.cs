@@ -59,7 +59,7 @@ internal sealed class StoreSpace
     /// <summary>Takes credit for a write, which must then be followed by <see cref="End"/>.</summary>
     /// <returns>False if the store is beyond what the learners hold.</returns>
     /// <exception cref="TimeoutException">No credit came within the deadline.</exception>
-    public ValueTask<bool> TakeAsync(long bytes, TimeSpan deadline, TimeProvider timeProvider, CancellationToken cancellationToken)
+    public Task<bool> TakeAsync(long bytes, TimeSpan deadline, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
         lock (guard)
         {
@@ -72,7 +72,7 @@ internal sealed class StoreSpace
 
             if (hasCredit)
             {
-                return new(true);
+                return Task.FromResult(true);
             }
 
             var isTaken = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -116,7 +116,7 @@ internal sealed class StoreSpace
         new(StoreError.QuotaExceeded, HealthEvaluator.SentenceOf(AlarmKind.StoreFull) + limit);
 
     // The source decides between credit and giving up, so that no credit is taken for a write that has left.
-    private static async ValueTask<bool> WaitAsync(
+    private static async Task<bool> WaitAsync(
         TaskCompletionSource<bool> isTaken, TimeSpan deadline, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
         await using var timer = timeProvider.CreateTimer(

@@ -1,0 +1,42 @@
+namespace Paxos.Operator.Api.Nodes;
+
+/// <summary>What a node makes of its memory limit. A test compares this with the node's own rule.</summary>
+public static class NodeMemory
+{
+    /// <summary>Words of the last message of a node that ran out of memory.</summary>
+    public const string LastWords = "Out of memory";
+
+    private const long Mebibyte = 1 << 20;
+
+    /// <summary>How large a store a learner holds within a limit, in MiB; beyond that, writes are refused.</summary>
+    public static long StoreMebibytesWithin(long limitBytes)
+    {
+        var heap = Math.Max(limitBytes / 2, limitBytes - (48 * Mebibyte) - (limitBytes / 16));
+        var share = Math.Clamp(heap / 48, 8 * Mebibyte, 256 * Mebibyte);
+        var log = Math.Clamp(heap / 48, 4 * Mebibyte, 32 * Mebibyte);
+        var working = (16 * Mebibyte) + (2 * Math.Min(share, 64 * Mebibyte)) + (3 * share) + log;
+        return Math.Max(1, (heap - working) / 2 / Mebibyte);
+    }
+
+    /// <summary>The least limit that holds a store, in MiB and in steps of 64.</summary>
+    public static long LimitMebibytesFor(long storeMebibytes)
+    {
+        var limit = Math.Max(256, storeMebibytes / 32 * 64);
+        while (StoreMebibytesWithin(limit * Mebibyte) < storeMebibytes)
+        {
+            limit += 64;
+        }
+
+        return limit;
+    }
+
+    /// <summary>The field of a role's limit.</summary>
+    public static string FieldOf(string role) => $"spec.{role}s.resources.limits.memory";
+
+    /// <summary>What follows from a learners' limit that does not hold the quota, and what to do; null if it does.</summary>
+    public static string? FindShortfall(long limitBytes, long quotaMebibytes) =>
+        StoreMebibytesWithin(limitBytes) is var room && room < quotaMebibytes
+            ? $"writes are refused at a store of {room} MiB. Set {FieldOf(NodeNames.Learner)} to {LimitMebibytesFor(quotaMebibytes)}Mi, or "
+                + $"spec.consensus.quotaMebibytes to {room}."
+            : null;
+}

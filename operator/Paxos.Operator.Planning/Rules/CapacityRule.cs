@@ -1,0 +1,67 @@
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Planning.Rules;
+
+/// <summary>Says where memory or a disk has run out or will, from the limits that the pods really have.</summary>
+internal static class CapacityRule
+{
+    private static readonly TimeSpan RecentTime = TimeSpan.FromHours(1);
+    private static readonly TimeSpan DiskWarningTime = TimeSpan.FromDays(1);
+
+    public static void Apply(ClusterView view, PlanBuilder plan)
+    {
+        if (view.Nodes.FirstOrDefault(node => node.IsResponding && view.Now - node.RanOutOfMemoryAt < RecentTime) is { } restarted)
+        {
+            plan.Advice.Add(new PlannedAdvice(Reasons.OutOfMemory, DescribeEnd(view, restarted)));
+        }
+
+        AdviseOnLearners(view, plan);
+        if (view.Acceptors.MinBy(node => node.Report?.Acceptor?.DiskFullInSeconds ?? long.MaxValue) is
+            { Report.Acceptor.DiskFullInSeconds: { } seconds } filling && seconds < DiskWarningTime.TotalSeconds)
+        {
+            // In few steps, because each change of the text is a write of the status.
+            var time = seconds >= 7_200 ? $"{seconds / 3_600} hours" : seconds >= 600 ? $"{seconds / 600 * 10} minutes" : "a few minutes";
+            var message = $"Trimming waits for a learner, and at the present rate the disk of {filling.Identity.Name} is full in {time}. "
+                + "Bring the learner back, or raise spec.acceptors.storage.size.";
+            plan.AddWait(new PlannedWait("disks", Reasons.DiskFilling, message, view.Now + TimeSpan.FromSeconds(seconds))
+            {
+                IsDegraded = true,
+            });
+        }
+    }
+
+    /// <summary>Whether a node is down for lack of memory. Between two such ends it runs for a while, and reads its disk.</summary>
+    public static bool IsOutOfMemory(ClusterView view, NodeView node) => node is { RanOutOfMemoryAt: { } at, IsResponding: false }
+        && !node.IsTerminating && !node.IsPodReady && (!node.IsRunning || view.Now - at < PlannedWait.ProgressDeadline);
+
+    public static string DescribeEnd(ClusterView view, NodeView node)
+    {
+        var (name, field) = (node.Identity.Name, NodeMemory.FieldOf(node.Identity.Role));
+        var origin = HasOwnLimit(view, node.Identity.Role) ? "" : ", the namespace's default";
+        return node.MemoryLimit is not { } limit
+            ? $"{name} ran out of memory on its host. Reserve enough with spec.{node.Identity.Role}s.resources.requests.memory, and set "
+                + $"{field}."
+            : $"{name} ran out of memory at its limit of {limit}{origin}. Raise {field}; its data is intact.";
+    }
+
+    // The spec's own limit has a warning among the rules of the spec.
+    private static void AdviseOnLearners(ClusterView view, PlanBuilder plan)
+    {
+        var quota = view.Cluster.Spec.Consensus.QuotaMebibytes;
+        if (!HasOwnLimit(view, NodeNames.Learner)
+            && view.OfRole(NodeNames.Learner).Where(node => node.IsUpdated).Select(node => node.MemoryLimit).FirstOrDefault() is { } limit
+            && NodeMemory.FindShortfall(limit.ToInt64(), quota) is { } shortfall)
+        {
+            var outcome = NodeVersion.IsAtLeast(view.Cluster, NodeVersion.MemoryBudget)
+                ? shortfall
+                : $"they would be killed before writes are refused. Set {NodeMemory.FieldOf(NodeNames.Learner)}, or lower the quota.";
+            plan.Advice.Add(new PlannedAdvice(Reasons.SpecAdvice,
+                $"The learners have the namespace's default memory limit of {limit}, too little for the quota of {quota} MiB: {outcome}"));
+        }
+    }
+
+    private static bool HasOwnLimit(ClusterView view, string role) =>
+        NodeNames.SpecOf(view.Cluster.Spec, role).Resources.Limits.Memory is not null;
+}
