@@ -19,9 +19,6 @@ namespace Paxos.Node;
 /// <summary>Creates the process's roles from its settings, with their disks and what these hold.</summary>
 internal sealed class RoleFactory
 {
-    // Enough work to be worth waking another thread, also if each batch has a single command.
-    private const int RecordsPerPart = 128;
-
     private readonly NodeOptions options;
     private readonly TimeProvider timeProvider;
     private readonly Func<string, DiskStallMonitor> newMonitor;
@@ -130,27 +127,14 @@ internal sealed class RoleFactory
         }
     }
 
-    // A batch keeps its digest, so the thread that applies it need not compute that.
-    private static DurableRecord[] WithDigests(DurableRecord[] records, Slot covered)
-    {
-        foreach (var chosen in records.OfType<ChosenRecord>().Where(chosen => chosen.Slot > covered))
-        {
-            _ = chosen.Batch.Digest;
-        }
-
-        return records;
-    }
-
-    // The identity comes first, then the newest snapshot that is whole, then the log: the learner ignores what the snapshot holds already.
+    // The identity comes first, then the newest snapshot that is whole, then the rest of the superblock. The log follows later.
     private void RecoverLearner(
         Learner learner, IReadOnlyList<DurableRecord> records, RoleDisk disk, MessageRouter router, Action<DiskException> onFailure)
     {
         var folder = new SnapshotFolder(disk.Files, options.Protocol.SnapshotsKept);
         Recover(learner, records.Where(record => record is IdentityRecord));
         folder.Recover(learner.Recover, () => learner.Snapshot is not null);
-        var covered = learner.AppliedTo;
-        var log = records.Where(record => record is not IdentityRecord).Chunk(RecordsPerPart);
-        Recover(learner, log.SelectAhead(part => WithDigests(part, covered)).SelectMany(part => part));
+        Recover(learner, records.Where(record => record is not IdentityRecord));
         disk.Snapshots = new SnapshotThread(folder, message => router.PostFromDisk(learner.Id, message), onFailure);
         router.OnSnapshotWork = disk.Snapshots.Enqueue;
     }
@@ -164,7 +148,7 @@ internal sealed class RoleFactory
             [.. options.Acceptors.Select(acceptor => acceptor.Name)],
             options.ClusterId,
             Membership,
-            options.Protocol)
+            options.Memory.ApplyTo(options.Protocol))
         {
             LocalRoles = localRoles,
         };

@@ -51,23 +51,34 @@ internal sealed record MemoryShares
     /// <summary>The tail of a learner's log that it keeps in memory.</summary>
     public required long LogBytes { get; init; }
 
-    /// <summary>Messages from and to other nodes.</summary>
+    /// <summary>Messages from other nodes; as much again for those to them.</summary>
     public required long MessageBytes { get; init; }
 
     /// <summary>The heap that the process's roles need with all their shares in use, apart from the store.</summary>
     public required long WorkingBytes { get; init; }
+
+    /// <summary>The bounds of the roles, within these shares.</summary>
+    public ProtocolOptions ApplyTo(ProtocolOptions options) => options with
+    {
+        QueuedBytesMax = (int)Math.Min(options.QueuedBytesMax, QueueBytes),
+        VoteTailBytesMax = Math.Min(options.VoteTailBytesMax, VoteBytes),
+        LogBytesMax = (int)Math.Min(options.LogBytesMax, LogBytes),
+
+        // What waits there has left the inbox, and becomes a part of the store.
+        LearnWindowBytesMax = Math.Min(options.LearnWindowBytesMax, MessageBytes),
+    };
 
     /// <summary>The shares of a process.</summary>
     public static MemoryShares For(MemoryLimit limit, IReadOnlyCollection<Role> roles)
     {
         var (learns, serves) = (roles.Contains(Role.Learner), roles.Contains(Role.Client));
 
-        // A learner leaves most to its store. Other processes leave half to the copies that a message goes through, and to garbage.
+        // A learner leaves most to its store. Other processes leave a third to the copies that a message goes through, and to garbage.
         var part = limit.HeapBytes / (learns ? 48 : 12);
         var share = Math.Clamp(part, ShareBytesMin, ShareBytesMax);
         var tail = Math.Clamp(part, ShareBytesMin / 2, TailBytesMax);
         var queue = Math.Min(share, QueueBytesMax);
-        var working = IdleBytes + (2 * queue)
+        var working = IdleBytes + (4 * queue)
             + (serves ? share : 0)
             + (serves || learns ? 2 * share : 0)
             + (learns ? share + tail : 0)

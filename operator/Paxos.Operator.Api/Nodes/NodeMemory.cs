@@ -14,7 +14,7 @@ public static class NodeMemory
         var heap = Math.Max(limitBytes / 2, limitBytes - (48 * Mebibyte) - (limitBytes / 16));
         var share = Math.Clamp(heap / 48, 8 * Mebibyte, 256 * Mebibyte);
         var log = Math.Clamp(heap / 48, 4 * Mebibyte, 32 * Mebibyte);
-        var working = (16 * Mebibyte) + (2 * Math.Min(share, 64 * Mebibyte)) + (3 * share) + log;
+        var working = (16 * Mebibyte) + (4 * Math.Min(share, 64 * Mebibyte)) + (3 * share) + log;
         return Math.Max(1, (heap - working) / 2 / Mebibyte);
     }
 

@@ -26,7 +26,7 @@ public sealed class MemorySharesTests
             var shares = MemoryShares.For(limit, roles);
 
             long Of(long bytes, params Role[] users) => users.Any(roles.Contains) ? bytes : 0;
-            var sum = MemoryShares.IdleBytes + shares.MessageBytes + Of(shares.RequestBytes, Role.Client)
+            var sum = MemoryShares.IdleBytes + (2 * shares.MessageBytes) + Of(shares.RequestBytes, Role.Client)
                 + Of(shares.AnswerBytes + shares.WatchBytes, Role.Client, Role.Learner) + Of(shares.QueueBytes, Role.Proposer)
                 + Of(shares.VoteBytes, Role.Acceptor) + Of(shares.ViewBytes + shares.LogBytes, Role.Learner);
             Assert.Equal(sum, shares.WorkingBytes);
@@ -35,6 +35,21 @@ public sealed class MemorySharesTests
         }
 
         Assert.InRange(limit.HeapBytes, 0, limit.Bytes - (48 * Mebibyte));
+    }
+
+    [Fact]
+    public void Little_memory_lowers_the_bounds_of_the_roles_and_much_leaves_them()
+    {
+        var options = new ProtocolOptions();
+        var small = MemoryShares.For(new MemoryLimit(256 * Mebibyte, MemorySource.Container), Enum.GetValues<Role>());
+        var large = MemoryShares.For(new MemoryLimit(Machine, MemorySource.Machine), Enum.GetValues<Role>());
+
+        var lowered = small.ApplyTo(options);
+
+        Assert.Equal(
+            (small.QueueBytes, small.VoteBytes, small.LogBytes, small.MessageBytes),
+            (lowered.QueuedBytesMax, lowered.VoteTailBytesMax, lowered.LogBytesMax, lowered.LearnWindowBytesMax));
+        Assert.Equal(options, large.ApplyTo(options));
     }
 
     [Theory]
