@@ -80,6 +80,7 @@ run_all() {
   run_program simulator Paxos.Simulator --seeds "$SEEDS"
   run_program simulator-changes Paxos.Simulator --seeds "$SEEDS" --first-seed 1000001
   run_program simulator-users Paxos.Simulator --seeds 100 --first-seed 2000001
+  run_program simulator-views Paxos.Simulator --seeds 60 --first-seed 3000001
   run_program mutations Paxos.Simulator --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   finish swarm-engine
   priority=()

@@ -238,6 +238,12 @@ internal sealed class Counters
     /// <summary>Watches whose callers were refused.</summary>
     public long WatchesRefused { get; set; }
 
+    /// <summary>Slices of views that were requested.</summary>
+    public long Slices { get; set; }
+
+    /// <summary>Views that were opened again in the middle of a call.</summary>
+    public long ViewsReopened { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -256,7 +262,7 @@ internal sealed class Counters
         }
 
         // Each kind of run answers for its own counts, which stand in the order of the kinds.
-        string[] firsts = [Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), string.Empty];
+        string[] firsts = [Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), string.Empty];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])
             .TakeWhile(property => property.Name != firsts[(int)kind + 1]);

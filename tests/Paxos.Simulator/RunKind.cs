@@ -11,4 +11,7 @@ internal enum RunKind
 
     /// <summary>Applications are users, whose rights change.</summary>
     Users,
+
+    /// <summary>As a plain run, but ranges flow from views in small slices.</summary>
+    Views,
 }

@@ -196,6 +196,19 @@ internal sealed class SimulatedProcess
         Arrive(new Envelope(NodeId.Host, id, 0, 0, message));
     }
 
+    /// <summary>Does a learner's work on a view some time later, while the store goes on, unless the process ends first.</summary>
+    public void RunLater(Protocol.Store.Views.ViewWork work)
+    {
+        var incarnation = Incarnation;
+        world.Agenda.After(world.Random.Chance(0.01) ? world.Random.Next(100, 600) : world.Random.Next(0, 5), () =>
+        {
+            if (IsUp && Incarnation == incarnation)
+            {
+                Tell(Role.Learner, work.Run());
+            }
+        });
+    }
+
     private SimulatedRole? HostOf(Role role)
     {
         foreach (var host in roles)

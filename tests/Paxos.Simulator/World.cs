@@ -138,6 +138,10 @@ internal sealed class World
             {
                 byName[envelope.From.Name].DiskOf(Role.Acceptor).Read(request);
             }
+            else if (envelope.Message is Protocol.Store.Views.ViewWork work)
+            {
+                byName[envelope.From.Name].RunLater(work);
+            }
             else if (envelope.Message is not AcceptorsResponse)
             {
                 byName[envelope.From.Name].Snapshots.Take(envelope.Message);

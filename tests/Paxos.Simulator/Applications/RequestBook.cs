@@ -15,7 +15,7 @@ internal sealed class RequestBook
 {
     private readonly World world;
     private readonly List<HistoryEntry> entries = [];
-    private readonly Dictionary<(string Client, ulong Request), (HistoryEntry Entry, Action<HistoryEntry> WhenOver)> pending = [];
+    private readonly Dictionary<(string Client, ulong Request), Waiting> pending = [];
 
     // Each incarnation counts from 1, as in production, so that a late response can carry the number of a new request.
     private readonly Dictionary<string, ulong> lastRequests = new(StringComparer.Ordinal);
@@ -28,6 +28,9 @@ internal sealed class RequestBook
         world.Replied += OnReply;
         world.ProcessCrashed += OnCrash;
     }
+
+    /// <summary>Whether ranges are read from views, in small slices.</summary>
+    public bool ReadsViews { get; init; }
 
     /// <summary>Everything asked so far.</summary>
     public IReadOnlyList<HistoryEntry> Entries => entries;
@@ -67,9 +70,16 @@ internal sealed class RequestBook
             InvokedAt = ++lastPlace,
         };
         entries.Add(entry);
+        var call = ReadsViews && operation is RangeOperation range ? new ViewCall(range, (int)world.Random.Next(16, 400)) : null;
+        var waiting = new Waiting(entry, whenOver, deadlineMilliseconds, call);
+        Send(client, waiting, call is null ? entry.Bytes : OperationCodec.Encode(call.First), kind);
+    }
+
+    private void Send(SimulatedProcess client, Waiting waiting, ReadOnlyMemory<byte> operation, RequestKind kind)
+    {
         var request = lastRequests[client.Name] = lastRequests.GetValueOrDefault(client.Name) + 1;
-        pending.Add((client.Name, request), (entry, whenOver));
-        client.Tell(Role.Client, new ClientRequest(request, entry.Bytes, kind, deadlineMilliseconds));
+        pending.Add((client.Name, request), waiting);
+        client.Tell(Role.Client, new ClientRequest(request, operation, kind, waiting.DeadlineMilliseconds));
     }
 
     private void OnReply(string client, ClientResponse reply)
@@ -79,8 +89,22 @@ internal sealed class RequestBook
             throw new ViolationException("replies", $"{client} answers request {reply.RequestId}, which waits for nothing");
         }
 
-        waiting.Entry.Complete(
-            ++lastPlace, reply.Kind, reply.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(reply.Result) : null);
+        var (kind, result) = (reply.Kind, reply.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(reply.Result) : null);
+        if (result is not null && waiting.Call is { } call)
+        {
+            if (call.Continue(result) is { } step)
+            {
+                world.Counters.Slices += step is ReadSliceOperation ? 1 : 0;
+                world.Counters.ViewsReopened += step is OpenViewOperation ? 1 : 0;
+                var stepKind = step is ViewStep ? RequestKind.SerializableRead : RequestKind.LinearizableRead;
+                Send(world.Find(client)!, waiting, OperationCodec.Encode(step), stepKind);
+                return;
+            }
+
+            (kind, result) = (call.Result is null ? ClientResponseKind.Unavailable : kind, call.Result);
+        }
+
+        waiting.Entry.Complete(++lastPlace, kind, result);
         Count(waiting.Entry);
         waiting.WhenOver(waiting.Entry);
     }
@@ -89,7 +113,7 @@ internal sealed class RequestBook
     {
         lastRequests.Remove(process.Name);
         var lost = pending.Where(waiting => waiting.Key.Client == process.Name).OrderBy(waiting => waiting.Key.Request).ToArray();
-        foreach (var (key, (entry, whenOver)) in lost)
+        foreach (var (key, (entry, whenOver, _, _)) in lost)
         {
             pending.Remove(key);
             Count(entry);
@@ -121,4 +145,6 @@ internal sealed class RequestBook
             counters.Unknown++;
         }
     }
+
+    private sealed record Waiting(HistoryEntry Entry, Action<HistoryEntry> WhenOver, long DeadlineMilliseconds, ViewCall? Call);
 }

@@ -390,4 +390,15 @@ internal enum PlantedBug
 
     /// <summary>V3: an Accept for a slot whose vote is only in the journal is answered without a vote.</summary>
     AcceptsUnloadedUnwritten,
+
+    // Frozen views.
+
+    /// <summary>M2: a view reads the present store, which a compaction changes under it.</summary>
+    ViewNotFrozen,
+
+    /// <summary>M2: a new call reads a compacted revision from the view of another one.</summary>
+    NewCallReadsHeldView,
+
+    /// <summary>The count at an older revision does not add the keys that were deleted since.</summary>
+    CountForgetsDeletions,
 }

@@ -40,7 +40,7 @@ internal sealed class SeedRun
         rates = rates.WithoutThese(options.Without);
         safetyMilliseconds = isChanging || hasUsers ? random.Next(5_000, 9_000) : random.Next(6_000, 14_000);
         world = new World(random, topology, LimitMemory(DrawOptions(random, topology), seed), trace) { Faults = rates };
-        book = new RequestBook(world);
+        book = new RequestBook(world) { ReadsViews = KindOf(seed) == RunKind.Views };
         var workloadRates = isChanging ? WorkloadRates.DrawLight(random)
             : hasUsers ? WorkloadRates.DrawForUsers(random)
             : WorkloadRates.Draw(random);
@@ -66,7 +66,8 @@ internal sealed class SeedRun
 #endif
 
     /// <summary>What the run of a seed is about.</summary>
-    public static RunKind KindOf(ulong seed) => seed > 2 * KindSeeds ? RunKind.Users : seed > KindSeeds ? RunKind.Changing : RunKind.Plain;
+    public static RunKind KindOf(ulong seed) =>
+        seed > 3 * KindSeeds ? RunKind.Views : seed > 2 * KindSeeds ? RunKind.Users : seed > KindSeeds ? RunKind.Changing : RunKind.Plain;
 
     /// <summary>Runs a seed.</summary>
     /// <param name="seed">It decides everything.</param>
@@ -128,6 +129,7 @@ internal sealed class SeedRun
             VotePagesMax = (int)random.Next(1, 3),
             VoteWaitersMax = random.Chance(0.3) ? (int)random.Next(4, 16) : options.VoteWaitersMax,
             LearnWindowBytesMax = random.Chance(0.3) ? random.Next(2_000, 20_000) : options.LearnWindowBytesMax,
+            Views = new(ViewBytes: random.Next(0, 20_000), StoreBytes: 0),
         };
     }
 
