@@ -65,6 +65,9 @@ internal sealed class NodeFacts(JsonObject document)
     /// <summary>The learner that a client node reads from; null while it has none.</summary>
     public string? Learner => (string?)document["client"]!["learner"];
 
+    /// <summary>The requests that wait at a client node.</summary>
+    public long PendingRequests => (long)document["client"]!["pending"]!;
+
     /// <summary>Its plaintext connections to and from other nodes.</summary>
     public int PlainPeerConnections => (int)document["tls"]!["plainConnections"]!["peer"]!;
 

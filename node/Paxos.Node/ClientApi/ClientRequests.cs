@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
 using Paxos.Node.Loop;
 using Paxos.Node.Monitoring;
@@ -13,16 +14,17 @@ namespace Paxos.Node.ClientApi;
 /// </summary>
 internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider timeProvider)
 {
-    /// <summary>
-    /// Requests that may wait. The role itself refuses requests beyond 8,192; this bound is higher, because the role knows the reason.
-    /// </summary>
+    /// <summary>Requests that may wait, apart from those in <see cref="RequestScheduler.ReservedPlaces"/>.</summary>
     public const int PendingMax = NodePorts.StreamsMax;
 
     /// <summary>A node that has found no leader after this time is not starting but cut off, and callers should go elsewhere.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(10);
 
+    private const string InboxFull = "this node's inbox is full";
+
+    private readonly RequestScheduler scheduler = new(timeProvider);
     private readonly TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly ConcurrentDictionary<ulong, TaskCompletionSource<ClientResponse>> pending = new();
+    private readonly ConcurrentDictionary<ulong, ScheduledRequest> pending = new();
     private ulong lastId;
     private int pendingCount;
     private int watchCount;
@@ -64,57 +66,19 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         set => health = value;
     }
 
-    /// <summary>Sends an encoded operation of the store to the client role.</summary>
-    /// <param name="deadline">How long the role may try.</param>
+    /// <summary>Sends an encoded operation of the store to the client role, when its turn has come.</summary>
+    /// <param name="deadline">How long the request may wait, and the role may try.</param>
     /// <param name="cancellationToken">Ends the wait; the operation may still happen.</param>
     public Task<ClientResponse> SendAsync(
-        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken) => isHeld
+        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, Requester requester, CancellationToken cancellationToken) =>
+        isHeld
             ? Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node loads restored data"))
-            : SendDespiteHoldAsync(operation, kind, deadline, cancellationToken);
+            : RunAsync(operation, kind, deadline, requester, cancellationToken);
 
     /// <summary>The same for whoever fills the store.</summary>
-    public async Task<ClientResponse> SendDespiteHoldAsync(
-        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
-    {
-        Interlocked.Increment(ref total);
-        var request = new ClientRequest(Interlocked.Increment(ref lastId), operation, kind, (long)deadline.TotalMilliseconds);
-        var watches = kind == RequestKind.Watch ? 1 : 0;
-        var writes = kind == RequestKind.Write ? 1 : 0;
-
-        // Handlers continue on the thread pool, so that their work does not delay the roles.
-        var waiting = new TaskCompletionSource<ClientResponse>(TaskCreationOptions.RunContinuationsAsynchronously);
-        try
-        {
-            pending[request.RequestId] = waiting;
-            Interlocked.Add(ref watchCount, watches);
-            Interlocked.Add(ref writeCount, writes);
-            if (Post(request, Interlocked.Increment(ref pendingCount)) is { } rejection)
-            {
-                return Count(rejection, writes);
-            }
-
-            // A lone request must not pay for another turn of the thread pool.
-            if (PendingCount - Volatile.Read(ref watchCount) > 1)
-            {
-                inbox.AnnounceSoon();
-            }
-            else
-            {
-                inbox.Announce();
-            }
-
-            await using var registration = cancellationToken.UnsafeRegister(
-                static (source, token) => ((TaskCompletionSource<ClientResponse>)source!).TrySetCanceled(token), waiting);
-            return Count(await waiting.Task, writes);
-        }
-        finally
-        {
-            pending.TryRemove(request.RequestId, out _);
-            Interlocked.Decrement(ref pendingCount);
-            Interlocked.Add(ref watchCount, -watches);
-            Interlocked.Add(ref writeCount, -writes);
-        }
-    }
+    public Task<ClientResponse> SendDespiteHoldAsync(
+        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken) =>
+        RunAsync(operation, kind, deadline, Requester.Node, cancellationToken);
 
     /// <summary>
     /// Accepts requests from now on, because the role has found a leader and a learner. Before that each request is rejected at once,
@@ -145,9 +109,9 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     /// <summary>Returns a response to its request; without one that still waits, it is dropped.</summary>
     public void Complete(ClientResponse response)
     {
-        if (pending.TryRemove(response.RequestId, out var waiting))
+        if (pending.TryRemove(response.RequestId, out var request))
         {
-            waiting.TrySetResult(response);
+            Finish(request, response);
         }
     }
 
@@ -165,25 +129,139 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
             await Task.Delay(TimeSpan.FromMilliseconds(10), timeProvider, cancellationToken);
         }
 
+        foreach (var request in scheduler.FindWaiting().Where(scheduler.TryWithdraw))
+        {
+            request.TrySetResult(Reject(request, ClientResponseKind.Unavailable, "this node stops"));
+        }
+
         foreach (var id in pending.Keys)
         {
             Complete(new ClientResponse(id, ClientResponseKind.ResultUnknown, default, "this node stops"));
         }
     }
 
-    /// <returns>The rejection; null when the role got the request.</returns>
-    private ClientResponse? Post(ClientRequest request, int count)
-    {
-        var (kind, reason) =
-            !hasJoined ? (ClientResponseKind.Unavailable, "this node starts and has not found leader and learner")
-            : count > PendingMax ? (ClientResponseKind.Overloaded, $"{PendingMax} requests wait at this node")
+    private static ClientResponse Reject(ScheduledRequest request, ClientResponseKind kind, string reason) =>
+        new(request.Request.RequestId, kind, default, reason);
 
-            // The request was counted before this check: either the drain waits for it, or it is rejected here.
-            : isStopping ? (ClientResponseKind.Unavailable, "this node stops")
-            : !inbox.TryPost(new Envelope(NodeId.Host, client, 0, 0, request), request.Operation.Length)
-                ? (ClientResponseKind.Overloaded, "this node's inbox is full")
-            : (ClientResponseKind.Done, string.Empty);
-        return kind == ClientResponseKind.Done ? null : new ClientResponse(request.RequestId, kind, default, reason);
+    private async Task<ClientResponse> RunAsync(
+        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, Requester requester, CancellationToken cancellationToken)
+    {
+        Interlocked.Increment(ref total);
+        var request = new ScheduledRequest(
+            new ClientRequest(Interlocked.Increment(ref lastId), operation, kind, (long)deadline.TotalMilliseconds)
+            {
+                IsUrgent = requester.Class >= RequestClass.Cleanup,
+            },
+            requester);
+        var watches = kind == RequestKind.Watch ? 1 : 0;
+        var writes = kind == RequestKind.Write ? 1 : 0;
+        try
+        {
+            Interlocked.Add(ref watchCount, watches);
+            Interlocked.Add(ref writeCount, writes);
+            using var waitLimit = Begin(request, Interlocked.Increment(ref pendingCount)) ? LimitWait(request, deadline) : null;
+            await using var registration = cancellationToken.UnsafeRegister(
+                static (source, token) => ((ScheduledRequest)source!).TrySetCanceled(token), request);
+            return Count(await request.Task, writes);
+        }
+        finally
+        {
+            if (request.Task.IsCanceled)
+            {
+                Forget(request);
+            }
+
+            Interlocked.Decrement(ref pendingCount);
+            Interlocked.Add(ref watchCount, -watches);
+            Interlocked.Add(ref writeCount, -writes);
+        }
+    }
+
+    /// <returns>Whether the request waits for its turn.</returns>
+    private bool Begin(ScheduledRequest request, int count)
+    {
+        // The request was counted before this check: either the drain waits for it, or it is rejected here.
+        if (!hasJoined || isStopping)
+        {
+            var reason = hasJoined ? "this node stops" : "this node starts and has not found leader and learner";
+            request.SetResult(Reject(request, ClientResponseKind.Unavailable, reason));
+            return false;
+        }
+
+        var arrival = scheduler.Add(request, isNodeFull: count > PendingMax);
+        if (arrival == Arrival.Refused)
+        {
+            request.SetResult(Reject(request, ClientResponseKind.Overloaded, $"{PendingMax} requests wait at this node"));
+        }
+        else if (arrival == Arrival.Sent && !TryPost(request))
+        {
+            Finish(request, Reject(request, ClientResponseKind.Overloaded, InboxFull));
+        }
+        else if (arrival == Arrival.Sent && count - Volatile.Read(ref watchCount) > 1)
+        {
+            inbox.AnnounceSoon();
+        }
+        else if (arrival == Arrival.Sent)
+        {
+            // A lone request must not pay for another turn of the thread pool.
+            inbox.Announce();
+        }
+
+        return arrival == Arrival.Waits;
+    }
+
+    // A write that left just before its deadline would end with an unknown result, so a quarter of the time is kept for the cluster.
+    private ITimer LimitWait(ScheduledRequest request, TimeSpan deadline) =>
+        timeProvider.CreateTimer(_ => EndWait(request, deadline * 0.75), state: null, deadline * 0.75, Timeout.InfiniteTimeSpan);
+
+    // If nothing was answered meanwhile, the cluster is the reason and not the load.
+    private void EndWait(ScheduledRequest request, TimeSpan waited)
+    {
+        if (scheduler.TryWithdraw(request))
+        {
+            request.TrySetResult(request.Lane!.AnsweredAt > request.Since
+                ? Reject(request, ClientResponseKind.Overloaded, $"its turn did not come within {(long)waited.TotalMilliseconds} ms")
+                : Reject(request, ClientResponseKind.Unavailable, "no answer in time to the requests before it"));
+        }
+    }
+
+    // A request that was sent keeps its part of the window until the role responds, or callers could pass others by cancelling.
+    private void Forget(ScheduledRequest request)
+    {
+        if (!scheduler.TryWithdraw(request) && request.Lane is null)
+        {
+            pending.TryRemove(request.Request.RequestId, out _);
+        }
+    }
+
+    private bool TryPost(ScheduledRequest scheduled)
+    {
+        var request = scheduled.Request;
+        pending[request.RequestId] = scheduled;
+        return inbox.TryPost(new Envelope(NodeId.Host, client, 0, 0, request), request.Operation.Length)
+            || !pending.TryRemove(request.RequestId, out _);
+    }
+
+    private void Finish(ScheduledRequest request, ClientResponse response)
+    {
+        var due = scheduler.Finish(request, response);
+        request.TrySetResult(response);
+        if (due is null)
+        {
+            return;
+        }
+
+        for (var index = 0; index < due.Count; index++)
+        {
+            if (due[index] is var next && !TryPost(next))
+            {
+                var rejection = Reject(next, ClientResponseKind.Overloaded, InboxFull);
+                due.AddRange(scheduler.Finish(next, rejection) ?? []);
+                next.TrySetResult(rejection);
+            }
+        }
+
+        inbox.AnnounceSoon();
     }
 
     private ClientResponse Count(ClientResponse response, int writes)

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;
 using Paxos.Node.Users;
@@ -104,7 +105,7 @@ internal class StoreGateway(
 
         var start = timeProvider.GetTimestamp();
         var result = TryAddCaller(credentials, operation) is { } called
-            ? ToResult(await SendAsync(called, kind, deadline, cancellationToken))
+            ? ToResult(await SendAsync(credentials, called, kind, deadline, cancellationToken))
             : credentials.Refusal;
         if (IsUnidentified(result))
         {
@@ -143,13 +144,14 @@ internal class StoreGateway(
         }
 
         var secrets = new CalledOperation(Caller.Node, new SecretsOperation(name));
-        if (ToResult(await SendAsync(secrets, kind, deadline, cancellationToken)) is AccessResult result)
+        if (ToResult(await SendAsync(Credentials.Node, secrets, kind, deadline, cancellationToken)) is AccessResult result)
         {
             return result;
         }
 
         // A learner that does not know the operation has no users (rule U3).
-        var figures = Cast<FiguresResult>(ToResult(await SendAsync(new FiguresOperation(), kind, deadline, cancellationToken)));
+        var figures = Cast<FiguresResult>(
+            ToResult(await SendAsync(Credentials.Node, new FiguresOperation(), kind, deadline, cancellationToken)));
         return new AccessResult(figures.Revision, AccessState.Initial, ClusterTime: 0);
     }
 
@@ -203,7 +205,7 @@ internal class StoreGateway(
                 : RequestKind.LinearizableRead;
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
         return TryAddCaller(credentials, operation) is { } called
-            ? ToResult(await SendAsync(called, kind, LeftOf(deadline, start), cancellationToken))
+            ? ToResult(await SendAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken))
             : credentials.Refusal;
     }
 
@@ -215,8 +217,10 @@ internal class StoreGateway(
         return caller is null && signer.State.IsEnabled ? null : Caller.Wrap(caller, operation);
     }
 
-    private Task<ClientResponse> SendAsync(Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken) =>
-        requests.SendAsync(OperationCodec.Encode(operation), kind, deadline, cancellationToken);
+    private Task<ClientResponse> SendAsync(
+        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken) =>
+        requests.SendAsync(
+            OperationCodec.Encode(operation), kind, deadline, Requester.Of(credentials.Connection, operation), cancellationToken);
 
     private OperationResult ToResult(ClientResponse response)
     {
@@ -247,7 +251,9 @@ internal class StoreGateway(
         response.Kind is ClientResponseKind.Unavailable or ClientResponseKind.ResultUnknown or ClientResponseKind.NoSpace
             && requests.Health is { State: >= ClusterHealthState.ReadsOnly, Sentence: var sentence }
             ? ToException(conventions.ResponseStatus(response with { Reason = $"the cluster {sentence}" }), sentence)
-            : ToException(conventions.ResponseStatus(response), health: null);
+            : ToException(conventions.ResponseStatus(response), response.Kind == ClientResponseKind.Overloaded ? Advice(response) : null);
+
+    private static string Advice(ClientResponse overload) => $"{overload.Reason}; send fewer requests at once, or repeat them later";
 
     private static RpcException ToException(Status status, string? health) => health is not null
         ? new RpcException(status, new Metadata { { ServiceTrailer, health } })

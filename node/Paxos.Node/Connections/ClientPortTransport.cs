@@ -27,6 +27,9 @@ internal sealed class ClientPortTransport(
     {
         var created = factory.Create(Options.DefaultName);
         created.UnsafePreferInlineScheduling = false;
+
+        // What a connection has read ahead is outside the budget of requests. The web server's default is 1 MiB.
+        created.MaxReadBufferSize = 64 << 10;
         return created;
     }
 }

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Net;
-using System.Threading.Channels;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Paxos.Node.Metering;
@@ -15,16 +14,13 @@ namespace Paxos.Node.Connections;
 internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters meters)
     : IConnectionListenerFactory, IConnectionListenerFactorySelector
 {
-    /// <summary>Connections that may wait for the second listener, which accepts each at once.</summary>
-    private const int WaitingMax = 1_000;
-
     /// <summary>How long a connection may stay without a byte: Kestrel's own limit for an idle one.</summary>
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(130);
 
-    private readonly Channel<ConnectionContext> http1Connections = Channel.CreateBounded<ConnectionContext>(WaitingMax);
+    private readonly HandedConnections http1 = new(EndPoint);
 
     /// <summary>The end point of the second listener.</summary>
-    public static EndPoint EndPoint { get; } = new Http1EndPoint();
+    public static EndPoint EndPoint { get; } = HandedConnections.Named("client-ports");
 
     // No method of HTTP/1.1 begins with these bytes.
     private static ReadOnlySpan<byte> PrefaceStart => "PRI "u8;
@@ -39,7 +35,7 @@ internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters me
                 await clients.RunAsync(connection, http2);
                 break;
             case false:
-                await RouteToHttp1Async(connection);
+                await http1.ServeAsync(connection);
                 break;
             default:
                 connection.Abort(new ConnectionAbortedException("The connection was closed before its first request."));
@@ -47,23 +43,10 @@ internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters me
         }
     };
 
-    public bool CanBind(EndPoint endpoint) => endpoint is Http1EndPoint;
+    public bool CanBind(EndPoint endpoint) => endpoint == EndPoint;
 
     public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
-        ValueTask.FromResult<IConnectionListener>(new Listener(endpoint, http1Connections));
-
-    private async Task RouteToHttp1Async(ConnectionContext connection)
-    {
-        var routed = new Http1Connection(connection);
-        if (http1Connections.Writer.TryWrite(routed))
-        {
-            await routed.Ended;
-        }
-        else
-        {
-            connection.Abort(new ConnectionAbortedException("The node stops, or too many connections begin at once."));
-        }
-    }
+        http1.BindAsync(endpoint, cancellationToken);
 
     // Null: the caller has gone, was silent for too long, or the server stops.
     private static async Task<bool?> BeginsWithPrefaceAsync(ConnectionContext connection)
@@ -101,44 +84,5 @@ internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters me
         Span<byte> first = stackalloc byte[length];
         received.Slice(0, length).CopyTo(first);
         return !PrefaceStart.StartsWith(first) ? false : length == PrefaceStart.Length ? true : null;
-    }
-
-    private sealed class Http1EndPoint : EndPoint
-    {
-        public override string ToString() => "client-ports";
-    }
-
-    /// <summary>
-    /// A connection that the first listener has accepted and will close. The second one only reports that it has finished.
-    /// </summary>
-    private sealed class Http1Connection(ConnectionContext accepted) : DelegatingConnection(accepted)
-    {
-        private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public Task Ended => ended.Task;
-
-        public override ValueTask DisposeAsync()
-        {
-            ended.TrySetResult();
-            return base.DisposeAsync();
-        }
-    }
-
-    private sealed class Listener(EndPoint endpoint, Channel<ConnectionContext> connections) : IConnectionListener
-    {
-        public EndPoint EndPoint => endpoint;
-
-        public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default) =>
-            await connections.Reader.WaitToReadAsync(cancellationToken) && connections.Reader.TryRead(out var connection)
-                ? connection
-                : null;
-
-        public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
-        {
-            connections.Writer.TryComplete();
-            return ValueTask.CompletedTask;
-        }
-
-        public ValueTask DisposeAsync() => UnbindAsync();
     }
 }

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Paxos.Node.Settings;
+using Paxos.Protocol;
 
 namespace Paxos.Node.Connections;
 
@@ -26,13 +27,36 @@ internal static class NodePorts
     /// </summary>
     public const int StreamsMax = 10_000;
 
-    /// <summary>Bytes that a sender may send ahead on one stream; a frame has about 1 MiB.</summary>
-    private const int StreamWindowBytes = 4 << 20;
+    /// <summary>
+    /// Bytes that an application may send ahead in one call: what a large request holds while it waits, and sends in each round trip.
+    /// </summary>
+    public const int CallWindowBytes = 128 << 10;
 
-    private const int ConnectionWindowBytes = 8 << 20;
+    /// <summary>The same for all streams of a connection, on every port.</summary>
+    public const int ConnectionWindowBytes = 8 << 20;
+
+    /// <summary>Bytes that another node may send ahead on its stream; a frame has about 1 MiB.</summary>
+    public const int PeerWindowBytes = 4 << 20;
 
     /// <summary>Opens the ports.</summary>
     public static void Configure(KestrelServerOptions kestrel, NodeOptions options)
+    {
+        ConfigureCommon(kestrel, options);
+        var isClientNode = options.Roles.Contains(Role.Client);
+        kestrel.Limits.Http2.InitialStreamWindowSize = isClientNode ? CallWindowBytes : PeerWindowBytes;
+        if (options.Listeners.Any(listener => listener.Serves(PortServices.Grpc)))
+        {
+            kestrel.Listen(HttpVersionRouter.EndPoint, listen => listen.Protocols = HttpProtocols.Http1);
+        }
+
+        foreach (var listener in options.Listeners)
+        {
+            kestrel.Listen(listener.EndPoint, listen => ConfigurePort(listen, listener, isClientNode));
+        }
+    }
+
+    /// <summary>Sets what the node's settings say about every port.</summary>
+    public static void ConfigureCommon(KestrelServerOptions kestrel, NodeOptions options)
     {
         ConfigureAll(kestrel);
 
@@ -45,16 +69,6 @@ internal static class NodePorts
             kestrel.Limits.Http2.KeepAlivePingDelay = AtLeastOneSecond(options.KeepAliveInterval);
             kestrel.Limits.Http2.KeepAlivePingTimeout = AtLeastOneSecond(options.KeepAliveTimeout);
         }
-
-        if (options.Listeners.Any(listener => listener.Serves(PortServices.Grpc)))
-        {
-            kestrel.Listen(HttpVersionRouter.EndPoint, listen => listen.Protocols = HttpProtocols.Http1);
-        }
-
-        foreach (var listener in options.Listeners)
-        {
-            kestrel.Listen(listener.EndPoint, listen => ConfigurePort(listen, listener));
-        }
     }
 
     /// <summary>Sets what holds for every port.</summary>
@@ -65,14 +79,14 @@ internal static class NodePorts
         var limits = kestrel.Limits;
         limits.MaxRequestBodySize = RequestBytesMax;
         limits.Http2.MaxStreamsPerConnection = StreamsMax;
-        limits.Http2.InitialStreamWindowSize = StreamWindowBytes;
+        limits.Http2.InitialStreamWindowSize = PeerWindowBytes;
         limits.Http2.InitialConnectionWindowSize = ConnectionWindowBytes;
     }
 
     // Kestrel looks at its connections once a second, and rejects shorter times.
     private static TimeSpan AtLeastOneSecond(TimeSpan time) => TimeSpan.FromSeconds(Math.Max(1, time.TotalSeconds));
 
-    private static void ConfigurePort(ListenOptions listen, NodeListener listener)
+    private static void ConfigurePort(ListenOptions listen, NodeListener listener, bool isClientNode)
     {
         listen.Protocols = listener.Serves(PortServices.Peers | PortServices.Grpc) ? HttpProtocols.Http2 : HttpProtocols.Http1;
         listen.Use(next => connection =>
@@ -87,6 +101,7 @@ internal static class NodePorts
             : WebConnectionsMax;
         listen.Use(new ConnectionLimit(connectionsMax).Wrap);
         listen.Use(ActivatorUtilities.CreateInstance<TlsPort>(listen.ApplicationServices, listener).Wrap);
+        listen.Use(CallerConnection.Wrap);
         if (listener.Serves(PortServices.Grpc))
         {
             listen.Use(listen.ApplicationServices.GetRequiredService<HttpVersionRouter>().Wrap);
@@ -95,6 +110,11 @@ internal static class NodePorts
         if (listen.Protocols == HttpProtocols.Http2)
         {
             listen.Use(LingeringClose.Wrap);
+        }
+
+        if (isClientNode && listener.Kind == PortKind.Peer)
+        {
+            listen.Use(_ => NodeServer.HandOver(listen.ApplicationServices));
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using Grpc.Core;
+using Paxos.Node.Connections;
 using Paxos.Node.Tls;
 using Paxos.Protocol.Store;
 
@@ -18,6 +19,9 @@ internal sealed class Credentials
     public static Credentials Node { get; } = new();
 
     public IPAddress? Address { get; private init; }
+
+    /// <summary>Null for the node's own work.</summary>
+    public CallerConnection? Connection { get; private init; }
 
     /// <summary>The request's path.</summary>
     public string Call { get; private init; } = string.Empty;
@@ -40,6 +44,7 @@ internal sealed class Credentials
             // A browser shows its certificate for any page that makes it post here, and names that page as the origin.
             certificateUser = given is null && headers.Origin.Count == 0 ? http.Features.Get<RemoteIdentity>()?.User : null,
             Address = http.Connection.RemoteIpAddress,
+            Connection = CallerConnection.Of(http),
             Call = http.Request.Path.Value ?? string.Empty,
         };
     }

@@ -11,7 +11,11 @@ namespace Paxos.Protocol.Messages;
 /// <param name="Kind">Whether it changes something, and how fresh a read must be.</param>
 /// <param name="DeadlineMilliseconds">How long to try, from now.</param>
 public sealed record ClientRequest(
-    ulong RequestId, ReadOnlyMemory<byte> Operation, RequestKind Kind, long DeadlineMilliseconds) : Message;
+    ulong RequestId, ReadOnlyMemory<byte> Operation, RequestKind Kind, long DeadlineMilliseconds) : Message
+{
+    /// <summary>Whether it keeps a lease, frees memory or checks health. Such requests have room and a session of their own.</summary>
+    public bool IsUrgent { get; init; }
+}
 
 /// <summary>How a <see cref="ClientRequest"/> is served.</summary>
 public enum RequestKind

@@ -1,16 +1,19 @@
 using Paxos.Protocol.Log;
+using Paxos.Protocol.Scheduling;
 
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// Commands that wait at the leader, in the order of their arrival, bounded by count and bytes. A copy of a command that waits or is in
-/// flight in this leadership is dropped. A later copy is proposed again, and the session then executes it only once.
+/// Commands that wait at the leader, bounded by count and bytes. Client nodes take turns, and so do the sessions of each. A copy of a
+/// command that waits or is in flight in this leadership is dropped. A later copy is proposed again, and the session executes it only once.
 /// </summary>
 internal sealed class CommandQueue(ProtocolOptions options)
 {
-    private readonly Queue<(NodeId From, Command Command)> waiting = new();
+    // A full queue takes an eighth more from sessions that have less than this part of it.
+    private const int ModestParts = 128;
+
     private readonly HashSet<CommandKey> known = [];
-    private long bytes;
+    private FairQueue<(NodeId From, Command Command)> waiting = new();
 
     // One PassTime command is enough, whichever learner sent it.
     private bool isPassTimeQueued;
@@ -39,8 +42,8 @@ internal sealed class CommandQueue(ProtocolOptions options)
             return true;
         }
 
-        var size = SizeOf(command);
-        if (waiting.Count >= options.QueuedCommandsMax || (waiting.Count > 0 && bytes + size > options.QueuedBytesMax))
+        var (flow, size) = (new FlowId(from.Name, (command as Execute)?.Session.Number ?? 0), SizeOf(command));
+        if (!Fits(size, eighths: 8) && !(Fits(size, eighths: 9) && waiting.BytesOf(flow) + size <= waiting.Bytes / ModestParts))
         {
             return false;
         }
@@ -51,8 +54,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
         }
 
         isPassTimeQueued |= command is PassTime;
-        bytes += size;
-        waiting.Enqueue((from, command));
+        waiting.Enqueue(flow, (from, command), size);
         return true;
     }
 
@@ -60,20 +62,13 @@ internal sealed class CommandQueue(ProtocolOptions options)
     public IReadOnlyList<Command> TakeBatch()
     {
         var taken = new List<Command>(Math.Min(waiting.Count, Batch.CommandsMax));
-        var size = 0;
-        while (taken.Count < Batch.CommandsMax && waiting.TryPeek(out var next))
+        var size = 0L;
+        while (taken.Count < Batch.CommandsMax && waiting.Next is { } next
+            && (taken.Count == 0 || size + next.Bytes <= options.BatchBytesMax))
         {
-            var nextSize = SizeOf(next.Command);
-            if (taken.Count > 0 && size + nextSize > options.BatchBytesMax)
-            {
-                break;
-            }
-
-            size += nextSize;
-            bytes -= nextSize;
-            taken.Add(next.Command);
-            isPassTimeQueued &= next.Command is not PassTime;
-            waiting.Dequeue();
+            size += next.Bytes;
+            taken.Add(waiting.Dequeue().Command);
+            isPassTimeQueued &= taken[^1] is not PassTime;
         }
 
         return taken;
@@ -89,16 +84,15 @@ internal sealed class CommandQueue(ProtocolOptions options)
     }
 
     /// <summary>The ballot ends: what is in flight may never be chosen, so a copy of it is a new command.</summary>
-    public void ForgetInFlight() => known.IntersectWith(FindKeys(waiting.Select(entry => entry.Command)));
+    public void ForgetInFlight() => known.IntersectWith(FindKeys(waiting.Items().Select(entry => entry.Command)));
 
     /// <summary>Empties the queue.</summary>
     /// <returns>What waited, by sender.</returns>
     public IReadOnlyList<IGrouping<NodeId, Command>> Drain()
     {
-        var drained = waiting.GroupBy(entry => entry.From, entry => entry.Command).ToArray();
-        known.ExceptWith(FindKeys(waiting.Select(entry => entry.Command)));
-        waiting.Clear();
-        bytes = 0;
+        var drained = waiting.Items().GroupBy(entry => entry.From, entry => entry.Command).ToArray();
+        known.ExceptWith(FindKeys(drained.SelectMany(commands => commands)));
+        waiting = new();
         isPassTimeQueued = false;
         return drained;
     }
@@ -108,4 +102,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
         [.. commands.OfType<Execute>().Select(execute => new CommandKey(execute.Session, execute.Sequence))];
 
     private static int SizeOf(Command command) => command is Execute execute ? execute.Payload.Length + 32 : 32;
+
+    private bool Fits(int size, long eighths) => waiting.Count < options.QueuedCommandsMax * eighths / 8
+        && (waiting.Count == 0 || waiting.Bytes + size <= options.QueuedBytesMax * eighths / 8);
 }

@@ -112,7 +112,6 @@ public sealed class Client : AdoptingNode
     private void OnRequest(ClientRequest request)
     {
         var deadline = Now.Plus(request.DeadlineMilliseconds);
-        var bytes = writes.Bytes + queries.ReadBytes + request.Operation.Length;
         if (request.Kind == RequestKind.Watch)
         {
             queries.AddWatch(request, deadline);
@@ -121,7 +120,7 @@ public sealed class Client : AdoptingNode
         {
             everyLearnerQueries.Add(request, deadline);
         }
-        else if (PendingCount >= Options.PendingRequestsMax || (PendingCount > 0 && bytes > Options.PendingBytesMax))
+        else if (!HasRoomFor(request))
         {
             routes.Fail(request, ClientResponseKind.Overloaded, $"{PendingCount} requests wait at {Context.Name}");
         }
@@ -133,6 +132,14 @@ public sealed class Client : AdoptingNode
         {
             queries.AddRead(request, deadline);
         }
+    }
+
+    // Urgent requests have an eighth more, which nothing else takes.
+    private bool HasRoomFor(ClientRequest request)
+    {
+        var (eighths, bytes) = (request.IsUrgent ? 9L : 8L, writes.Bytes + queries.ReadBytes + request.Operation.Length);
+        return PendingCount < Options.PendingRequestsMax * eighths / 8
+            && (PendingCount == 0 || bytes <= Options.PendingBytesMax * eighths / 8);
     }
 
     private void OnQueryResponse(NodeId from, QueryResponse response)

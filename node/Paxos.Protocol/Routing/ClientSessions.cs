@@ -6,11 +6,14 @@ using Paxos.Protocol.Sessions;
 namespace Paxos.Protocol.Routing;
 
 /// <summary>One of a client node's sessions, and the writes under it that wait for their responses.</summary>
-internal sealed class ClientSession(SessionId id, Instant now)
+internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
 {
     private ulong next = 1;
 
     public SessionId Id { get; } = id;
+
+    /// <summary>Whether it takes only urgent writes, which then wait neither for a late number of others nor behind them.</summary>
+    public bool IsUrgent { get; } = isUrgent;
 
     /// <summary>When a response last showed that the session exists.</summary>
     public Instant ConfirmedAt { get; set; } = now;
@@ -38,12 +41,18 @@ internal sealed class ClientSession(SessionId id, Instant now)
 /// </summary>
 internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 {
+    // One in use, and one that waits for a late response.
+    private const int UrgentSessionsMax = 2;
+
     // Lists, because they are short and every tick walks them, for which a tree allocates a stack.
     private readonly SortedList<SessionId, ClientSession> sessions = [];
-    private readonly SortedList<ulong, Instant> opening = [];
+    private readonly SortedList<ulong, (Instant At, bool IsUrgent)> opening = [];
     private ulong openedCount;
 
     public int Count => sessions.Count;
+
+    /// <summary>Set by the first urgent write. Until their session is open, urgent writes use the others.</summary>
+    public bool WantsUrgent { get; set; }
 
     public IEnumerable<ClientSession> All => sessions.Values;
 
@@ -55,13 +64,28 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
     public bool IsOpenForWrites(ClientSession session) =>
         session.HasRoom && node.Now.Since(session.ConfirmedAt) < node.Options.SessionTimeToLiveMilliseconds / 2;
 
+    /// <summary>The first session of that sort that is open for writes; null if there is none.</summary>
+    public ClientSession? FindOpen(bool isUrgent)
+    {
+        for (var index = 0; index < sessions.Count; index++)
+        {
+            if (sessions.GetValueAtIndex(index) is var session && session.IsUrgent == isUrgent && IsOpenForWrites(session))
+            {
+                return session;
+            }
+        }
+
+        return null;
+    }
+
     public IReadOnlyList<SubscribedSession> ToSubscribed() =>
         [.. sessions.Values.Select(session => new SubscribedSession(session.Id, session.AckedBelow))];
 
     /// <summary>Opens, keeps and gives up sessions. None is opened before a learner can report its id.</summary>
     public void Tick()
     {
-        foreach (var (nonce, _) in opening.Where(entry => node.Now.Since(entry.Value) >= 5L * node.Options.ResendMilliseconds).ToArray())
+        var patience = 5L * node.Options.ResendMilliseconds;
+        foreach (var (nonce, _) in opening.Where(entry => node.Now.Since(entry.Value.At) >= patience).ToArray())
         {
             // If the command opens a session after all, that expires unused.
             opening.Remove(nonce);
@@ -69,9 +93,10 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 
         if (routes.Leader.Length > 0)
         {
-            if (routes.Learner.Length > 0 && opening.Count == 0 && !sessions.Values.Any(IsOpenForWrites))
+            if (routes.Learner.Length > 0 && opening.Count == 0)
             {
-                Open();
+                OpenIfNeeded(isUrgent: false, node.Options.SessionsMax);
+                OpenIfNeeded(isUrgent: true, WantsUrgent ? UrgentSessionsMax : 0);
             }
 
             KeepAlive();
@@ -86,9 +111,9 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 
     public void OnSessionOpened(SessionOpened opened)
     {
-        if (opening.Remove(opened.Nonce))
+        if (opening.Remove(opened.Nonce, out var asked))
         {
-            sessions.Add(opened.Session, new ClientSession(opened.Session, node.Now));
+            sessions.Add(opened.Session, new ClientSession(opened.Session, node.Now, asked.IsUrgent));
             node.Report(new SessionReady(opened.Session));
         }
     }
@@ -99,12 +124,12 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         node.Report(new SessionLost(session.Id));
     }
 
-    private void Open()
+    private void OpenIfNeeded(bool isUrgent, int countMax)
     {
-        if (sessions.Count < node.Options.SessionsMax)
+        if (countMax > 0 && FindOpen(isUrgent) is null && sessions.Values.Count(session => session.IsUrgent == isUrgent) < countMax)
         {
             var nonce = (node.Context.IncarnationId << 16) | (++openedCount & 0xFFFF);
-            opening.Add(nonce, node.Now);
+            opening.Add(nonce, (node.Now, isUrgent));
             routes.Submit([new OpenSession(nonce)]);
         }
     }

@@ -12,6 +12,7 @@ namespace Paxos.Protocol.Routing;
 internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSessions sessions)
 {
     private readonly Queue<PendingRequest> unassigned = new();
+    private readonly Queue<PendingRequest> urgent = new();
     private readonly Queue<(ClientSession Session, ulong Sequence, PendingRequest Write)> due = new();
     private readonly ResendTimer timer = new(node);
     private Instant nextSubmit;
@@ -24,7 +25,8 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
     {
         Count++;
         Bytes += request.Operation.Length;
-        unassigned.Enqueue(new PendingRequest(request, deadline) { Number = timer.NextNumber() });
+        sessions.WantsUrgent |= request.IsUrgent;
+        QueueOf(request).Enqueue(new PendingRequest(request, deadline) { Number = timer.NextNumber() });
     }
 
     /// <summary>Sends commands to another leader from now on; to none if the name is empty.</summary>
@@ -56,36 +58,21 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
             }
         }
 
-        for (var count = unassigned.Count; count > 0; count--)
-        {
-            var write = unassigned.Dequeue();
-            if (node.Now.HasReached(write.Deadline))
-            {
-                TimeOut(write);
-            }
-            else
-            {
-                unassigned.Enqueue(write);
-            }
-        }
+        Expire(urgent);
+        Expire(unassigned);
     }
 
     /// <summary>Gives new writes their session and number, and sends what is due if there is a leader.</summary>
     public void Flush()
     {
-        if (unassigned.Count == 0 && due.Count == 0)
+        if (unassigned.Count == 0 && urgent.Count == 0 && due.Count == 0)
         {
             return;
         }
 
-        foreach (var session in sessions.All)
-        {
-            while (unassigned.Count > 0 && sessions.IsOpenForWrites(session))
-            {
-                var write = unassigned.Dequeue();
-                MakeDue(session, session.Add(write), write);
-            }
-        }
+        Assign(urgent, toUrgentSessions: true);
+        Assign(urgent, toUrgentSessions: false);
+        Assign(unassigned, toUrgentSessions: false);
 
         // Without a leader nothing is sent, because only a write that was never sent has certainly not been stored.
         if (routes.Leader.Length > 0 && node.Now.HasReached(nextSubmit))
@@ -148,6 +135,33 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         }
     }
 
+    private Queue<PendingRequest> QueueOf(ClientRequest request) => request.IsUrgent ? urgent : unassigned;
+
+    private void Assign(Queue<PendingRequest> writes, bool toUrgentSessions)
+    {
+        while (writes.Count > 0 && sessions.FindOpen(toUrgentSessions) is { } session)
+        {
+            var write = writes.Dequeue();
+            MakeDue(session, session.Add(write), write);
+        }
+    }
+
+    private void Expire(Queue<PendingRequest> writes)
+    {
+        for (var count = writes.Count; count > 0; count--)
+        {
+            var write = writes.Dequeue();
+            if (node.Now.HasReached(write.Deadline))
+            {
+                TimeOut(write);
+            }
+            else
+            {
+                writes.Enqueue(write);
+            }
+        }
+    }
+
     private void OnWriteRejected(ClientSession session, ulong sequence, PendingRequest write, RejectionReason reason)
     {
         write.IsRejected = true;
@@ -173,7 +187,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
         {
             if (write.Sends == 0)
             {
-                unassigned.Enqueue(write);
+                QueueOf(write.Request).Enqueue(write);
             }
             else
             {

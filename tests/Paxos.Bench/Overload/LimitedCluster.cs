@@ -12,7 +12,7 @@ internal sealed class LimitedCluster : IAsyncDisposable
     private static readonly TimeSpan ReadyTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
 
-    private readonly List<MemoryLimit> limits = [];
+    private readonly List<MemoryCgroup> limits = [];
     private IMemberSystem? system;
 
     public IReadOnlyList<IMember> Members => system!.Members;
@@ -94,7 +94,7 @@ internal sealed class LimitedCluster : IAsyncDisposable
 
     private string Limit(int mebibytes, string program)
     {
-        limits.Add(new MemoryLimit(mebibytes, Path.GetFullPath(program)));
+        limits.Add(new MemoryCgroup(mebibytes, Path.GetFullPath(program)));
         return limits[^1].Program;
     }
 }

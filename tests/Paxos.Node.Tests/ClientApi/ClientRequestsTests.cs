@@ -1,4 +1,5 @@
 using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Loop;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
@@ -79,7 +80,8 @@ public sealed class ClientRequestsTests
     public async Task A_stopping_node_does_not_wait_for_watches()
     {
         var requests = Open(inbox);
-        var watching = requests.SendAsync(new byte[] { 1 }, RequestKind.Watch, TimeSpan.FromSeconds(1), CancellationToken.None);
+        var watching = requests.SendAsync(
+            new byte[] { 1 }, RequestKind.Watch, TimeSpan.FromSeconds(1), Requester.Node, CancellationToken.None);
 
         await requests.DrainAsync(TimeSpan.MaxValue, CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(30));
 
@@ -94,7 +96,7 @@ public sealed class ClientRequestsTests
     }
 
     private static Task<ClientResponse> SendAsync(ClientRequests requests, CancellationToken cancellationToken = default) =>
-        requests.SendAsync(new byte[] { 1 }, RequestKind.Write, TimeSpan.FromSeconds(1), cancellationToken);
+        requests.SendAsync(new byte[] { 1 }, RequestKind.Write, TimeSpan.FromSeconds(1), Requester.Node, cancellationToken);
 
     private List<ClientRequest> Taken()
     {

@@ -165,6 +165,38 @@ public sealed class ClientTests
     }
 
     [Fact]
+    public void Urgent_requests_have_a_bounded_room_beyond_the_bound()
+    {
+        var client = Ready();
+        var bound = new ProtocolOptions().PendingRequestsMax;
+        for (var request = 0; request < 2 * bound; request++)
+        {
+            client.ReceiveFromHost(Write((ulong)request, "a") with { IsUrgent = request >= bound });
+        }
+
+        Assert.Equal(bound + (bound / 8), client.PendingCount);
+    }
+
+    [Fact]
+    public void Urgent_writes_get_a_session_that_no_other_write_fills()
+    {
+        var (client, own) = (Ready(), SessionId.Of(Slot.First, 1));
+        client.ReceiveFromHost(Write(1, "renew") with { IsUrgent = true });
+        Assert.Equal(Session, Assert.IsType<Execute>(Assert.Single(client.Sent<Submit>()[0].Commands)).Session);
+        client.Receive(LearnerNode, new SessionOpened(Assert.IsType<OpenSession>(PassUntil<Submit>(client).Commands[0]).Nonce, own));
+        for (var request = 2UL; request < 2 * SessionTable.WindowMax; request++)
+        {
+            client.ReceiveFromHost(Write(request, "a"));
+        }
+
+        Assert.All(client.Sent<Submit>().SelectMany(submit => submit.Commands), sent => Assert.Equal(Session, ((Execute)sent).Session));
+        client.ReceiveFromHost(Write(0, "renew") with { IsUrgent = true });
+
+        var renewal = Assert.IsType<Execute>(Assert.Single(Assert.Single(client.Sent<Submit>()).Commands));
+        Assert.Equal((own, 1UL), (renewal.Session, renewal.Sequence));
+    }
+
+    [Fact]
     public void Silent_learner_is_replaced_by_the_next_which_gets_its_reads()
     {
         var client = Ready();

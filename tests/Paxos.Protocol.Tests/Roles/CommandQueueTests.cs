@@ -87,6 +87,35 @@ public sealed class CommandQueueTests
         Assert.Equal(0, queue.Count);
     }
 
+    [Fact]
+    public void Command_of_another_session_passes_a_backlog_and_each_session_keeps_its_order()
+    {
+        var queue = new CommandQueue(new ProtocolOptions { BatchBytesMax = 10_000 });
+        for (var sequence = 1UL; sequence <= 100; sequence++)
+        {
+            queue.TryAdd(ClientNode, Command(sequence, 4_000));
+        }
+
+        var late = Command(1, 10) with { Session = SessionId.Of(Slot.First, 1) };
+        queue.TryAdd(ClientNode, late);
+
+        var batch = queue.TakeBatch();
+        Assert.Contains(late, batch);
+        Assert.Equal([1UL, 2UL], batch.Except([late]).Select(command => ((Execute)command).Sequence));
+    }
+
+    [Fact]
+    public void Full_queue_has_a_bounded_reserve_for_sessions_with_little_waiting()
+    {
+        var queue = new CommandQueue(new ProtocolOptions { QueuedCommandsMax = 800 });
+        var flood = Enumerable.Range(1, 1_000).Count(sequence => queue.TryAdd(ClientNode, Command((ulong)sequence, 100)));
+
+        var others = Enumerable.Range(1, 1_000)
+            .Count(index => queue.TryAdd(ClientNode, Command(1, 10) with { Session = SessionId.Of(Slot.First, index) }));
+
+        Assert.Equal((800, 100), (flood, others));
+    }
+
     private static Execute Command(ulong sequence, int bytes) =>
         new(SessionId.Of(Slot.First, 0), sequence, 1, new byte[bytes]);
 }

@@ -2,6 +2,7 @@ using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
+using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Guarding;
@@ -119,8 +120,6 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         Method<TRequest, TResponse> method, DuplexStreamingServerMethod<TRequest, TResponse>? handler) =>
         Map(method, JsonErrors.ForStream, (http, context, type) =>
         {
-            // A caller may send requests as long as the stream lasts; each message has its own limit.
-            http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = null;
             var requests = new JsonStreamReader<TRequest>(http.Request.BodyReader, type);
             return handler!(requests, new JsonStreamWriter<TResponse>(http.Response), context);
         });
@@ -130,11 +129,18 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         var requestType = service.FindMethodByName(method.Name).InputType;
         var meter = routes.ServiceProvider.GetRequiredService<NodeMeters>().ForCall(method);
         var guard = routes.ServiceProvider.GetRequiredService<CallGuard>();
+        var admission = routes.ServiceProvider.GetRequiredService<RequestAdmission>();
+
+        // A body that is too large is still read, up to a point, so that the caller gets an error and not only a broken connection. A
+        // stream of requests has a limit for each message.
+        long? readBytesMax = method.Type == MethodType.DuplexStreaming ? null : 8L * BodyBytesMax;
         foreach (var path in Paths.GetValueOrDefault(method.Name, []))
         {
             routes.MapPost(path, (RequestDelegate)(http => RespondAsync(http, meter, formatError, async context =>
             {
                 await guard.CheckAsync(http, method);
+                http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = readBytesMax;
+                using var room = await admission.AdmitAsync(http, method, BodyBytesMax);
                 await call(http, context, requestType);
             })));
         }
@@ -156,6 +162,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
             if (!http.Response.HasStarted)
             {
                 http.Response.StatusCode = JsonErrors.HttpCode(failure.StatusCode);
+                http.Response.Headers[StoreGateway.ServiceTrailer] = failure.Trailers.GetValue(StoreGateway.ServiceTrailer);
             }
 
             await http.Response.WriteAsync(formatError(failure.Status), http.RequestAborted);
@@ -172,8 +179,6 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
 
     private async Task<IMessage> ReadAsync(HttpContext http, MessageDescriptor type)
     {
-        // A body that is too large is still read, up to a point, so that the caller gets an error and not only a broken connection.
-        http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = 8 * BodyBytesMax;
         var body = http.Request.BodyReader;
         while (true)
         {

@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.IO.Pipelines;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Metering;
@@ -16,7 +17,8 @@ namespace Paxos.Node.ClientApi.Http;
 /// timer. The service, and so every rule and right, is the same. A request is consumed only when it is one short, uncompressed and
 /// well-formed message. Any other goes on to gRPC's handler untouched, so that one place has the limits and errors of the protocol.
 /// </summary>
-internal sealed class KvFastPath(KvService service, NodeMeters meters, SlowCallLog slowCalls, TimeProvider timeProvider) : ServiceBinderBase
+internal sealed class KvFastPath(
+    KvService service, RequestAdmission admission, NodeMeters meters, SlowCallLog slowCalls, TimeProvider timeProvider) : ServiceBinderBase
 {
     // Whether the message is compressed, and its length.
     private const int PrefixBytes = 5;
@@ -54,16 +56,15 @@ internal sealed class KvFastPath(KvService service, NodeMeters meters, SlowCallL
         http.Request is { Method: "POST", Protocol: "HTTP/2", ContentType: GrpcHeaders.ContentType or $"{GrpcHeaders.ContentType}+proto" }
         && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false;
 
-    private static async ValueTask<IMessage?> TryReadAsync(PipeReader body, MessageParser parser)
+    // An admitted request has arrived whole, unless it is malformed.
+    private static IMessage? TryRead(PipeReader body, MessageParser parser, RequestRoom room)
     {
-        var read = await body.ReadAsync();
-        while (!read.IsCompleted && read.Buffer.Length <= RequestBytesMax)
+        if (room.LargeBytes > 0 || room.SmallBytes > RequestBytesMax || !body.TryRead(out var read))
         {
-            body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
-            read = await body.ReadAsync();
+            return null;
         }
 
-        var message = read.Buffer.Length <= RequestBytesMax ? TryParse(read.Buffer, parser) : null;
+        var message = read.IsCompleted && read.Buffer.Length <= RequestBytesMax ? TryParse(read.Buffer, parser) : null;
 
         // The last byte stays unexamined, or the next reader would wait for more.
         body.AdvanceTo(
@@ -106,13 +107,34 @@ internal sealed class KvFastPath(KvService service, NodeMeters meters, SlowCallL
         }
     }
 
+    private async ValueTask<RequestRoom?> TryAdmitAsync(HttpContext http, CallMeter meter)
+    {
+        try
+        {
+            return await admission.AdmitAsync(http, meter.Method);
+        }
+        catch (RpcException refusal)
+        {
+            meter.End(meter.Begin(), refusal.StatusCode);
+            GrpcHeaders.WriteFailure(http.Response, refusal);
+            return null;
+        }
+    }
+
     private async Task ServeAsync<TRequest, TResponse>(
         HttpContext http, RequestDelegate next, MessageParser parser, UnaryServerMethod<TRequest, TResponse> handler, CallMeter meter)
         where TRequest : class
         where TResponse : class
     {
-        if (await TryReadAsync(http.Request.BodyReader, parser) is not TRequest request)
+        using var room = await TryAdmitAsync(http, meter);
+        if (room is null)
         {
+            return;
+        }
+
+        if (TryRead(http.Request.BodyReader, parser, room) is not TRequest request)
+        {
+            http.Features.Set(room);
             await next(http);
             return;
         }

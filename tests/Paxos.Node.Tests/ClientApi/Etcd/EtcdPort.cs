@@ -84,10 +84,12 @@ internal sealed class EtcdPort : IAsyncDisposable
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
         {
             NodePorts.ConfigureAll(kestrel);
+            kestrel.Limits.Http2.InitialStreamWindowSize = NodePorts.CallWindowBytes;
             kestrel.Listen(HttpVersionRouter.EndPoint, listen => listen.Protocols = HttpProtocols.Http1);
             kestrel.Listen(System.Net.IPAddress.Loopback, 0, listen =>
             {
                 listen.Protocols = HttpProtocols.Http2;
+                listen.Use(CallerConnection.Wrap);
                 listen.Use(kestrel.ApplicationServices.GetRequiredService<HttpVersionRouter>().Wrap);
             });
         });
@@ -115,7 +117,7 @@ internal sealed class EtcdPort : IAsyncDisposable
         services.AddSingleton<EventCounters>();
         services.AddEtcd(options!);
         services.AddClientPortHttp();
-        services.AddSingleton(MemoryShares.For(new MemoryLimit(1L << 30, MemorySource.Setting), options!.Roles));
+        services.AddSingleton(MemoryShares.For(new MemoryLimit(options!.MemoryBytes ?? (1L << 30), MemorySource.Setting), options.Roles));
         replace(services);
         var app = builder.Build();
         app.Use(ActivatorUtilities.CreateInstance<KvFastPath>(app.Services).Wrap);

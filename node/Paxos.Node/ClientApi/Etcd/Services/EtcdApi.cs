@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Etcd.Watching;
@@ -35,6 +36,9 @@ internal static class EtcdApi
             provider.GetRequiredService<NodeFailure>().EndForBug,
             provider.GetRequiredService<TimeProvider>(),
             options.WatchProgressNotifyInterval));
+        services.AddSingleton(provider => new RequestBudget(
+            provider.GetRequiredService<MemoryShares>().RequestBytes, provider.GetRequiredService<TimeProvider>()));
+        services.AddSingleton<RequestAdmission>();
         services.AddSingleton<SlowCallLog>();
         services.AddSingleton<StoreSpace>();
         services.AddHostedService<StoreCompactor>();
@@ -54,11 +58,12 @@ internal static class EtcdApi
         return services.AddUsers(options);
     }
 
-    /// <summary>Maps the services, and puts the guard before all gRPC services of the client ports.</summary>
+    /// <summary>Maps the services, and puts the guard and the admission before all gRPC services of the client ports.</summary>
     public static void MapEtcd(this WebApplication endpoints, ServedPorts clientPorts)
     {
         var services = endpoints.Services;
         endpoints.Use(services.GetRequiredService<CallGuard>().InvokeAsync);
+        endpoints.Use(services.GetRequiredService<RequestAdmission>().InvokeAsync);
         var metering = new CallMetering(services.GetRequiredService<NodeMeters>(), services.GetRequiredService<SlowCallLog>().Observe);
         endpoints.MapGrpcService<KvService>().WithMetadata(clientPorts).Add(metering.Wrap);
         endpoints.MapGrpcService<WatchService>().WithMetadata(clientPorts).Add(metering.Wrap);

@@ -6,7 +6,7 @@ namespace Paxos.Processes;
 /// A memory cgroup without swap, as a container has one, and a program that runs another one in it. Dispose it after its processes have
 /// ended.
 /// </summary>
-internal sealed class MemoryLimit : IDisposable
+internal sealed class MemoryCgroup : IDisposable
 {
     private const string Mount = "/sys/fs/cgroup";
     private static int made;
@@ -15,7 +15,7 @@ internal sealed class MemoryLimit : IDisposable
     private readonly DirectoryInfo scripts;
 
     /// <exception cref="NotSupportedException">No cgroup can be made.</exception>
-    public MemoryLimit(int mebibytes, string program)
+    public MemoryCgroup(int mebibytes, string program)
     {
         var (parent, isUnified) = FindParent();
         group = Path.Combine(parent, $"paxos-{Environment.ProcessId}-{Interlocked.Increment(ref made)}");

@@ -1,0 +1,191 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using Grpc.AspNetCore.Server;
+using Grpc.Core;
+using Microsoft.AspNetCore.Http.Features;
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.ClientApi.Scheduling;
+using Paxos.Node.Connections;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.ClientApi.Admission;
+
+/// <summary>
+/// Takes the room of every call on a client port from the <see cref="RequestBudget"/>, and then lets its request arrive. Nothing is
+/// consumed: the handler finds the whole request in the web server's pipe, and has all errors of the protocol.
+/// </summary>
+internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options, TimeProvider timeProvider)
+{
+    // Whether a message of gRPC is compressed, and its length.
+    private const int PrefixBytes = 5;
+
+    // What a large request must send before it may wait. Less than half a window, because looking at more would open the window.
+    private const int EarnestBytes = NodePorts.CallWindowBytes / 4;
+
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
+
+    private readonly int messageBytesMax = EtcdStore.MessageBytesMax(options);
+
+    /// <summary>Middleware for gRPC, after the routing. The peer port has bounds of its own.</summary>
+    public Task InvokeAsync(HttpContext http, RequestDelegate next) =>
+        http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethodMetadata>()?.Method is not { } method
+        || http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) == false
+        || http.Features.Get<RequestRoom>() is not null
+            ? next(http)
+            : ServeAsync(http, method, next);
+
+    /// <summary>Returns when the request has arrived, or at once for a stream of requests. Dispose the room when the call ends.</summary>
+    /// <param name="jsonBytesMax">The longest body of the JSON gateway; null for gRPC.</param>
+    /// <exception cref="RpcException">The call is refused.</exception>
+    public async ValueTask<RequestRoom> AdmitAsync(HttpContext http, IMethod method, int? jsonBytesMax = null)
+    {
+        var room = new RequestRoom(budget, CallerConnection.Of(http), ClassOf(method));
+        if (method.Type is MethodType.DuplexStreaming or MethodType.ClientStreaming)
+        {
+            http.Features.Set<IRequestBodyPipeFeature>(new CountedBody(http.Request.BodyReader, room, budget, timeProvider));
+            return room;
+        }
+
+        try
+        {
+            budget.Enter(room);
+            if (!TryTakeWhole(http.Request.BodyReader, room, isJson: jsonBytesMax is not null))
+            {
+                await ReceiveAsync(http, room, jsonBytesMax);
+            }
+
+            // These wait for others for as long as it takes, and must not keep out the call that they wait for.
+            if (method.Name is "Lock" or "Campaign" or "Observe" or "Watch")
+            {
+                var bytes = room.SmallBytes + room.LargeBytes;
+                budget.Leave(room);
+                budget.Resize(room, bytes > RequestBudget.OwnBytes ? bytes : 0);
+            }
+
+            return room;
+        }
+        catch (Exception broken) when (broken is (IOException and not BadHttpRequestException) or OperationCanceledException)
+        {
+            room.Dispose();
+            throw new RpcException(new Status(StatusCode.Cancelled, $"The request did not arrive: {broken.Message} Nothing was stored."));
+        }
+        catch
+        {
+            room.Dispose();
+            throw;
+        }
+    }
+
+    private static RequestClass ClassOf(IMethod method) => method.Name switch
+    {
+        "LeaseRevoke" or "Check" or "Status" => RequestClass.Liveness,
+        "DeleteRange" or "Compact" or "Alarm" => RequestClass.Cleanup,
+        _ => RequestClass.Bulk,
+    };
+
+    // Most requests come in one packet with their headers.
+    private bool TryTakeWhole(PipeReader body, RequestRoom room, bool isJson)
+    {
+        if (!body.TryRead(out var read))
+        {
+            return false;
+        }
+
+        var length = read.Buffer.Length;
+        var isWhole = read.IsCompleted && length <= NodePorts.CallWindowBytes && (isJson || read.Buffer.FirstSpan is [0, ..]);
+        body.AdvanceTo(read.Buffer.Start);
+        if (isWhole)
+        {
+            budget.Resize(room, length);
+        }
+
+        return isWhole;
+    }
+
+    private async Task ServeAsync(HttpContext http, IMethod method, RequestDelegate next)
+    {
+        RequestRoom room;
+        try
+        {
+            room = await AdmitAsync(http, method);
+        }
+        catch (RpcException refusal)
+        {
+            GrpcHeaders.WriteFailure(http.Response, refusal);
+            return;
+        }
+
+        using (room)
+        {
+            await next(http);
+        }
+    }
+
+    private async Task ReceiveAsync(HttpContext http, RequestRoom room, int? jsonBytesMax)
+    {
+        var body = new ArrivingBody(http.Request.BodyReader);
+        var bytes = jsonBytesMax is { } most
+            ? Math.Min(most, http.Request.ContentLength ?? (await FillAsync(EarnestBytes) ? body.Length : most))
+            : await ReadPrefixAsync();
+        if (bytes <= NodePorts.CallWindowBytes)
+        {
+            budget.Resize(room, bytes);
+        }
+        else if (!budget.TryTakeLarge(room, bytes))
+        {
+            await FillAsync(EarnestBytes);
+            var timeout = GrpcHeaders.FindTimeout(http) * 0.75 is { } given && given < WaitMax ? given : WaitMax;
+            await budget.WaitAsync(room, bytes, timeout, http.RequestAborted);
+        }
+
+        await FillAsync(bytes + 1);
+
+        Task<bool> FillAsync(long length) => body.FillAsync(length, new ArrivalClock(room, budget, timeProvider));
+
+        // The handler refuses a message that is too long by its prefix. A compressed one may grow to the limit.
+        async Task<long> ReadPrefixAsync()
+        {
+            await FillAsync(PrefixBytes);
+            return body.Prefix is not var (isCompressed, length) || length > messageBytesMax ? 0
+                : isCompressed ? messageBytesMax
+                : Math.Min(PrefixBytes + length, messageBytesMax);
+        }
+    }
+
+    private sealed class ArrivingBody(PipeReader body)
+    {
+        private long examined;
+
+        public long Length { get; private set; }
+
+        public (bool IsCompressed, long Length)? Prefix { get; private set; }
+
+        /// <summary>Waits until so many bytes are there, or the body has ended.</summary>
+        /// <returns>Whether it has ended.</returns>
+        public async Task<bool> FillAsync(long length, ArrivalClock clock)
+        {
+            while (true)
+            {
+                var read = await clock.ReadAsync(body, Length, CancellationToken.None);
+                var buffer = read.Buffer;
+                (Length, Prefix) = (buffer.Length, Prefix ?? FindPrefix(buffer));
+
+                // The last bytes stay unexamined, or the next reader would wait for more.
+                var isEnough = read.IsCompleted || Length >= length;
+                examined = isEnough ? examined : Length;
+                body.AdvanceTo(buffer.Start, examined == Length ? buffer.End : buffer.GetPosition(examined));
+                if (isEnough)
+                {
+                    return read.IsCompleted;
+                }
+            }
+        }
+
+        private static (bool, long)? FindPrefix(ReadOnlySequence<byte> buffer)
+        {
+            var reader = new SequenceReader<byte>(buffer);
+            return reader.TryRead(out var flag) && reader.TryReadBigEndian(out int length) ? (flag != 0, (uint)length) : null;
+        }
+    }
+}

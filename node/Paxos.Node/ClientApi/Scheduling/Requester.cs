@@ -1,0 +1,47 @@
+using Paxos.Node.Connections;
+using Paxos.Protocol.Scheduling;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.ClientApi.Scheduling;
+
+/// <summary>Requests of one class never wait behind those of another.</summary>
+internal enum RequestClass
+{
+    Bulk,
+
+    /// <summary>A small request of a connection that has no other.</summary>
+    Light,
+
+    /// <summary>Deletions and compactions, which give memory back.</summary>
+    Cleanup,
+
+    /// <summary>What keeps leases and health checks from failing.</summary>
+    Liveness,
+}
+
+/// <summary>Whose turn a request takes, and in which class.</summary>
+/// <param name="Connection">Null for the node's own work.</param>
+/// <param name="User">Empty without authentication.</param>
+internal readonly record struct Requester(CallerConnection? Connection, string User, RequestClass Class)
+{
+    public static Requester Node { get; } = new(null, string.Empty, RequestClass.Bulk);
+
+    public FlowId Flow => new(User, Connection?.Number ?? 0);
+
+    /// <param name="called">The operation with its verified caller, if it has one.</param>
+    public static Requester Of(CallerConnection? connection, Operation called)
+    {
+        var (caller, operation) = Caller.Unwrap(called);
+        return new(connection, caller?.Name ?? string.Empty, ClassOf(operation));
+    }
+
+    private static RequestClass ClassOf(Operation operation) => operation switch
+    {
+        RenewLeaseOperation or RevokeLeaseOperation or FiguresOperation or AuthorizeOperation or SecretsOperation => RequestClass.Liveness,
+        DeleteRangeOperation or CompactOperation or AlarmOperation => RequestClass.Cleanup,
+
+        // Kubernetes deletes by a transaction that reads the key otherwise.
+        TransactionOperation { Then: [DeleteRangeOperation], Else: [] or [RangeOperation] } => RequestClass.Cleanup,
+        _ => RequestClass.Bulk,
+    };
+}

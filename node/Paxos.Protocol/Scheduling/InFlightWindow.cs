@@ -1,0 +1,61 @@
+namespace Paxos.Protocol.Scheduling;
+
+/// <summary>
+/// How many bytes of requests may be under way. Whatever is under way is served in order, so a newcomer waits for all of it. The window
+/// grows while answers come nearly as fast as ever and shrinks when they are later, so it suits slow disks and long distances too.
+/// </summary>
+public sealed class InFlightWindow
+{
+    /// <summary>Enough for some 300 small requests, which fill the batches of a small machine.</summary>
+    public const long BytesMin = 128 << 10;
+
+    /// <summary>What a leader has in flight at most.</summary>
+    public const long BytesMax = 4 << 20;
+
+    /// <summary>So many requests are under way whatever their size, so that network and disks work at the same time.</summary>
+    public const int CountMin = 4;
+
+    /// <summary>The commands of two sessions.</summary>
+    public const int CountMax = 2_048;
+
+    // Under load a request waits for the batch before its own, and for a queue of this length.
+    private const int FastestTimes = 3;
+    private static readonly TimeSpan QueueTime = TimeSpan.FromMilliseconds(10);
+
+    // The fastest answer is remembered for one to two periods: longer than a burst, and not beyond a move of the leader for ever.
+    private static readonly TimeSpan Period = TimeSpan.FromMinutes(5);
+
+    private (TimeSpan Now, TimeSpan Before) fastest = (TimeSpan.FromDays(1), TimeSpan.FromDays(1));
+    private TimeSpan periodStart;
+    private long bytes;
+
+    /// <summary>The present size.</summary>
+    public long Limit { get; private set; } = BytesMin;
+
+    /// <summary>How many requests are under way.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>Whether one more request may leave, of any size.</summary>
+    public bool HasRoom => Count < CountMin || (bytes < Limit && Count < CountMax);
+
+    /// <summary>A request leaves.</summary>
+    public void Add(long size) => (Count, bytes) = (Count + 1, bytes + size);
+
+    /// <summary>A request is over.</summary>
+    public void Remove(long size) => (Count, bytes) = (Count - 1, bytes - size);
+
+    /// <summary>Adapts the size to an answer. The answers of one window change it by a quarter upwards, or by half downwards.</summary>
+    /// <param name="isHeldBack">Whether requests wait for room; a window that is not used does not grow.</param>
+    public void OnAnswer(long size, TimeSpan sentAt, TimeSpan now, bool isHeldBack)
+    {
+        var latency = now - sentAt;
+        if (now - periodStart >= Period)
+        {
+            (periodStart, fastest) = (now, (latency, fastest.Now));
+        }
+
+        fastest.Now = latency < fastest.Now ? latency : fastest.Now;
+        var target = new TimeSpan(FastestTimes * Math.Min(fastest.Now.Ticks, fastest.Before.Ticks)) + QueueTime;
+        Limit = Math.Clamp(Limit + (latency > target ? -size / 2 : isHeldBack ? size / 4 : 0), BytesMin, BytesMax);
+    }
+}

@@ -1,0 +1,144 @@
+using System.IO.Pipelines;
+using Grpc.Core;
+using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Admission;
+using Paxos.Node.ClientApi.Scheduling;
+using Paxos.Node.Connections;
+
+namespace Paxos.Node.Tests.ClientApi.Admission;
+
+public sealed class RequestBudgetTests
+{
+    private const int Budget = 8 << 20;
+    private const int Large = 1_500_000;
+    private static readonly TimeSpan Wait = TimeSpan.FromSeconds(5);
+
+    private readonly SteppedClock clock = new();
+    private readonly RequestBudget budget;
+    private readonly List<RequestRoom> rooms = [];
+
+    public RequestBudgetTests()
+    {
+        budget = new RequestBudget(Budget, clock);
+    }
+
+    [Theory]
+    [InlineData(1, 10_000)]
+    [InlineData(10_000, 3)]
+    public void Greedy_callers_stay_within_the_budget_and_leave_room_for_a_modest_one(int connections, int calls)
+    {
+        for (var index = 0; index < connections; index++)
+        {
+            var greedy = new CallerConnection();
+            _ = Enumerable.Range(0, calls).TakeWhile(_ => TryTake(greedy, 100_000)).Count();
+        }
+
+        Assert.InRange(budget.HeldBytes, Budget / 2, Budget * 3 / 4);
+        Assert.True(TryTake(new CallerConnection(), 10_000));
+        rooms.ForEach(room => room.Dispose());
+        Assert.Equal(0, budget.HeldBytes);
+    }
+
+    [Fact]
+    public void Connection_at_its_limit_of_calls_has_a_bounded_reserve_for_each_urgent_class()
+    {
+        var flooder = new CallerConnection();
+        int Count(RequestClass of) => Enumerable.Range(0, 10_000).TakeWhile(_ => TryTake(flooder, 10, of)).Count();
+
+        Assert.InRange(Count(RequestClass.Bulk), budget.CallsMax * 3 / 4, budget.CallsMax * 5 / 6);
+        Assert.Equal(RequestBudget.ReservedCalls, Count(RequestClass.Cleanup));
+        Assert.Equal(RequestBudget.ReservedCalls, Count(RequestClass.Liveness));
+        rooms.ForEach(room => room.Dispose());
+        Assert.InRange(Count(RequestClass.Liveness) - RequestBudget.ReservedCalls, budget.CallsMax * 3 / 4, budget.CallsMax * 5 / 6);
+    }
+
+    [Fact]
+    public async Task Large_requests_wait_in_turns_and_are_refused_with_the_limit_when_none_comes()
+    {
+        var (flooder, holder) = (new CallerConnection(), Room(new CallerConnection()));
+        Assert.True(budget.TryTakeLarge(holder, Budget / 2));
+        var flood = Enumerable.Range(0, 20).Select(_ => WaitAsync(flooder)).ToArray();
+        var other = WaitAsync(new CallerConnection());
+
+        holder.Dispose();
+        await flood[0];
+        rooms[1].Dispose();
+        await other;
+        clock.Advance(Wait);
+
+        var refusal = await Assert.ThrowsAsync<RpcException>(() => flood[^1]);
+        Assert.Equal("etcdserver: too many requests", refusal.Status.Detail);
+        Assert.Contains("8 MiB for requests within 5000 ms; send fewer", ReasonOf(refusal), StringComparison.Ordinal);
+        rooms.ForEach(room => room.Dispose());
+        Assert.Equal((0L, 0), (budget.HeldBytes, flooder.UnreadCalls));
+    }
+
+    [Fact]
+    public void Large_requests_that_wait_never_fill_half_the_window_of_their_connection()
+    {
+        var (roomy, flooder) = (new RequestBudget(64 << 20, clock), new CallerConnection());
+        roomy.TryTakeLarge(new RequestRoom(roomy, new(), RequestClass.Bulk), 32 << 20);
+
+        Assert.Throws<RpcException>(() =>
+            Enumerable.Range(0, 100).Count(_ => roomy.TryTakeLarge(new RequestRoom(roomy, flooder, RequestClass.Bulk), Large)));
+
+        Assert.InRange(flooder.UnreadCalls * NodePorts.CallWindowBytes, 1, (NodePorts.ConnectionWindowBytes / 2) - 1);
+    }
+
+    [Theory]
+    [InlineData(true, 1, "while others need its room")]
+    [InlineData(false, 30, "within 30 s")]
+    public async Task Message_that_does_not_arrive_loses_its_room_sooner_when_others_wait(bool othersWait, int seconds, string reason)
+    {
+        var slow = Room(new CallerConnection());
+        budget.TryTakeLarge(slow, Budget / 2);
+        _ = othersWait ? WaitAsync(new CallerConnection()) : Task.CompletedTask;
+        var reading = new ArrivalClock(slow, budget, clock).ReadAsync(new Pipe().Reader, arrived: 5, CancellationToken.None).AsTask();
+
+        clock.Advance(TimeSpan.FromSeconds(seconds));
+
+        Assert.Contains(reason, ReasonOf(await Assert.ThrowsAsync<RpcException>(() => reading)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Call_that_has_ended_takes_nothing_more()
+    {
+        var room = Room(new CallerConnection());
+        room.Dispose();
+
+        budget.Resize(room, 10_000);
+
+        Assert.Equal(0, budget.HeldBytes);
+    }
+
+    private static string? ReasonOf(RpcException refusal) => refusal.Trailers.GetValue(StoreGateway.ServiceTrailer);
+
+    private RequestRoom Room(CallerConnection connection, RequestClass requestClass = RequestClass.Bulk)
+    {
+        rooms.Add(new RequestRoom(budget, connection, requestClass));
+        return rooms[^1];
+    }
+
+    private Task WaitAsync(CallerConnection connection)
+    {
+        var room = Room(connection);
+        Assert.False(budget.TryTakeLarge(room, Large));
+        return budget.WaitAsync(room, Large, Wait, CancellationToken.None);
+    }
+
+    private bool TryTake(CallerConnection connection, int bytes, RequestClass requestClass = RequestClass.Bulk)
+    {
+        var room = Room(connection, requestClass);
+        try
+        {
+            budget.Enter(room);
+            budget.Resize(room, bytes);
+            return true;
+        }
+        catch (RpcException)
+        {
+            room.Dispose();
+            return false;
+        }
+    }
+}

@@ -1,0 +1,112 @@
+using System.Buffers.Binary;
+using System.Net.Sockets;
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.ClientApi;
+using Paxos.Node.Connections;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Processes;
+
+namespace Paxos.Node.Tests.Processes;
+
+/// <summary>What callers that send too much do to a node and to each other.</summary>
+[Collection(ProcessCollection.Name)]
+public sealed class OverloadTests
+{
+    [Fact]
+    public async Task Put_of_another_caller_and_deletion_of_the_same_pass_a_flood()
+    {
+        const int Flood = 1_000;
+        await using var cluster = await StartAsync();
+        using var other = cluster.Clients[0].Another(ProcessCluster.Timeout);
+        var (flooder, polite) = (new KV.KVClient(cluster.Clients[0].Channel), new KV.KVClient(other.Channel));
+        var before = (await polite.PutAsync(Put("old", 1))).Header.Revision;
+
+        cluster["learner1"].Pause();
+        var flood = Enumerable.Range(0, Flood).Select(index => FailureOfAsync(flooder.PutAsync(Put($"{index}", 4 << 10)))).ToArray();
+        await UntilWritesWaitAsync(Flood);
+        var put = polite.PutAsync(Put("polite", 10));
+        var deletion = flooder.DeleteRangeAsync(new DeleteRangeRequest { Key = ByteString.CopyFromUtf8("old") });
+        await UntilWritesWaitAsync(Flood + 2);
+        cluster["learner1"].Resume();
+
+        Assert.InRange((await put).Header.Revision - before, 1, Flood / 10);
+        Assert.InRange((await deletion).Header.Revision - before, 1, Flood / 10);
+        await Task.WhenAll(flood);
+
+        Task UntilWritesWaitAsync(int count) =>
+            cluster.UntilAsync($"{count} writes wait", async () => (await cluster.LookAsync(cluster["client1"])).PendingRequests >= count);
+    }
+
+    [Fact]
+    public async Task Client_node_survives_many_times_its_memory_in_requests_and_stores_none_that_it_refuses()
+    {
+        await using var cluster = await StartAsync("memoryMebibytes: 256");
+        var connections = Enumerable.Range(0, 100).Select(_ => cluster.Clients[0].Another(ProcessCluster.Timeout)).ToList();
+        var keys = new KV.KVClient(cluster.Clients[0].Channel);
+        var (before, put) = ((await keys.PutAsync(Put("key", 1))).Header.Revision, Put("key", 1_400_000));
+
+        // The large value is in the branch that is not taken, or the store would be the limit.
+        var flood = Task.WhenAll(connections.SelectMany(connection =>
+            Enumerable.Range(0, 5).Select(_ => FailureOfAsync(new KV.KVClient(connection.Channel).TxnAsync(Unless(put))))));
+        var refusals = (await flood).OfType<RpcException>().ToArray();
+        connections.ForEach(connection => connection.Dispose());
+
+        Assert.True(cluster["client1"].IsRunning, cluster["client1"].LogTail(20));
+        Assert.InRange(refusals.Length, 1, 499);
+        Assert.All(refusals, refusal =>
+        {
+            Assert.Equal("etcdserver: too many requests", refusal.Status.Detail);
+            Assert.Matches("; send (fewer|it faster)", refusal.Trailers.GetValue(StoreGateway.ServiceTrailer));
+        });
+        Assert.Equal(500 - refusals.Length, (await keys.RangeAsync(new RangeRequest { Key = put.Key })).Header.Revision - before);
+    }
+
+    [Fact]
+    public async Task Applications_get_small_windows_and_other_nodes_large_ones()
+    {
+        await using var cluster = await StartAsync();
+
+        Assert.Equal(NodePorts.CallWindowBytes, await ReadWindowAsync(cluster.Clients[0].Endpoint));
+        Assert.Equal(NodePorts.PeerWindowBytes, await ReadWindowAsync(cluster["client1"].PeerAddress));
+        Assert.Equal(NodePorts.PeerWindowBytes, await ReadWindowAsync(cluster["acceptor1"].PeerAddress));
+    }
+
+    private static async Task<ProcessCluster> StartAsync(params string[] settings)
+    {
+        var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), settings);
+        try
+        {
+            cluster.StartMissing();
+            await cluster.UntilReadyAsync();
+            return cluster;
+        }
+        catch (TimeoutException)
+        {
+            await cluster.DisposeAsync();
+            throw;
+        }
+    }
+
+    private static PutRequest Put(string key, int bytes) =>
+        new() { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFrom(new byte[bytes]) };
+
+    private static TxnRequest Unless(PutRequest large) =>
+        new() { Success = { new RequestOp { RequestPut = Put("key", 1) } }, Failure = { new RequestOp { RequestPut = large } } };
+
+    private static async Task<RpcException?> FailureOfAsync<T>(AsyncUnaryCall<T> call) =>
+        (RpcException?)await Record.ExceptionAsync(() => call.ResponseAsync);
+
+    // SETTINGS_INITIAL_WINDOW_SIZE in the server's first frame (RFC 9113, section 6.5).
+    private static async Task<int> ReadWindowAsync(string address)
+    {
+        using var client = new TcpClient();
+        await client.ConnectAsync(System.Net.IPEndPoint.Parse(address));
+        var (stream, header) = (client.GetStream(), new byte[9]);
+        await stream.WriteAsync("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8.ToArray());
+        await stream.ReadExactlyAsync(header);
+        var settings = new byte[header[2]];
+        await stream.ReadExactlyAsync(settings);
+        return BinaryPrimitives.ReadInt32BigEndian(settings.Chunk(6).Single(setting => setting[1] == 4).AsSpan(2));
+    }
+}
