@@ -180,6 +180,12 @@ public sealed record ProtocolOptions
     public int TrimCopies { get; init; } = 2;
 
     /// <summary>
+    /// Whether fewer copies than <see cref="TrimCopies"/> do, one at least, when trimming is blocked and full disks are about to stop all
+    /// writes. Default false: if the remaining learner's disk is lost too, so is what was trimmed.
+    /// </summary>
+    public bool TrimsWithFewerCopiesWhenFull { get; init; }
+
+    /// <summary>
     /// Whether only learners beside an acceptor count, and no more copies are awaited than there are acceptors. For clusters whose
     /// processes hold all roles, and which grow from one process or shrink to one without a change of their settings.
     /// </summary>

@@ -99,6 +99,9 @@ public sealed record TrimRefused(string From, Slot TrimTo, Slot ChosenTo) : Even
 /// </summary>
 public sealed record TrimBlocked(string WaitsFor, Slot TrimTo) : Event;
 
+/// <summary>The leader lets acceptors trim what too few learners hold, because the owner allows it before the disks are full.</summary>
+public sealed record TrimmedWithFewerCopies(Slot TrimTo, int Copies, int Wanted) : Event;
+
 /// <summary>A learner has a new durable snapshot.</summary>
 public sealed record SnapshotReady(SnapshotId Snapshot, int Chunks, bool IsFetched) : Event;
 

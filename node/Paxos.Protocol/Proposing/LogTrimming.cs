@@ -28,11 +28,7 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
     /// </param>
     public void Tick(Slot chosenTo, Slot awaited)
     {
-        if (Tracker.Advance(node.Now, chosenTo, KnownLearners()))
-        {
-            node.Report(new TrimBlocked(Tracker.WaitsFor, Tracker.TrimTo));
-        }
-
+        CountCopies(chosenTo);
         var interval = awaited == Slot.None ? node.Options.SnapshotStatusMilliseconds : node.Options.ResendMilliseconds;
         if (requestedAt is { } last && node.Now.Since(last) < interval)
         {
@@ -71,6 +67,22 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
                 trimmed.TrimmedTo <= knownTo,
                 $"T2: {ballot} knows slots up to {knownTo}, and an acceptor that promises it has trimmed up to {trimmed.TrimmedTo}");
             trimmedTo[index] = Slot.Max(trimmedTo[index], trimmed.TrimmedTo);
+        }
+    }
+
+    private void CountCopies(Slot chosenTo)
+    {
+        var before = Tracker.TrimTo;
+        var mayUseFewerCopies = node.Options.TrimsWithFewerCopiesWhenFull && Tracker.WaitsFor.Length > 0
+            && DiskShortage.EndangersQuorum(node.Membership, own);
+        if (Tracker.Advance(node.Now, chosenTo, KnownLearners(), mayUseFewerCopies))
+        {
+            node.Report(new TrimBlocked(Tracker.WaitsFor, Tracker.TrimTo));
+        }
+
+        if (Tracker.TrimTo > before && Tracker.CopiesCounted < Tracker.CopiesNeeded)
+        {
+            node.Report(new TrimmedWithFewerCopies(Tracker.TrimTo, Tracker.CopiesCounted, Tracker.CopiesNeeded));
         }
     }
 

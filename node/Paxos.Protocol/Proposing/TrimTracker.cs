@@ -18,6 +18,9 @@ internal sealed class TrimTracker(ProtocolOptions options)
     /// <summary>How many learners must hold a slot.</summary>
     public int CopiesNeeded => options.TrimCopies;
 
+    /// <summary>How many learners hold what is ordered now; fewer than are needed only by the owner's permission.</summary>
+    public int CopiesCounted { get; private set; }
+
     /// <summary>The highest slot that acceptors were told to forget; never falls.</summary>
     public Slot TrimTo { get; private set; }
 
@@ -68,16 +71,19 @@ internal sealed class TrimTracker(ProtocolOptions options)
     /// <summary>Counts the copies that there are now.</summary>
     /// <param name="chosenTo">The leader's watermark: nothing above it is ever trimmed.</param>
     /// <param name="known">The learners that gossip knows, dead ones too; only to name who is missing.</param>
+    /// <param name="mayUseFewerCopies">Whether those learners do that keep up, if they are too few.</param>
     /// <returns>Whether <see cref="WaitsFor"/> changed.</returns>
-    public bool Advance(Instant now, Slot chosenTo, IEnumerable<string> known)
+    public bool Advance(Instant now, Slot chosenTo, IEnumerable<string> known, bool mayUseFewerCopies = false)
     {
         copies.RemoveAll(copy => now.Since(copy.RequestedAt) >= options.LearnerTimeoutMilliseconds);
-        var held = copies.Select(copy => copy.Slot).OrderDescending().ElementAtOrDefault(options.TrimCopies - 1);
+        var keepingUp = copies.Count(copy => !copy.IsBehind);
+        CopiesCounted = mayUseFewerCopies ? Math.Clamp(keepingUp, 1, options.TrimCopies) : options.TrimCopies;
+        var held = copies.Select(copy => copy.Slot).OrderDescending().ElementAtOrDefault(CopiesCounted - 1);
         OrderedTo = Slot.Min(held, chosenTo);
         TrimTo = Slot.Max(TrimTo, OrderedTo);
 
         // Trimming is blocked when too few learners answer, or too few of those can make their next snapshot.
-        var isBlocked = copies.Count(copy => !copy.IsBehind) < options.TrimCopies;
+        var isBlocked = keepingUp < options.TrimCopies;
         blockedSince = isBlocked ? blockedSince ?? now : null;
         var before = WaitsFor;
         WaitsFor = blockedSince is { } since && now.Since(since) >= options.TrimStallMilliseconds ? FindMissing(known) : string.Empty;

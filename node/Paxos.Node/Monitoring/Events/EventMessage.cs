@@ -129,6 +129,10 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
                 + "its snapshot is there.",
             role, blocked.WaitsFor, blocked.TrimTo),
         TrimBlocked => new(Information, 1404, "{Role}: trimming is no longer blocked.", role),
+        TrimmedWithFewerCopies trim => new(
+            Warning, 1420, "{Role}: the acceptors' disks are nearly full, so they delete their votes up to slot {TrimTo}, which only "
+                + "{Copies} of {Wanted} learners hold. Make a backup, and start the missing learner.",
+            role, trim.TrimTo, trim.Copies, trim.Wanted),
         SnapshotReady ready => new(
             Information, 1405, "{Role}: holds the snapshot {Snapshot} durably, {Chunks} chunks, {How}.",
             role, ready.Snapshot, ready.Chunks, ready.IsFetched ? "fetched" : "made"),
