@@ -100,6 +100,7 @@ internal sealed partial class NodeRuntime : IDisposable
             OnAcceptorsResponse = acceptors.Complete,
             OnViewWork = new ViewThread(inbox, Guard).Enqueue,
         };
+        links.LimitQueues(options.Memory.MessageBytes);
         membership = factory.Membership;
         roles = factory.Create(router, failure.EndForDisk);
         ReadJournals(router);

@@ -5,12 +5,15 @@ namespace Paxos.Node.Peers;
 /// thresholds; Choudhury and Hahne, 1998). So the queue to a frozen node takes half, those to two take two thirds, and there is room left
 /// for the nodes that answer. May be used from any thread.
 /// </summary>
-internal sealed class LinkBudget(long bytesMax = LinkBudget.BytesMax)
+internal sealed class LinkBudget
 {
-    /// <summary>One queue gets half of it: three times the largest message.</summary>
-    public const long BytesMax = 96L << 20;
+    /// <summary>The least that a node gives its links: one queue gets half, and must hold the batches that are in flight.</summary>
+    public const long BytesMin = 32L << 20;
 
     private long used;
+
+    /// <summary>The size of the budget; set before the first message.</summary>
+    public long BytesMax { get; set; } = BytesMin;
 
     public long Used => Interlocked.Read(ref used);
 
@@ -18,7 +21,7 @@ internal sealed class LinkBudget(long bytesMax = LinkBudget.BytesMax)
     /// <param name="queuedBytes">What waits in its queue.</param>
     public bool TryTake(int bytes, long queuedBytes)
     {
-        if (queuedBytes > 0 && queuedBytes + bytes > bytesMax - Used)
+        if (queuedBytes > 0 && queuedBytes + bytes > BytesMax - Used)
         {
             return false;
         }

@@ -26,7 +26,7 @@ internal sealed record LinkContext(
     ILogger<PeerLink> Logger)
 {
     /// <summary>Bounds the sum of their queues.</summary>
-    public LinkBudget Budget { get; init; } = new();
+    public LinkBudget Budget { get; } = new();
 }
 
 /// <summary>The links to all other processes, each opened with the first message to its process.</summary>
@@ -34,6 +34,9 @@ internal sealed class PeerLinks(LinkContext context) : IPeerSender, IAsyncDispos
 {
     private readonly ConcurrentDictionary<string, Lazy<PeerLink>> links = new(StringComparer.Ordinal);
     private ImmutableArray<PeerLink> opened = [];
+
+    /// <summary>Sets the node's share of memory for messages that wait to be sent; before the first one.</summary>
+    public void LimitQueues(long bytes) => context.Budget.BytesMax = Math.Max(bytes, LinkBudget.BytesMin);
 
     public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
     {

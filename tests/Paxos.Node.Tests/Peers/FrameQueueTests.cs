@@ -65,7 +65,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void Messages_beyond_the_byte_bound_are_lost_but_one_message_always_fits()
     {
-        var queue = new FrameQueue(Self, new LinkBudget(bytesMax: 10));
+        var queue = new FrameQueue(Self, new LinkBudget { BytesMax = 10 });
 
         Assert.True(queue.TryAdd(To(Role.Acceptor), new byte[20]));
         Assert.False(queue.TryAdd(To(Role.Acceptor), new byte[1]));
@@ -98,7 +98,7 @@ public sealed class FrameQueueTests
     [Fact]
     public void Queues_to_frozen_nodes_have_one_bound_together_and_leave_room_for_a_link_that_works()
     {
-        var budget = new LinkBudget(bytesMax: 1_200);
+        var budget = new LinkBudget { BytesMax = 1_200 };
         FrameQueue[] frozen = [new(Self, budget), new(Self, budget), new(Self, budget)];
         var working = new FrameQueue(Self, budget);
         for (var count = 0; count < 1_000; count++)
@@ -125,7 +125,7 @@ public sealed class FrameQueueTests
             new VotesResponse(1, default, Slot.None, default, [], [], IsLast: true),
             new QueryResponse(1, default),
         ];
-        var queue = new FrameQueue(Self, new LinkBudget(bytesMax: 1 << 20));
+        var queue = new FrameQueue(Self, new LinkBudget { BytesMax = 1 << 20 });
         while (queue.TryAdd(To(Role.Learner) with { Message = kinds[kind] }, new byte[bytes]))
         {
         }

@@ -4,7 +4,7 @@ using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;
 
-// Nothing grows in memory while a tolerated failure lasts. The acceptors' heaps are smaller than what is written meanwhile.
+// Nothing grows in memory while a tolerated failure lasts. The heaps of leader and acceptors are smaller than what is written meanwhile.
 [Collection(ProcessCollection.Name)]
 [SupportedOSPlatform("linux")]
 public sealed class AbsentNodeTests
@@ -36,6 +36,23 @@ public sealed class AbsentNodeTests
 
         Assert.Equal(Value(Writes - 1) + "\n", await GetAsync(cluster));
         Assert.All(cluster.Of("acceptor"), acceptor => Assert.True(acceptor.IsRunning));
+    }
+
+    [Fact]
+    public async Task A_leader_outlasts_a_frozen_acceptor_and_a_frozen_learner_and_both_take_part_again()
+    {
+        await using var cluster = await StartedAsync();
+        using var client = cluster.Clients[0].Another(StoreClient.LongTimeout);
+        ClusterNode[] frozen = [cluster["acceptor3"], cluster["learner2"]];
+        Array.ForEach(frozen, node => node.Pause());
+
+        await WriteAsync(client, Writes);
+        Array.ForEach(frozen, node => node.Resume());
+        await cluster.UntilAsync("trimming goes on", async () => await cluster["acceptor3"].LookAsync() is { TrimmedTo: >= Writes });
+        await cluster["acceptor1"].KillAsync();
+        await client.PutAsync("key", "last");
+
+        Assert.Equal("last\n", await GetAsync(cluster));
     }
 
     [Fact]
@@ -71,7 +88,7 @@ public sealed class AbsentNodeTests
         var limited = Path.Combine(Path.GetDirectoryName(cluster["acceptor1"].SettingsFile)!, "limited-node");
         await File.WriteAllTextAsync(limited, $"#!/bin/sh\nDOTNET_GCHeapHardLimit={HeapBytes:x} exec '{NodeUnderTest.Path}' \"$@\"\n");
         File.SetUnixFileMode(limited, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        cluster.Of("acceptor").ToList().ForEach(acceptor => acceptor.Program = limited);
+        cluster.Of("acceptor").Concat(cluster.Of("proposer")).ToList().ForEach(node => node.Program = limited);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         return cluster;
