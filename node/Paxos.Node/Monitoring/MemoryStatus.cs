@@ -6,13 +6,15 @@ namespace Paxos.Node.Monitoring;
 /// <param name="LimitBytes">What the process may take.</param>
 /// <param name="Source">Where that limit comes from.</param>
 /// <param name="HeapLimitBytes">The part of it for the collected heap.</param>
-/// <param name="HeapBytes">What the heap held after the last collection.</param>
+/// <param name="HeapBytes">What the heap held after the last full collection; 0 before the first.</param>
 /// <param name="StoreRoomBytes">How large a store this process's learner holds; 0 without one.</param>
 internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long HeapLimitBytes, long HeapBytes, long StoreRoomBytes)
 {
     public static MemoryStatus Read(MemoryShares shares)
     {
-        var collection = GC.GetGCMemoryInfo();
+        // After any other collection the heap still has its old garbage, and a healthy node would seem full.
+        var (blocking, background) = (GC.GetGCMemoryInfo(GCKind.FullBlocking), GC.GetGCMemoryInfo(GCKind.Background));
+        var collection = blocking.Index > background.Index ? blocking : background;
         var held = collection.HeapSizeBytes - collection.FragmentedBytes;
         return new MemoryStatus(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, held, shares.StoreBytes);
     }

@@ -213,7 +213,7 @@ internal static class MetricsPage
         text.Gauge("paxos_memory_limit_bytes", "Memory that the process may take; the label says what sets it.")
             .Sample(memory.LimitBytes, ("source", memory.Source.ToString()));
         text.Gauge("paxos_memory_heap_limit_bytes", "The part of it for the collected heap.", memory.HeapLimitBytes);
-        text.Gauge("paxos_memory_heap_bytes", "What the heap held after the last collection.", memory.HeapBytes);
+        text.Gauge("paxos_memory_heap_bytes", "What the heap held after the last full collection.", memory.HeapBytes);
         if (status.Learner is not null)
         {
             text.Gauge("paxos_learner_store_room_bytes", "How large a store its memory holds.", memory.StoreRoomBytes);
