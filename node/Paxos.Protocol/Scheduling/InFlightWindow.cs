@@ -4,7 +4,7 @@ namespace Paxos.Protocol.Scheduling;
 /// How many bytes of requests may be under way. Whatever is under way is served in order, so a newcomer waits for all of it. The window
 /// grows while answers come nearly as fast as ever and shrinks when they are later, so it suits slow disks and long distances too.
 /// </summary>
-public sealed class InFlightWindow
+public sealed class InFlightWindow(FastestAnswer fastest)
 {
     /// <summary>Enough for some 300 small requests, which fill the batches of a small machine.</summary>
     public const long BytesMin = 128 << 10;
@@ -19,14 +19,9 @@ public sealed class InFlightWindow
     public const int CountMax = 2_048;
 
     // Under load a request waits for the batch before its own, and for a queue of this length.
-    private const int FastestTimes = 3;
+    private const int FastestTimes = 2;
     private static readonly TimeSpan QueueTime = TimeSpan.FromMilliseconds(10);
 
-    // The fastest answer is remembered for one to two periods: longer than a burst, and not beyond a move of the leader for ever.
-    private static readonly TimeSpan Period = TimeSpan.FromMinutes(5);
-
-    private (TimeSpan Now, TimeSpan Before) fastest = (TimeSpan.FromDays(1), TimeSpan.FromDays(1));
-    private TimeSpan periodStart;
     private long bytes;
 
     /// <summary>The present size.</summary>
@@ -49,13 +44,7 @@ public sealed class InFlightWindow
     public void OnAnswer(long size, TimeSpan sentAt, TimeSpan now, bool isHeldBack)
     {
         var latency = now - sentAt;
-        if (now - periodStart >= Period)
-        {
-            (periodStart, fastest) = (now, (latency, fastest.Now));
-        }
-
-        fastest.Now = latency < fastest.Now ? latency : fastest.Now;
-        var target = new TimeSpan(FastestTimes * Math.Min(fastest.Now.Ticks, fastest.Before.Ticks)) + QueueTime;
+        var target = (FastestTimes * fastest.Add(latency, now)) + QueueTime;
         Limit = Math.Clamp(Limit + (latency > target ? -size / 2 : isHeldBack ? size / 4 : 0), BytesMin, BytesMax);
     }
 }

@@ -63,6 +63,25 @@ public sealed class RequestTurnsTests
         Assert.InRange(ofOne, 40, 60);
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(100, true)]
+    public void Window_of_a_flood_grows_only_if_lone_requests_take_as_long(int loneMilliseconds, bool grows)
+    {
+        Send(Connection(), count: 1, bytes: 10);
+        clock.Advance(TimeSpan.FromMilliseconds(loneMilliseconds));
+        Answer(Assert.Single(Taken()));
+        Send(Connection(), count: 200, Large);
+
+        for (var round = 0; round < 10; round++)
+        {
+            clock.Advance(TimeSpan.FromMilliseconds(100));
+            Taken().ForEach(request => Answer(request));
+        }
+
+        Assert.Equal(grows, inbox.Count > InFlightWindow.CountMin);
+    }
+
     [Fact]
     public void Reads_weigh_what_the_last_answer_of_their_connection_did()
     {

@@ -6,7 +6,7 @@ public sealed class InFlightWindowTests
 {
     private const int Size = 4 << 10;
 
-    private readonly InFlightWindow window = new();
+    private readonly InFlightWindow window = new(new FastestAnswer());
     private TimeSpan now;
 
     [Theory]
@@ -32,7 +32,7 @@ public sealed class InFlightWindowTests
 
         var latencies = Flood(idleMilliseconds, megabytesPerSecond, TimeSpan.FromMinutes(1))[^20..];
 
-        Assert.All(latencies, latency => Assert.InRange(latency, idleMilliseconds + 1, 1.3 * ((3 * idleMilliseconds) + 10)));
+        Assert.All(latencies, latency => Assert.InRange(latency, idleMilliseconds + 1, 1.3 * ((2 * idleMilliseconds) + 10)));
     }
 
     [Fact]

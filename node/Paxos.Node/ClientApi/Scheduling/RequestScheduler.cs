@@ -24,11 +24,11 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
 }
 
 /// <summary>The requests of one kind and class: those under way, and those that wait for their turn.</summary>
-internal sealed class Lane
+internal sealed class Lane(FastestAnswer fastest)
 {
     public FairQueue<ScheduledRequest> Waiting { get; } = new();
 
-    public InFlightWindow Window { get; } = new();
+    public InFlightWindow Window { get; } = new(fastest);
 
     public TimeSpan AnsweredAt { get; set; } = TimeSpan.MinValue;
 }
@@ -56,7 +56,12 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     private const int Classes = (int)RequestClass.Liveness + 1;
 
     private readonly Lock gate = new();
-    private readonly Lane[] lanes = [.. Enumerable.Range(0, Classes * (int)RequestKind.SerializableRead).Select(_ => new Lane())];
+    private readonly Lane[] lanes =
+    [
+        .. Enumerable.Range(0, (int)RequestKind.SerializableRead)
+            .SelectMany(_ => Enumerable.Repeat(new FastestAnswer(), Classes), (_, ofKind) => new Lane(ofKind)),
+    ];
+
     private readonly long startedAt = timeProvider.GetTimestamp();
 
     private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
