@@ -63,6 +63,7 @@ internal sealed record MemoryShares
         QueuedBytesMax = (int)Math.Min(options.QueuedBytesMax, QueueBytes),
         VoteTailBytesMax = Math.Min(options.VoteTailBytesMax, VoteBytes),
         LogBytesMax = (int)Math.Min(options.LogBytesMax, LogBytes),
+        Views = new(ViewBytes, StoreBytes),
 
         // What waits there has left the inbox, and becomes a part of the store.
         LearnWindowBytesMax = Math.Min(options.LearnWindowBytesMax, MessageBytes),

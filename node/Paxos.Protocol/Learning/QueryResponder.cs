@@ -16,11 +16,8 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state)
 
     public void Respond(NodeId client, Query query)
     {
-        var store = state.Machine.Store;
         var (operation, failure) = StateMachine.Decode(query.Operation);
-        var (result, work) = operation is not null && Caller.Unwrap(operation) is (var caller, ViewOperation viewed)
-            ? views.Serve(store, new ViewQuery(client, query.RequestId), caller, viewed, node.Now)
-            : (failure ?? store.Read(operation!), null);
+        var (result, work) = operation is null ? (failure, null) : Serve(new ViewQuery(client, query.RequestId), operation);
         if (result is not null)
         {
             node.SendAtOnce(client, new QueryResponse(query.RequestId, OperationResultCodec.Encode(result)));
@@ -38,4 +35,11 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state)
     }
 
     public void Tick() => views.Tick(state.Machine.Store, node.Now);
+
+    private (OperationResult? Result, ViewWork? Work) Serve(ViewQuery query, Operation operation) => Caller.Unwrap(operation) switch
+    {
+        (var caller, ViewOperation viewed) => views.Serve(state.Machine.Store, query, caller, viewed, node.Now),
+        (var caller, HashOperation hash) => views.Serve(state.Machine.Store, query, caller, hash),
+        _ => (state.Machine.Store.Read(operation), null),
+    };
 }

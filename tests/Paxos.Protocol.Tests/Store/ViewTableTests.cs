@@ -64,6 +64,24 @@ public sealed class ViewTableTests
         Assert.Equal(1, views.Count);
     }
 
+    [Fact]
+    public void A_large_store_is_hashed_by_the_host_as_it_was_and_one_hash_at_a_time()
+    {
+        Fill(keys: 2_000, valueBytes: 1_000);
+        var (hash, second) = (new HashOperation(0), new ViewQuery(Client, 2));
+        var expected = store.Read(hash);
+
+        var work = views.Serve(store, default, null, hash).Work!;
+        var meanwhile = views.Serve(store, second, null, hash);
+        DeleteAndCompact();
+        var done = work.Run();
+        views.OnDone(done);
+
+        Assert.Equal((expected, default), (OperationResultCodec.Decode(done.Result), meanwhile));
+        Fill(keys: 2_000, valueBytes: 1_000);
+        Assert.NotNull(views.Serve(store, second, null, hash).Work);
+    }
+
     // Rule M2: only a call that has begun reads what is compacted.
     [Fact]
     [Trait("Rule", "M2")]

@@ -115,6 +115,9 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     /// <summary>The keys and changes that a read may visit in the event loop: a tenth of a millisecond.</summary>
     public const int LoopStepsMax = 1_000;
 
+    /// <summary>A store up to this size is hashed in the event loop, in about a millisecond.</summary>
+    public const int LoopHashBytesMax = 1 << 20;
+
     /// <summary>What is measured when a view is opened: enough for a usual page of a list, which saves it a round trip.</summary>
     public const int OpeningSteps = 4_096;
 

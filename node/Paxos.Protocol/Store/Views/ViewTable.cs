@@ -14,6 +14,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
     private readonly HeldViews views = new(limits);
     private readonly HashSet<ViewQuery> working = [];
+    private ViewQuery? hashing;
 
     /// <summary>How many views are open.</summary>
     public int Count => views.Count;
@@ -56,8 +57,34 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         return (result, work);
     }
 
+    /// <summary>As above for a hash, which reads all of the store. One is computed at a time, and others are dropped meanwhile.</summary>
+    public (OperationResult? Result, ViewWork? Work) Serve(KeyValueStore store, ViewQuery query, Caller? caller, HashOperation hash)
+    {
+        if (store.FindRefusal(caller, hash) is { } refusal)
+        {
+            return (refusal, null);
+        }
+
+        if (store.Bytes <= ViewLimits.LoopHashBytesMax)
+        {
+            return (store.Current().Hash(hash.Revision), null);
+        }
+
+        if (hashing is not null)
+        {
+            return default;
+        }
+
+        hashing = query;
+        return (null, ViewWork.Hash(query, store.Snapshot(), hash.Revision));
+    }
+
     /// <summary>Notes that work has ended.</summary>
-    public void OnDone(ViewWorkDone done) => working.Remove(done.Query);
+    public void OnDone(ViewWorkDone done)
+    {
+        working.Remove(done.Query);
+        hashing = hashing == done.Query ? null : hashing;
+    }
 
     private static OperationResult? TryAnswer(KeyValueStore store, Caller? caller, BoundedReadOperation bounded) =>
         OperationRules.Check(bounded) ?? store.FindRefusal(caller, bounded.Read)

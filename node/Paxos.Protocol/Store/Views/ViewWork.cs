@@ -3,8 +3,8 @@ using Paxos.Protocol.Store.Codecs;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// A few milliseconds of work on a frozen view, from a learner to its host. The host runs one at a time, outside the event loop, and gives
-/// the learner what it returns.
+/// Work on a frozen view, from a learner to its host: a few milliseconds, unless it is a hash. The host runs one at a time, outside the
+/// event loop, and gives the learner what it returns.
 /// </summary>
 public sealed record ViewWork : Message
 {
@@ -25,6 +25,9 @@ public sealed record ViewWork : Message
         new(query, () => OperationResultCodec.Encode(head with { Sizes = reader.Measure(steps) }));
 
     internal static ViewWork ReadSlice(ViewQuery query, ViewReader reader, int index) => new(query, () => reader.ReadSlice(index));
+
+    internal static ViewWork Hash(ViewQuery query, Engine.StoreView view, long revision) =>
+        new(query, () => OperationResultCodec.Encode(view.Hash(revision)));
 }
 
 /// <summary>The outcome of <see cref="ViewWork"/>, from the host to the learner.</summary>
