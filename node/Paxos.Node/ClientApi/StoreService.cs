@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Monitoring.Health;
 using Paxos.Node.Protos;
 using Paxos.Node.Users;
@@ -12,7 +13,13 @@ namespace Paxos.Node.ClientApi;
 
 /// <summary>The service Store of client.proto, which documents its statuses.</summary>
 internal sealed class StoreService(
-    ClientRequests requests, ResponseLog responses, KnownAccess access, CallAudit audit, TimeProvider timeProvider) : Store.StoreBase
+    ClientRequests requests,
+    ResponseLog responses,
+    KnownAccess access,
+    CallAudit audit,
+    AnswerBudget budget,
+    SlowCallers callers,
+    TimeProvider timeProvider) : Store.StoreBase
 {
     // Five seconds are longer than an election, and short enough for a person.
     private static readonly ApiConventions Conventions = new(TimeSpan.FromSeconds(5), ToStatus, ToStatus);
@@ -71,10 +78,11 @@ internal sealed class StoreService(
         };
         var operation = new RangeOperation(
             request.Key.Memory, request.RangeEnd.Memory, request.Limit, request.Revision, request.MinModRevision);
+        using var room = await budget.TakeWholeAsync(operation, StoreLimits.ResponseBytesMax, gateway, context);
         var result = await gateway.RunAsync<RangeResult>(operation, kind, new RequestSummary("read", request.Key.Memory), context);
         var response = new RangeResponse { Revision = result.Revision, More = result.More, Count = result.Count };
         response.Kvs.AddRange(result.KeyValues.Select(ToWire));
-        return response;
+        return room is null ? response : await new AnswerWriter(context, callers, context.CancellationToken).WriteIfLargeAsync(response);
     }
 
     private static WriteResponse ToWire(WrittenResult written) => new()

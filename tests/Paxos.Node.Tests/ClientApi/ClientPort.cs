@@ -6,9 +6,11 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Connections;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
+using Paxos.Node.Memory;
 using Paxos.Node.Protos;
 using Paxos.Node.Users;
 using Paxos.Protocol;
@@ -56,7 +58,8 @@ internal sealed class ClientPort : IAsyncDisposable
         builder.Services.AddSingleton(provider => new ClientRequests(
             provider.GetRequiredService<Inbox>(), new NodeId("c1", Role.Client), TimeProvider.System));
         builder.Services.AddSingleton<ResponseLog>().AddSingleton<KnownAccess>().AddSingleton<AuditLog>().AddSingleton<CallAudit>();
-        builder.Services.AddSingleton<StoreService>();
+        builder.Services.AddSingleton(MemoryShares.For(new MemoryLimit(256 << 20, MemorySource.Setting), [Role.Client]));
+        builder.Services.AddSingleton<AnswerBudget>().AddSingleton<LogThrottle>().AddSingleton<SlowCallers>().AddSingleton<StoreService>();
         var app = builder.Build();
         app.UseRouting();
         app.MapGrpcService<StoreService>();

@@ -48,6 +48,37 @@ public sealed class StoreServiceTests
             keyValue.CreateRevision, keyValue.ModRevision, keyValue.Version));
     }
 
+    [Fact]
+    public async Task A_large_page_holds_its_room_until_its_caller_has_taken_it()
+    {
+        var found = new Paxos.Protocol.Store.KeyValue("k"u8.ToArray(), new byte[3_000_000], 2, 3, 4);
+        var read = new TaskCompletionSource();
+        await using var port = await ClientPort.StartAsync(request =>
+        {
+            read.TrySetResult();
+            return Done(request, new RangeResult(9, [found], false, 1));
+        });
+        var all = new RangeRequest { Key = Bytes("k"), RangeEnd = Bytes("l") };
+        using var channel = GrpcChannel.ForAddress(port.Address);
+
+        // A unary call would be read at once.
+        var asStream = new Method<RangeRequest, RangeResponse>(
+            MethodType.ServerStreaming,
+            Store.Descriptor.FullName,
+            nameof(Store.StoreClient.Range),
+            Marshallers.Create(request => request.ToByteArray(), RangeRequest.Parser.ParseFrom),
+            Marshallers.Create(response => response.ToByteArray(), RangeResponse.Parser.ParseFrom));
+        using var unread = channel.CreateCallInvoker().AsyncServerStreamingCall(asStream, host: null, default, all);
+        await read.Task;
+
+        var refusal = await Assert.ThrowsAsync<RpcException>(
+            async () => await port.Store.RangeAsync(all, deadline: DateTime.UtcNow.AddSeconds(6)));
+
+        Assert.Equal(StatusCode.ResourceExhausted, refusal.StatusCode);
+        Assert.Single(await unread.ResponseStream.ReadAllAsync().ToListAsync());
+        Assert.Equal(3_000_000, (await port.Store.RangeAsync(all)).Kvs[0].Value.Length);
+    }
+
     [Theory]
     [InlineData(ClientResponseKind.Overloaded, StatusCode.ResourceExhausted, "Nothing was stored")]
     [InlineData(ClientResponseKind.NoSpace, StatusCode.ResourceExhausted, "Nothing was stored")]

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Grpc.Core;
 using Microsoft.AspNetCore.Connections.Features;
+using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.Memory;
 using Paxos.Protocol.Store;
 
@@ -26,8 +27,11 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
     // One slice is being written, the web server has its copy, and one is requested.
     private const int FlowBytes = 3 * SliceBytes;
 
-    // The recorded answer, its decoded form, and the bytes that are sent.
-    private const long WriteBytes = 3L * StoreLimits.WriteResponseBytesMax;
+    // A range with a limit up to this is taken for small. Locks and elections have a limit of 1.
+    private const int FewKeys = 8;
+
+    // Of an answer that does not flow: the learner's bytes, their decoded form, and the bytes that are sent.
+    private const int Copies = 3;
 
     private readonly ByteBudget flows = new(shares.AnswerBytes / 2);
     private readonly ByteBudget wholeAnswers = new(shares.AnswerBytes / 2);
@@ -38,11 +42,6 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
 
     /// <summary>The bytes that answers hold now.</summary>
     public long UsedBytes => flows.Used + Gathered.Used + Math.Min(wholeAnswers.Used, wholeAnswers.Capacity);
-
-    /// <summary>etcd's refusal for want of room, with the reason in the trailer.</summary>
-    public static RpcException Refuse(string reason) => new(
-        new Status(StatusCode.ResourceExhausted, "etcdserver: too many requests"),
-        new Metadata { { StoreGateway.ServiceTrailer, reason } });
 
     /// <summary>Waits for the room of an answer that flows.</summary>
     /// <exception cref="RpcException">There was none in time.</exception>
@@ -60,10 +59,22 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
         return room;
     }
 
-    /// <summary>Waits for the room of a write whose answer may be as large as a learner makes it, before the write is sent.</summary>
+    /// <summary>Waits for the room of an answer that a learner gives in one piece, before its request is sent.</summary>
+    /// <param name="bytesMax">Where the learner cuts the answer.</param>
+    /// <returns>Null if the answer cannot have many keys.</returns>
     /// <exception cref="RpcException">There was none in time.</exception>
-    public Task<AnswerRoom> TakeWriteAsync(TimeSpan patience, CancellationToken cancellationToken) =>
-        TakeAsync([wholeAnswers], WriteBytes, patience, cancellationToken);
+    public async ValueTask<AnswerRoom?> TakeWholeAsync(Operation operation, long bytesMax, StoreGateway store, ServerCallContext context) =>
+        MayBeLarge(operation)
+            ? await TakeAsync([wholeAnswers], Copies * bytesMax, store.DeadlineOf(context), context.CancellationToken)
+            : null;
+
+    private static bool MayBeLarge(Operation operation) => operation switch
+    {
+        DeleteRangeOperation delete => delete.ReturnsPrevious && !delete.RangeEnd.IsEmpty,
+        RangeOperation range => !range.RangeEnd.IsEmpty && !range.HasCountOnly && range.Limit is <= 0 or > FewKeys,
+        TransactionOperation transaction => transaction.Then.Any(MayBeLarge) || transaction.Else.Any(MayBeLarge),
+        _ => false,
+    };
 
     private async Task<AnswerRoom> TakeAsync(ByteBudget[] budgets, long bytes, TimeSpan patience, CancellationToken cancellationToken)
     {
@@ -84,7 +95,8 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
         {
             room.Dispose();
             cancellationToken.ThrowIfCancellationRequested();
-            throw Refuse($"large answers took this node's {shares.AnswerBytes >> 20} MiB for them, or this connection's part of it, for "
+            throw RequestBudget.Refusal(
+                $"large answers took this node's {shares.AnswerBytes >> 20} MiB for them, or this connection's part of it, for "
                 + $"{patience.TotalSeconds:0.#} s: try again later, ask for fewer at once, or raise its memory (--memory-mebibytes)");
         }
     }

@@ -34,6 +34,25 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
 
     private bool IsGrpc => http.Response.ContentType?.StartsWith(GrpcHeaders.ContentType, StringComparison.Ordinal) != false;
 
+    /// <summary>Ends a unary call whose response is written.</summary>
+    /// <returns>Null, which the node's own handlers understand.</returns>
+    /// <exception cref="RpcException">With the status OK: gRPC's handler has no other way to end without a message.</exception>
+    public static TResponse EndCall<TResponse>(ServerCallContext context)
+        where TResponse : class => context is HttpCallContext ? null! : throw new RpcException(Status.DefaultSuccess);
+
+    /// <summary>Returns a small response. A large one is written here, so that its room is held until the caller has taken it.</summary>
+    public async Task<TResponse> WriteIfLargeAsync<TResponse>(TResponse response)
+        where TResponse : class, IMessage
+    {
+        if (response.CalculateSize() <= AnswerBudget.SmallBytesMax)
+        {
+            return response;
+        }
+
+        await WriteAsync(response, KeyMarker, flow: null, []);
+        return EndCall<TResponse>(context);
+    }
+
     /// <summary>Writes a response, with the entries of one of the flow's scans in the place of each marker.</summary>
     /// <param name="lengths">The bytes that each marker stands for.</param>
     /// <exception cref="RpcException">The response is too long, the flow fails, or the caller is too slow.</exception>

@@ -1,6 +1,5 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Node.ClientApi.Http;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -17,15 +16,12 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
     /// <summary>After a learner has not known views, reads do not ask it for one for this long.</summary>
     private static readonly TimeSpan OlderLearnerTime = TimeSpan.FromSeconds(5);
 
-    // A range with a limit up to this is taken for small. Locks and elections have a limit of 1.
-    private const int FewKeys = 8;
-
     private long olderLearnerAt;
 
     /// <summary>Answers a call.</summary>
     /// <param name="toResponse">Makes the response of a result.</param>
-    /// <returns>The response; null if it was written already, which only the node's own handlers are told in this way.</returns>
-    /// <exception cref="RpcException">The call fails, or its response was written already and the status is OK.</exception>
+    /// <returns>The response, or as <see cref="AnswerWriter.EndCall"/>.</returns>
+    /// <exception cref="RpcException">The call fails.</exception>
     public async Task<TResponse> AnswerAsync<TResult, TResponse>(
         Operation operation,
         RequestKind kind,
@@ -35,8 +31,8 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
         where TResult : OperationResult
         where TResponse : class, IMessage
     {
-        using var room = kind == RequestKind.Write && MayBeLarge(operation)
-            ? await budget.TakeWriteAsync(store.DeadlineOf(context), context.CancellationToken)
+        using var room = kind == RequestKind.Write
+            ? await budget.TakeWholeAsync(operation, StoreLimits.WriteResponseBytesMax, store, context)
             : null;
         var result = await RunAsync(operation, kind, summary, context);
         var header = store.HeaderAt(StoreGateway.RevisionOf(result));
@@ -45,19 +41,11 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
             var opened = result as ViewResult;
             var cut = new CutAnswer(operation, opened?.Outline ?? result, header.Revision);
             await WriteAsync(cut, opened, context, whole => toResponse((TResult)whole, header));
-        }
-        else if (toResponse((TResult)result, header) is var response
-            && (room is null || response.CalculateSize() <= AnswerBudget.SmallBytesMax))
-        {
-            return response;
-        }
-        else
-        {
-            await CreateWriter(context).WriteAsync(response, AnswerWriter.KeyMarker, flow: null, []);
+            return AnswerWriter.EndCall<TResponse>(context);
         }
 
-        // gRPC's handler has no other way to end a unary call without a message of its own.
-        return context is HttpCallContext ? null! : throw new RpcException(Status.DefaultSuccess);
+        var response = toResponse((TResult)result, header);
+        return room is null ? response : await CreateWriter(context).WriteIfLargeAsync(response);
     }
 
     /// <summary>Answers a call of <c>RangeStream</c>.</summary>
@@ -81,14 +69,6 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
     }
 
     private static RpcException Exhausted(string text) => new(new Status(StatusCode.ResourceExhausted, $"etcdserver: {text}"));
-
-    private static bool MayBeLarge(Operation write) => write switch
-    {
-        DeleteRangeOperation delete => delete.ReturnsPrevious && !delete.RangeEnd.IsEmpty,
-        RangeOperation range => !range.RangeEnd.IsEmpty && !range.HasCountOnly && range.Limit is <= 0 or > FewKeys,
-        TransactionOperation transaction => transaction.Then.Any(MayBeLarge) || transaction.Else.Any(MayBeLarge),
-        _ => false,
-    };
 
     private AnswerWriter CreateWriter(ServerCallContext context) => new(context, callers, context.CancellationToken);
 

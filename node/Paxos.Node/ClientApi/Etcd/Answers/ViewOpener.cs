@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -11,7 +12,7 @@ internal sealed class ViewOpener(EtcdStore store, AnswerBudget budget)
     /// <summary>How often in a row a view may be gone before the call fails. Each learner that fails closes it once.</summary>
     public const int AttemptsMax = 4;
 
-    public static RpcException KeepsClosing() => AnswerBudget.Refuse(
+    public static RpcException KeepsClosing() => RequestBudget.Refusal(
         $"the learner closed this answer's view {AttemptsMax} times for want of memory: try again later, or raise its memory");
 
     /// <summary>Waits for room, and measures the scans.</summary>
