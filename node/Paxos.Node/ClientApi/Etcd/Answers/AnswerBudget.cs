@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Grpc.Core;
-using Microsoft.AspNetCore.Connections.Features;
 using Paxos.Node.ClientApi.Admission;
+using Paxos.Node.Connections;
 using Paxos.Node.Memory;
 using Paxos.Protocol.Store;
 
@@ -35,7 +35,7 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
 
     private readonly ByteBudget flows = new(shares.AnswerBytes / 2);
     private readonly ByteBudget wholeAnswers = new(shares.AnswerBytes / 2);
-    private readonly ConditionalWeakTable<object, ByteBudget> byConnection = [];
+    private readonly ConditionalWeakTable<CallerConnection, ByteBudget> byConnection = [];
 
     /// <summary>What learners of earlier versions have answered; they have no views, so their answers are gathered here.</summary>
     public ByteBudget Gathered { get; } = new(Math.Min(shares.Limit.HeapBytes / 4, 512L << 20));
@@ -47,8 +47,7 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
     /// <exception cref="RpcException">There was none in time.</exception>
     public async Task<AnswerRoom> TakeFlowAsync(HttpContext http, TimeSpan patience, CancellationToken cancellationToken)
     {
-        var connection = http.Features.Get<IConnectionItemsFeature>()?.Items ?? (object)http;
-        var own = byConnection.GetValue(connection, _ => new ByteBudget(flows.Capacity / 4));
+        var own = byConnection.GetValue(CallerConnection.Of(http), _ => new ByteBudget(flows.Capacity / 4));
         var room = await TakeAsync([own, flows], FlowBytes, patience, cancellationToken);
         while (room.Ahead < AheadMax && flows.TryTake(SliceBytes, spare: flows.Capacity / 2))
         {
