@@ -89,6 +89,10 @@ listenAddress: 127.0.0.1
 # node.
 # trimCopies:
 
+# Whether one learner's snapshot will do when full disks are about to stop all writes; if that learner's disk is lost
+# too, so is what was trimmed; read by the role proposer. Must be true or false.
+# trimWithFewerCopies: false
+
 # How much memory the process may take; the store, requests and answers get shares of it; a lower limit of the
 # container counts instead. Must be a whole number from 128 to 16777216. Default: the container's limit, or the
 # machine's memory.

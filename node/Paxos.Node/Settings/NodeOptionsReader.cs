@@ -106,6 +106,7 @@ internal static class NodeOptionsReader
                 SnapshotBytes = (long)settings.Number(SettingTable.Snapshot) << 20,
                 SnapshotSlots = settings.Number(SettingTable.Snapshot) << SlotsPerMebibyteBits,
                 TrimCopies = settings.Has(SettingTable.TrimCopies) ? settings.Number(SettingTable.TrimCopies) : DefaultTrimCopies(settings),
+                TrimsWithFewerCopiesWhenFull = settings.Text(SettingTable.TrimWithFewerCopies) == "true",
             },
             Gossip = Gossip(settings),
             JournalSegmentBytes = (long)settings.Number(SettingTable.JournalSegment) << 20,

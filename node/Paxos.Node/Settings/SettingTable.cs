@@ -173,6 +173,14 @@ internal static class SettingTable
         DefaultText = "2, or 1 on a node whose acceptors and peers name no other node",
     };
 
+    public static Setting TrimWithFewerCopies { get; } = new(
+        "trim-with-fewer-copies",
+        "word",
+        "false",
+        SettingRule.OneOf("true", "false"),
+        "Whether one learner's snapshot will do when full disks are about to stop all writes; if that learner's disk is lost too, so is "
+            + "what was trimmed; read by the role proposer");
+
     public static Setting Memory { get; } = new(
         "memory-mebibytes",
         "MiB",
@@ -287,9 +295,9 @@ internal static class SettingTable
     [
         Name, Role, Acceptors, Peers, Data, ListenAddress, AdvertiseAddress, WebPort, ClientPorts, AdvertiseClientUrls, PeerPort,
         KeepAliveInterval, KeepAliveTimeout, ClusterId, JoinOnly, ReplaceAfter, Heartbeat, ElectionMinimum, ElectionMaximum, JournalSegment,
-        Snapshot, TrimCopies, Memory, Quota, QuotaCompaction, AutoCompactionMode, AutoCompactionRetention, WatchProgressNotifyInterval,
-        MaxTxnOps, MaxRequestBytes, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes, GossipSuspicionMultiplier,
-        .. SecuritySettings.All, LogLevel, LogFormat, Config,
+        Snapshot, TrimCopies, TrimWithFewerCopies, Memory, Quota, QuotaCompaction, AutoCompactionMode, AutoCompactionRetention,
+        WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
+        GossipSuspicionMultiplier, .. SecuritySettings.All, LogLevel, LogFormat, Config,
     ];
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);

@@ -129,6 +129,12 @@ public sealed class NodeOptionsReaderTests
         Assert.False(Valid($"--name p1 --role proposer --acceptors {Acceptors} --quota-compaction false").CompactsForQuota);
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData(" --trim-with-fewer-copies true", true)]
+    public void Trimming_gives_up_a_copy_only_if_the_owner_allows_it(string given, bool expected) =>
+        Assert.Equal(expected, Valid($"--name p1 --role proposer --acceptors {Acceptors}{given}").Protocol.TrimsWithFewerCopiesWhenFull);
+
     [Fact]
     public void An_IPv6_address_stands_in_brackets_before_a_port()
     {
