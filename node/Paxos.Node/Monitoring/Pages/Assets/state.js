@@ -152,7 +152,7 @@ const sections = {
   acceptor: ['Acceptor', ({ acceptor }) => acceptor && [
     { term: 'Disk', value: acceptor.diskState, tone: diskTones[acceptor.diskState] },
     { term: 'Space', value: acceptor.spaceState, tone: acceptor.spaceState === 'Ok' ? undefined : 'bad' },
-    { term: 'Disk full in', value: acceptor.diskFullInSeconds == null ? '–' : duration(acceptor.diskFullInSeconds * 1000) },
+    { term: 'Disk full in', value: acceptor.diskFullInSeconds ? duration(acceptor.diskFullInSeconds * 1000) : '–' },
     { term: 'Votes held', value: count(acceptor.votes) },
     { term: 'Chosen to', value: count(acceptor.chosenTo) },
     { term: 'Trimmed to', value: acceptor.trimmedTo === 0 ? '–' : count(acceptor.trimmedTo) },
