@@ -34,7 +34,7 @@ internal static class NodeServices
     {
         services.AddSingleton(new NodeIdentity(options.Name, options.PeerAddress, options.Token) { ClusterName = options.Tls.ClusterName });
         services.AddSingleton(new AddressBook(options.Acceptors.Concat(options.Peers)));
-        services.AddSingleton(new Inbox(Inbox.EnvelopesMax, Inbox.BytesMax));
+        services.AddSingleton(new Inbox(Inbox.EnvelopesMax, Math.Min(Inbox.BytesMax, options.Memory.MessageBytes)));
         services.AddSingleton<IReadOnlyList<NodeId>>([.. options.Roles.Select(role => new NodeId(options.Name, role))]);
         services.AddSingleton<PeerEvents>();
         services.AddSingleton<ClusterIdFilter>();

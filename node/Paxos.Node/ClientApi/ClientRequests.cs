@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
 using Paxos.Node.Loop;
@@ -37,6 +38,9 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     private volatile bool hasJoined;
     private volatile bool isHeld;
     private volatile bool isStopping;
+
+    /// <summary>The credit of the writes that enlarge the store.</summary>
+    public StoreSpace Space { get; } = new();
 
     /// <summary>Requests that wait for a response.</summary>
     public int PendingCount => Volatile.Read(ref pendingCount);

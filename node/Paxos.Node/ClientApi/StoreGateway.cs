@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;
@@ -105,7 +106,7 @@ internal class StoreGateway(
 
         var start = timeProvider.GetTimestamp();
         var result = TryAddCaller(credentials, operation) is { } called
-            ? ToResult(await SendAsync(credentials, called, kind, deadline, cancellationToken))
+            ? await RunWithinSpaceAsync(credentials, called, kind, deadline, cancellationToken)
             : credentials.Refusal;
         if (IsUnidentified(result))
         {
@@ -205,8 +206,42 @@ internal class StoreGateway(
                 : RequestKind.LinearizableRead;
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
         return TryAddCaller(credentials, operation) is { } called
-            ? ToResult(await SendAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken))
+            ? await RunWithinSpaceAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken)
             : credentials.Refusal;
+    }
+
+    private async ValueTask<OperationResult> RunWithinSpaceAsync(
+        Credentials credentials, Operation called, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        var (space, growth) = (requests.Space, StoreSpace.GrowthOf(Caller.Unwrap(called).Inner));
+        var credit = growth > 0 ? space.TakeAsync(growth, deadline, timeProvider, cancellationToken) : Task.FromResult(true);
+        if (credit is not { IsCompletedSuccessfully: true, Result: true })
+        {
+            var start = timeProvider.GetTimestamp();
+            try
+            {
+                if (!await credit)
+                {
+                    return space.Refusal;
+                }
+            }
+            catch (TimeoutException)
+            {
+                throw ToException(new ClientResponse(0, ClientResponseKind.Overloaded, default, "earlier writes take the free room"));
+            }
+
+            deadline = LeftOf(deadline, start);
+        }
+
+        try
+        {
+            var result = ToResult(await SendAsync(credentials, called, kind, deadline, cancellationToken));
+            return result is FailedResult { Error: StoreError.QuotaExceeded } ? space.Refusal : result;
+        }
+        finally
+        {
+            space.End(growth);
+        }
     }
 
     // Null if a caller is needed and there is none: strangers get nothing into the log.
@@ -241,7 +276,7 @@ internal class StoreGateway(
 
     private RpcException ToException(FailedResult failed) => ToException(StatusOf(failed), failed.Error switch
     {
-        StoreError.QuotaExceeded => HealthEvaluator.SentenceOf(AlarmKind.StoreFull),
+        StoreError.QuotaExceeded => failed.Message,
         StoreError.Corrupt => HealthEvaluator.SentenceOf(AlarmKind.Corrupt),
         _ => null,
     });

@@ -1,3 +1,6 @@
+using Grpc.Core;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Disk;
 using Paxos.Processes;
 
@@ -12,6 +15,30 @@ public sealed class MemoryTests : IDisposable
     private readonly ScratchFolder scratch = new();
 
     public void Dispose() => scratch.Dispose();
+
+    [Fact]
+    public async Task Writes_are_refused_before_the_store_outgrows_a_learner_until_keys_are_deleted()
+    {
+        await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), "trimCopies: 1");
+        cluster["learner1"].Program = await WithHeapAsync(mebibytes: 192);
+        cluster.StartMissing();
+        await cluster.UntilReadyAsync();
+        await cluster.UntilLoggedAsync(cluster["client1"], "refused before the quota of 2048 MiB is reached: the memory of learner1");
+        var kv = new KV.KVClient(cluster.Clients[0].Channel);
+        var maintenance = new Maintenance.MaintenanceClient(cluster.Clients[0].Channel);
+
+        var refusals = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => FillAsync(cluster.Clients[0])));
+
+        Assert.All(refusals, refusal => Assert.Equal(StatusCode.ResourceExhausted, refusal.StatusCode));
+        await cluster.UntilLoggedAsync(cluster["client1"], "is refused: the memory of learner1 holds a store of");
+        await cluster.UntilLoggedAsync(cluster["acceptor1"], "for more, raise DOTNET_GCHeapHardLimit");
+        var deleted = await kv.DeleteRangeAsync(new() { Key = EtcdPort.Bytes("values/"), RangeEnd = EtcdPort.Bytes("values0") });
+        await cluster.Clients[0].CompactAsync(deleted.Header.Revision);
+        await cluster.UntilAsync("memory is free", async () => (await maintenance.StatusAsync(new StatusRequest())).DbSize < 1 << 20);
+        await maintenance.AlarmAsync(new AlarmRequest { Action = AlarmRequest.Types.AlarmAction.Deactivate, Alarm = AlarmType.Nospace });
+        Assert.Equal(deleted.Header.Revision + 1, await cluster.Clients[0].AppendAsync(Value));
+        Assert.True(cluster["learner1"].IsRunning);
+    }
 
     // With its data it runs out on the thread that starts it; without, on those that receive from other nodes.
     [Theory]
@@ -29,7 +56,7 @@ public sealed class MemoryTests : IDisposable
 
         var learner = cluster["learner2"];
         await learner.StopAsync();
-        learner.Program = await SmallHeap.WriteProgramAsync(scratch, mebibytes: 40);
+        learner.Program = await WithHeapAsync(mebibytes: 40);
         if (keepsData)
         {
             learner.Start();
@@ -57,5 +84,21 @@ public sealed class MemoryTests : IDisposable
             await cluster.Clients[0].AppendAsync(Value.AsMemory(0, 100_000));
             return cluster["client1"].Log.Contains("trimming is blocked, and disks fill up: acceptor1 in ", StringComparison.Ordinal);
         });
+    }
+
+    private static async Task<RpcException> FillAsync(StoreClient client) => await Assert.ThrowsAsync<RpcException>(async () =>
+    {
+        for (var put = 0; put < 200; put++)
+        {
+            await client.AppendAsync(Value);
+        }
+    });
+
+    private async Task<string> WithHeapAsync(int mebibytes)
+    {
+        var script = scratch.Sub("limited");
+        await File.WriteAllTextAsync(script, $"#!/bin/sh\nDOTNET_GCHeapHardLimit={mebibytes << 20:x} exec '{NodeUnderTest.Path}' \"$@\"\n");
+        await Command.RunAsync("/", "chmod", "u+x", script);
+        return script;
     }
 }
