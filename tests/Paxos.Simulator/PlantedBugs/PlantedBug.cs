@@ -7,7 +7,6 @@ internal enum PlantedBug
     None = 0,
 
     // The acceptor.
-
     /// <summary>A promise is sent but not persisted.</summary>
     PromiseNotLogged,
 
@@ -63,7 +62,6 @@ internal enum PlantedBug
     TrimNotPromised,
 
     // The proposer.
-
     /// <summary>A candidate leads without having asked for promises.</summary>
     SkipsPhase1,
 
@@ -128,7 +126,6 @@ internal enum PlantedBug
     TrimCountsLostCopies,
 
     // The learner.
-
     /// <summary>L8: a learner stops as soon as one other one has another hash.</summary>
     OneHashStopsAll,
 
@@ -178,7 +175,6 @@ internal enum PlantedBug
     LeaseEndsByLocalClock,
 
     // Watches.
-
     /// <summary>A watch's response reports a revision as complete before it is.</summary>
     ProgressBeforeChanges,
 
@@ -189,7 +185,6 @@ internal enum PlantedBug
     ResumedWatchSkips,
 
     // The client node.
-
     /// <summary>What was sent under an expired session is sent again under another.</summary>
     ResendsUnderNewSession,
 
@@ -200,7 +195,6 @@ internal enum PlantedBug
     ClaimsNotStored,
 
     // Snapshots.
-
     /// <summary>Clients' sessions are missing in a snapshot.</summary>
     SnapshotLacksSessions,
 
@@ -217,7 +211,6 @@ internal enum PlantedBug
     SnapshotReportedBeforeSync,
 
     // The journal.
-
     /// <summary>S5: segments are deleted before the superblock says so.</summary>
     SegmentsDeletedFirst,
 
@@ -369,7 +362,6 @@ internal enum PlantedBug
     UsersInOlderCommandKind,
 
     // Votes that are only in the journal.
-
     /// <summary>V1: votes that are not known to be chosen leave the memory, and promises omit them.</summary>
     EvictsUnchosenVotes,
 
@@ -392,7 +384,6 @@ internal enum PlantedBug
     AcceptsUnloadedUnwritten,
 
     // Frozen views.
-
     /// <summary>M2: a view reads the present store, which a compaction changes under it.</summary>
     ViewNotFrozen,
 
