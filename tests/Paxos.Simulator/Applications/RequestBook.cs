@@ -32,6 +32,9 @@ internal sealed class RequestBook
     /// <summary>Whether ranges are read from views, in small slices.</summary>
     public bool ReadsViews { get; init; }
 
+    /// <summary>Whether renewals, revocations, compactions and deletions have a session of their own.</summary>
+    public bool HasUrgentWrites { get; init; }
+
     /// <summary>Everything asked so far.</summary>
     public IReadOnlyList<HistoryEntry> Entries => entries;
 
@@ -79,7 +82,9 @@ internal sealed class RequestBook
     {
         var request = lastRequests[client.Name] = lastRequests.GetValueOrDefault(client.Name) + 1;
         pending.Add((client.Name, request), waiting);
-        client.Tell(Role.Client, new ClientRequest(request, operation, kind, waiting.DeadlineMilliseconds));
+        var isUrgent = HasUrgentWrites
+            && waiting.Entry.Operation is RenewLeaseOperation or RevokeLeaseOperation or CompactOperation or DeleteRangeOperation;
+        client.Tell(Role.Client, new ClientRequest(request, operation, kind, waiting.DeadlineMilliseconds) { IsUrgent = isUrgent });
     }
 
     private void OnReply(string client, ClientResponse reply)

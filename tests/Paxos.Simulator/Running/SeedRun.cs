@@ -40,7 +40,8 @@ internal sealed class SeedRun
         rates = rates.WithoutThese(options.Without);
         safetyMilliseconds = isChanging || hasUsers ? random.Next(5_000, 9_000) : random.Next(6_000, 14_000);
         world = new World(random, topology, LimitMemory(DrawOptions(random, topology), seed), trace) { Faults = rates };
-        book = new RequestBook(world) { ReadsViews = KindOf(seed) == RunKind.Views };
+        var hasViews = KindOf(seed) == RunKind.Views;
+        book = new RequestBook(world) { ReadsViews = hasViews, HasUrgentWrites = hasViews };
         var workloadRates = isChanging ? WorkloadRates.DrawLight(random)
             : hasUsers ? WorkloadRates.DrawForUsers(random)
             : WorkloadRates.Draw(random);
