@@ -5,6 +5,7 @@ using Microsoft.Extensions.Options;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Http;
+using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.Connections;
 using Paxos.Node.Disk;
 using Paxos.Node.Logging;

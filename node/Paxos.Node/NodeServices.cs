@@ -1,5 +1,6 @@
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Services;
+using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
 using Paxos.Node.Metering;

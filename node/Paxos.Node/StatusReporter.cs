@@ -233,7 +233,7 @@ internal sealed class StatusReporter : INodeStatusSource
         var cluster = CreateClusterFacts(facts, condition, members);
         var service = HealthEvaluator.Evaluate(cluster);
         requests.Health = service;
-        var room = StoreRoom.FindLeast(cluster.Members);
+        var room = ReportedRooms.FindLeast(cluster.Members);
         return new NodeStatus
         {
             Name = options.Name,

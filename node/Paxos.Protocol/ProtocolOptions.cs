@@ -263,5 +263,5 @@ public sealed record ProtocolOptions
     public int ChunkReadsMax { get; init; } = 16;
 
     /// <summary>The memory of the frozen views from which a learner gives large answers.</summary>
-    public Store.Views.ViewLimits Views { get; init; } = Store.Views.ViewLimits.Default;
+    public Store.ViewLimits Views { get; init; } = Store.ViewLimits.Default;
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
 using Paxos.Node.Loop;

@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;

@@ -9,7 +9,7 @@ namespace Paxos.Node.Loop;
 /// <summary>
 /// Ends the process at once when it must not go on: messages that wait for a disk or a peer must not leave any more. The log line with the
 /// reason is critical, so that it has been written before the end (<see cref="ConsoleLog"/>). A heap that runs out never gets here, but to
-/// <see cref="Memory.OutOfMemoryExit"/>.
+/// <see cref="OutOfMemoryExit"/>.
 /// </summary>
 /// <param name="console">Disposed at the end, so that all lines are written.</param>
 internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailure> logger)

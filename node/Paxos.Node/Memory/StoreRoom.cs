@@ -1,7 +1,3 @@
-using System.Globalization;
-using Paxos.Node.Monitoring.Health;
-using Paxos.Protocol.Gossip;
-
 namespace Paxos.Node.Memory;
 
 /// <summary>How large a store the memory of a learner holds. Learners report it by gossip, and client nodes keep to the least.</summary>
@@ -9,29 +5,6 @@ namespace Paxos.Node.Memory;
 /// <param name="Source">Where that learner's limit comes from.</param>
 internal sealed record StoreRoom(string Learner, long Bytes, MemorySource Source)
 {
-    /// <summary>
-    /// A learner counts while it restarts, because it will read what is written meanwhile. One that was taken out for being too small must
-    /// not hold the others back for the day that gossip remembers it.
-    /// </summary>
-    public static readonly TimeSpan AwayMax = TimeSpan.FromMinutes(5);
-
-    /// <summary>The least room that a learner reports; null if none does, as those before 0.5.0.</summary>
-    public static StoreRoom? FindLeast(IEnumerable<Member> members) => members
-        .Where(member => ClusterFacts.IsRunning(member) || member.StateMilliseconds < AwayMax.TotalMilliseconds)
-        .Select(ReportedBy)
-        .OfType<StoreRoom>()
-        .MinBy(room => room.Bytes);
-
-    /// <summary>The room that a member reports, or null.</summary>
-    public static StoreRoom? ReportedBy(Member member) =>
-        ReportedCondition.Find(member, ReportedCondition.Room)?.Split(' ') is [var size, "MiB", var origin, ..]
-        && int.TryParse(size, NumberStyles.None, CultureInfo.InvariantCulture, out var mebibytes) && mebibytes > 0
-        && Enum.TryParse<MemorySource>(origin, out var source)
-            ? new StoreRoom(member.Name, (long)mebibytes << 20, source)
-            : null;
-
-    public ReportedCondition ToCondition() => new(ReportedCondition.Room, $"{Bytes >> 20} MiB {Source}");
-
     /// <summary>The limit and what raises it, as a part of a sentence.</summary>
     public string Describe() => $"the memory of {Learner} holds a store of {Bytes >> 20} MiB; for more, raise {MemoryLimit.NameOf(Source)}";
 }

@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.Connections;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;

@@ -20,7 +20,7 @@ public sealed class StoreRoomTests
         var small = Learner(Small) with { State = state, StateMilliseconds = seconds * 1_000 };
         Member[] members = [Learner("old", "Ready"), Learner(Large), small];
 
-        Assert.Equal(expected == "small" ? Small : Large, StoreRoom.FindLeast(members));
+        Assert.Equal(expected == "small" ? Small : Large, ReportedRooms.FindLeast(members));
     }
 
     [Theory]
@@ -29,7 +29,7 @@ public sealed class StoreRoomTests
     [InlineData("Alive, Room -1 MiB Container")]
     [InlineData("Alive, Room 0 MiB Container")]
     [InlineData("Alive, Room 99999999999999 MiB Container")]
-    public void A_text_without_a_usable_room_sets_no_limit(string text) => Assert.Null(StoreRoom.ReportedBy(Learner("one", text)));
+    public void A_text_without_a_usable_room_sets_no_limit(string text) => Assert.Null(ReportedRooms.ReportedBy(Learner("one", text)));
 
     // Older nodes show the first name as the member's state, and reject a longer text.
     [Fact]

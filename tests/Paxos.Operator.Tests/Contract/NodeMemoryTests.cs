@@ -1,3 +1,4 @@
+using Paxos.Node.Loop;
 using Paxos.Node.Memory;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;

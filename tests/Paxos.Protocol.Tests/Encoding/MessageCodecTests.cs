@@ -101,6 +101,7 @@ public sealed class MessageCodecTests
             .Except([
                 typeof(ClientRequest), typeof(ClientResponse), typeof(LinkLost), typeof(DiskSpaceChanged), typeof(GroupsDurable),
                 typeof(JournalReadRequest), typeof(JournalReadResponse), typeof(JournalReadFailed),
+                typeof(Protocol.Store.Views.ViewWork), typeof(Protocol.Store.Views.ViewWorkDone),
                 typeof(TransferLeadership), typeof(Stopping),
                 typeof(AcceptorsRequest), typeof(AcceptorChangeRequest), typeof(ExpectationRequest), typeof(AcceptorsResponse),
                 typeof(BeginSnapshotFile), typeof(WriteSnapshotChunk), typeof(SealSnapshotFile), typeof(DropSnapshotFile),

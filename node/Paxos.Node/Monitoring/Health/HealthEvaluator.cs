@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Paxos.Node.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Store;
@@ -77,7 +76,7 @@ internal static class HealthEvaluator
         _ => throw new UnreachableException($"An alarm of kind {alarm}."),
     };
 
-    private static string ExplainFullMemory(ClusterFacts facts) => FormatRemedy(StoreRoom.FindLeast(
+    private static string ExplainFullMemory(ClusterFacts facts) => FormatRemedy(ReportedRooms.FindLeast(
         facts.Members.Where(member => ReportedCondition.Find(member, ReportedCondition.StoreFull) == ReportedCondition.ForMemory))
         ?.Describe() ?? "");
 

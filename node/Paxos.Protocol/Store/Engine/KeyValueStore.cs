@@ -179,7 +179,7 @@ public sealed class KeyValueStore
         access.FindRefusal(caller, read, ClusterTime) ?? alarms.FindRejection(read);
 
     /// <summary>Whether a range, or a transaction of ranges, visits few enough keys for the event loop.</summary>
-    internal bool IsQuick(Operation read) => operations.CountVisits(read) <= Views.ViewLimits.LoopStepsMax;
+    internal bool IsQuick(Operation read) => operations.CountVisits(read) <= ViewLimits.LoopStepsMax;
 
     /// <summary>Executes such a read, which was not refused; null if its keys and values exceed <paramref name="bytesMax"/>.</summary>
     internal OperationResult? TryRead(Operation read, long bytesMax) =>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Protocol.Store.Engine;
 

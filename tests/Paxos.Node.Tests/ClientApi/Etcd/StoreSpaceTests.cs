@@ -1,4 +1,4 @@
-using Paxos.Node.ClientApi.Etcd.Compaction;
+using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Memory;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;

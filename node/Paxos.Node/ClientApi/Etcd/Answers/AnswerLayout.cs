@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Google.Protobuf;
-using Paxos.Node.ClientApi.Http;
 using Paxos.Protocol.Encoding;
 using KeyValue = Paxos.Protocol.Store.KeyValue;
 

@@ -4,7 +4,6 @@ using System.Text;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Guarding;
-using Paxos.Node.ClientApi.Http;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Encoding;
 

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Loop;
 using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;

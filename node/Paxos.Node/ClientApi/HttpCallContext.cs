@@ -1,6 +1,6 @@
 using Grpc.Core;
 
-namespace Paxos.Node.ClientApi.Http;
+namespace Paxos.Node.ClientApi;
 
 /// <summary>Represents an HTTP request as a call for gRPC's services.</summary>
 /// <param name="deadline"><see cref="DateTime.MaxValue"/> for the default of the services.</param>

@@ -2,9 +2,10 @@ using System.Text;
 using Microsoft.Win32.SafeHandles;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Logging;
+using Paxos.Node.Memory;
 using Paxos.Node.Settings;
 
-namespace Paxos.Node.Memory;
+namespace Paxos.Node.Loop;
 
 /// <summary>
 /// Ends the process where memory runs out, on any thread and before any handler runs: the web server and gRPC would catch the exception and

@@ -2,7 +2,7 @@ using Paxos.Node.Memory;
 using Paxos.Node.Monitoring.Health;
 using Paxos.Protocol.Store;
 
-namespace Paxos.Node.ClientApi.Etcd.Compaction;
+namespace Paxos.Node.ClientApi.Scheduling;
 
 /// <summary>
 /// Keeps writes from running ahead of the checks of the store's size. The alarm comes by the log, so a fast writer could fill a learner's

@@ -9,7 +9,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Wire = Paxos.Node.Protos.KeyValue;
 
-namespace Paxos.Node.ClientApi;
+namespace Paxos.Node.ClientApi.OwnApi;
 
 /// <summary>The service Store of client.proto, which documents its statuses.</summary>
 internal sealed class StoreService(

@@ -7,7 +7,7 @@ using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Grpc.Core;
 
-namespace Paxos.Node.ClientApi.Http;
+namespace Paxos.Node.ClientApi;
 
 /// <summary>
 /// Messages as JSON in the form of etcd's gateway: field names as in the protos, bytes as base64, 64-bit integers as text, and no fields
