@@ -49,7 +49,8 @@ public sealed class MemorySharesTests
         Assert.Equal(
             (small.QueueBytes, small.VoteBytes, small.LogBytes, small.MessageBytes),
             (lowered.QueuedBytesMax, lowered.VoteTailBytesMax, lowered.LogBytesMax, lowered.LearnWindowBytesMax));
-        Assert.Equal(options, large.ApplyTo(options));
+        Assert.Equal(new(small.ViewBytes, small.StoreBytes), lowered.Views);
+        Assert.Equal(options with { Views = options.Views with { StoreBytes = large.StoreBytes } }, large.ApplyTo(options));
     }
 
     [Theory]
