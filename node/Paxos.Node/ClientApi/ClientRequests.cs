@@ -73,10 +73,16 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     /// <param name="deadline">How long the request may wait, and the role may try.</param>
     /// <param name="cancellationToken">Ends the wait; the operation may still happen.</param>
     public Task<ClientResponse> SendAsync(
-        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, Requester requester, CancellationToken cancellationToken) =>
-        isHeld
-            ? Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node loads restored data"))
-            : RunAsync(operation, kind, deadline, requester, cancellationToken);
+        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, Requester requester, CancellationToken cancellationToken)
+    {
+        if (!isHeld)
+        {
+            return RunAsync(operation, kind, deadline, requester, cancellationToken);
+        }
+
+        Space.End(requester.Growth);
+        return Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node loads restored data"));
+    }
 
     /// <summary>The same for whoever fills the store.</summary>
     public Task<ClientResponse> SendDespiteHoldAsync(
@@ -174,6 +180,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
                 Forget(request);
             }
 
+            Space.End(requester.Growth);
             Interlocked.Decrement(ref pendingCount);
             Interlocked.Add(ref watchCount, -watches);
             Interlocked.Add(ref writeCount, -writes);

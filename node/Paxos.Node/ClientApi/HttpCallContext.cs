@@ -9,6 +9,8 @@ internal sealed class HttpCallContext(HttpContext http, DateTime deadline) : Ser
     // GetHttpContext() looks for the request under this key.
     private const string HttpContextKey = "__HttpContext";
 
+    private HttpContext Http => http;
+
     protected override string MethodCore => http.Request.Path;
 
     protected override string HostCore => http.Request.Host.Value ?? string.Empty;
@@ -30,6 +32,9 @@ internal sealed class HttpCallContext(HttpContext http, DateTime deadline) : Ser
     protected override AuthContext AuthContextCore => field ??= new(string.Empty, []);
 
     protected override IDictionary<object, object> UserStateCore => field ??= new Dictionary<object, object> { [HttpContextKey] = http };
+
+    /// <summary>As <c>GetHttpContext()</c>, which would make a dictionary for each call of this kind.</summary>
+    public static HttpContext RequestOf(ServerCallContext context) => (context as HttpCallContext)?.Http ?? context.GetHttpContext();
 
     protected override ContextPropagationToken CreatePropagationTokenCore(ContextPropagationOptions? options) =>
         throw new NotSupportedException("No service of this node calls others on behalf of its caller.");

@@ -59,11 +59,10 @@ internal class StoreGateway(
         where TResult : OperationResult
     {
         CheckCaller(context);
-        var start = timeProvider.GetTimestamp();
+        var (credentials, start) = (Credentials.Of(HttpCallContext.RequestOf(context)), timeProvider.GetTimestamp());
         try
         {
-            var result = Cast<TResult>(
-                await TryRunAsync(Credentials.Of(context), operation, kind, DeadlineOf(context), context.CancellationToken));
+            var result = Cast<TResult>(await TryRunAsync(credentials, operation, kind, DeadlineOf(context), context.CancellationToken));
             Record(summary, "ok", RevisionOf(result), start);
             return result;
         }
@@ -105,7 +104,7 @@ internal class StoreGateway(
 
         var start = timeProvider.GetTimestamp();
         var result = TryAddCaller(credentials, operation) is { } called
-            ? await RunWithinSpaceAsync(credentials, called, kind, deadline, cancellationToken)
+            ? ToResult(await SendAsync(credentials, called, kind, deadline, cancellationToken))
             : credentials.Refusal;
         if (IsUnidentified(result))
         {
@@ -205,42 +204,43 @@ internal class StoreGateway(
                 : RequestKind.LinearizableRead;
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
         return TryAddCaller(credentials, operation) is { } called
-            ? await RunWithinSpaceAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken)
+            ? ToResult(await SendAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken))
             : credentials.Refusal;
     }
 
-    private async ValueTask<OperationResult> RunWithinSpaceAsync(
+    // Nearly every request has its credit at once, and must not pay for one more asynchronous method.
+    private Task<ClientResponse> SendAsync(
         Credentials credentials, Operation called, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
-        var (space, growth) = (requests.Space, StoreSpace.GrowthOf(Caller.Unwrap(called).Inner));
-        var credit = growth > 0 ? space.TakeAsync(growth, deadline, timeProvider, cancellationToken) : Task.FromResult(true);
-        if (credit is not { IsCompletedSuccessfully: true, Result: true })
-        {
-            var start = timeProvider.GetTimestamp();
-            try
-            {
-                if (!await credit)
-                {
-                    return space.Refusal;
-                }
-            }
-            catch (TimeoutException)
-            {
-                throw ToException(new ClientResponse(0, ClientResponseKind.Overloaded, default, "earlier writes take the free room"));
-            }
+        var (operation, requester) = (OperationCodec.Encode(called), Requester.Of(credentials.Connection, called));
+        var credit = requester.Growth > 0 ? requests.Space.TakeAsync(requester.Growth, deadline, timeProvider, cancellationToken) : null;
+        return credit is null or { IsCompletedSuccessfully: true, Result: true }
+            ? requests.SendAsync(operation, kind, deadline, requester, cancellationToken)
+            : SendWithCreditAsync(credit, operation, kind, requester, deadline, cancellationToken);
+    }
 
-            deadline = LeftOf(deadline, start);
-        }
-
+    private async Task<ClientResponse> SendWithCreditAsync(
+        Task<bool> credit,
+        ReadOnlyMemory<byte> operation,
+        RequestKind kind,
+        Requester requester,
+        TimeSpan deadline,
+        CancellationToken cancellationToken)
+    {
+        var start = timeProvider.GetTimestamp();
         try
         {
-            var result = ToResult(await SendAsync(credentials, called, kind, deadline, cancellationToken));
-            return result is FailedResult { Error: StoreError.QuotaExceeded } ? space.Refusal : result;
+            if (!await credit)
+            {
+                return new(0, ClientResponseKind.Done, OperationResultCodec.Encode(requests.Space.Refusal), string.Empty);
+            }
         }
-        finally
+        catch (TimeoutException)
         {
-            space.End(growth);
+            return new(0, ClientResponseKind.Overloaded, default, "earlier writes take the free room");
         }
+
+        return await requests.SendAsync(operation, kind, LeftOf(deadline, start), requester, cancellationToken);
     }
 
     // Null if a caller is needed and there is none: strangers get nothing into the log.
@@ -251,11 +251,6 @@ internal class StoreGateway(
         return caller is null && signer.State.IsEnabled ? null : Caller.Wrap(caller, operation);
     }
 
-    private Task<ClientResponse> SendAsync(
-        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken) =>
-        requests.SendAsync(
-            OperationCodec.Encode(operation), kind, deadline, Requester.Of(credentials.Connection, operation), cancellationToken);
-
     private OperationResult ToResult(ClientResponse response)
     {
         var result = response.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(response.Result) : throw ToException(response);
@@ -265,7 +260,7 @@ internal class StoreGateway(
         }
 
         OnResult(result);
-        return result;
+        return result is FailedResult { Error: StoreError.QuotaExceeded } ? requests.Space.Refusal : result;
     }
 
     private TimeSpan LeftOf(TimeSpan deadline, long start) =>

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.IO.Pipelines;
 using Grpc.AspNetCore.Server;
 using Grpc.Core;
@@ -17,15 +16,14 @@ namespace Paxos.Node.ClientApi.Admission;
 /// </summary>
 internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options, TimeProvider timeProvider)
 {
-    // Whether a message of gRPC is compressed, and its length.
-    private const int PrefixBytes = 5;
-
     // What a large request must send before it may wait. Less than half a window, because looking at more would open the window.
     private const int EarnestBytes = NodePorts.CallWindowBytes / 4;
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
 
     private readonly int messageBytesMax = EtcdStore.MessageBytesMax(options);
+
+    private CancellationToken tick = new(canceled: true);
 
     /// <summary>Middleware for gRPC, after the routing. The peer port has bounds of its own.</summary>
     public Task InvokeAsync(HttpContext http, RequestDelegate next) =>
@@ -52,7 +50,11 @@ internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options
             budget.Enter(room);
             if (!TryTakeWhole(http.Request.BodyReader, room, isJson: jsonBytesMax is not null))
             {
-                await ReceiveAsync(http, room, jsonBytesMax);
+                var body = new ArrivingBody(http.Request.BodyReader);
+                if (jsonBytesMax is not null || !await body.TryReceiveSmallAsync(room, budget, NextTick()))
+                {
+                    await ReceiveAsync(http, room, body, jsonBytesMax);
+                }
             }
 
             // These wait for others for as long as it takes, and must not keep out the call that they wait for.
@@ -83,6 +85,10 @@ internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options
         "DeleteRange" or "Compact" or "Alarm" => RequestClass.Cleanup,
         _ => RequestClass.Bulk,
     };
+
+    // One timer serves all requests that begin within its time. Threads that race here make one more.
+    private CancellationToken NextTick() =>
+        tick.IsCancellationRequested ? tick = new CancellationTokenSource(ArrivalClock.CheckInterval, timeProvider).Token : tick;
 
     // Most requests come in one packet with their headers.
     private bool TryTakeWhole(PipeReader body, RequestRoom room, bool isJson)
@@ -122,9 +128,8 @@ internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options
         }
     }
 
-    private async Task ReceiveAsync(HttpContext http, RequestRoom room, int? jsonBytesMax)
+    private async Task ReceiveAsync(HttpContext http, RequestRoom room, ArrivingBody body, int? jsonBytesMax)
     {
-        var body = new ArrivingBody(http.Request.BodyReader);
         var bytes = jsonBytesMax is { } most
             ? Math.Min(most, http.Request.ContentLength ?? (await FillAsync(EarnestBytes) ? body.Length : most))
             : await ReadPrefixAsync();
@@ -146,46 +151,14 @@ internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options
         // The handler refuses a message that is too long by its prefix. A compressed one may grow to the limit.
         async Task<long> ReadPrefixAsync()
         {
-            await FillAsync(PrefixBytes);
+            if (body.Prefix is null)
+            {
+                await FillAsync(ArrivingBody.PrefixBytes);
+            }
+
             return body.Prefix is not var (isCompressed, length) || length > messageBytesMax ? 0
                 : isCompressed ? messageBytesMax
-                : Math.Min(PrefixBytes + length, messageBytesMax);
-        }
-    }
-
-    private sealed class ArrivingBody(PipeReader body)
-    {
-        private long examined;
-
-        public long Length { get; private set; }
-
-        public (bool IsCompressed, long Length)? Prefix { get; private set; }
-
-        /// <summary>Waits until so many bytes are there, or the body has ended.</summary>
-        /// <returns>Whether it has ended.</returns>
-        public async Task<bool> FillAsync(long length, ArrivalClock clock)
-        {
-            while (true)
-            {
-                var read = await clock.ReadAsync(body, Length, CancellationToken.None);
-                var buffer = read.Buffer;
-                (Length, Prefix) = (buffer.Length, Prefix ?? FindPrefix(buffer));
-
-                // The last bytes stay unexamined, or the next reader would wait for more.
-                var isEnough = read.IsCompleted || Length >= length;
-                examined = isEnough ? examined : Length;
-                body.AdvanceTo(buffer.Start, examined == Length ? buffer.End : buffer.GetPosition(examined));
-                if (isEnough)
-                {
-                    return read.IsCompleted;
-                }
-            }
-        }
-
-        private static (bool, long)? FindPrefix(ReadOnlySequence<byte> buffer)
-        {
-            var reader = new SequenceReader<byte>(buffer);
-            return reader.TryRead(out var flag) && reader.TryReadBigEndian(out int length) ? (flag != 0, (uint)length) : null;
+                : Math.Min(ArrivingBody.PrefixBytes + length, messageBytesMax);
         }
     }
 }

@@ -118,5 +118,5 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
         stopping.Dispose();
     }
 
-    private static bool RequiresLeader(ServerCallContext context) => context.GetHttpContext().Request.Headers["hasleader"] == "true";
+    private static bool RequiresLeader(ServerCallContext context) => HttpCallContext.RequestOf(context).Request.Headers["hasleader"] == "true";
 }

@@ -107,31 +107,24 @@ internal sealed class KvFastPath(
         }
     }
 
-    private async ValueTask<RequestRoom?> TryAdmitAsync(HttpContext http, CallMeter meter)
-    {
-        try
-        {
-            return await admission.AdmitAsync(http, meter.Method);
-        }
-        catch (RpcException refusal)
-        {
-            meter.End(meter.Begin(), refusal.StatusCode);
-            GrpcHeaders.WriteFailure(http.Response, refusal);
-            return null;
-        }
-    }
-
     private async Task ServeAsync<TRequest, TResponse>(
         HttpContext http, RequestDelegate next, MessageParser parser, UnaryServerMethod<TRequest, TResponse> handler, CallMeter meter)
         where TRequest : class
         where TResponse : class
     {
-        using var room = await TryAdmitAsync(http, meter);
-        if (room is null)
+        RequestRoom admitted;
+        try
         {
+            admitted = await admission.AdmitAsync(http, meter.Method);
+        }
+        catch (RpcException refusal)
+        {
+            meter.End(meter.Begin(), refusal.StatusCode);
+            GrpcHeaders.WriteFailure(http.Response, refusal);
             return;
         }
 
+        using var room = admitted;
         if (TryRead(http.Request.BodyReader, parser, room) is not TRequest request)
         {
             http.Features.Set(room);

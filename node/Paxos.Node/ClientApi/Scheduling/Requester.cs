@@ -26,13 +26,16 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
 {
     public static Requester Node { get; } = new(null, string.Empty, RequestClass.Bulk);
 
+    /// <summary>The credit of <see cref="StoreSpace"/> that the request has taken before it is sent.</summary>
+    public long Growth { get; private init; }
+
     public FlowId Flow => new(User, Connection?.Number ?? 0);
 
     /// <param name="called">The operation with its verified caller, if it has one.</param>
     public static Requester Of(CallerConnection? connection, Operation called)
     {
         var (caller, operation) = Caller.Unwrap(called);
-        return new(connection, caller?.Name ?? string.Empty, ClassOf(operation));
+        return new(connection, caller?.Name ?? string.Empty, ClassOf(operation)) { Growth = StoreSpace.GrowthOf(operation) };
     }
 
     private static RequestClass ClassOf(Operation operation) => operation switch

@@ -34,7 +34,16 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
         using var room = kind == RequestKind.Write
             ? await budget.TakeWholeAsync(operation, StoreLimits.WriteResponseBytesMax, store, context)
             : null;
-        var result = await RunAsync(operation, kind, summary, context);
+        OperationResult result;
+        try
+        {
+            result = await RunAsync(operation, kind, summary, context);
+        }
+        catch (RpcException failure) when (kind != RequestKind.Write && EtcdStatus.IsUnknownOperation(failure.Status))
+        {
+            result = await RunAtOlderLearnerAsync(operation, kind, summary, context);
+        }
+
         var header = store.HeaderAt(StoreGateway.RevisionOf(result));
         if (result is ViewResult || CutAnswer.IsCut(operation, result))
         {
@@ -53,7 +62,17 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
     public async Task StreamAsync(
         RangeOperation range, RequestKind kind, IServerStreamWriter<RangeStreamResponse> target, ServerCallContext context)
     {
-        var result = await RunAsync(range, kind, new RequestSummary("read", range.Key), context);
+        var summary = new RequestSummary("read", range.Key);
+        OperationResult result;
+        try
+        {
+            result = await RunAsync(range, kind, summary, context);
+        }
+        catch (RpcException failure) when (EtcdStatus.IsUnknownOperation(failure.Status))
+        {
+            result = await RunAtOlderLearnerAsync(range, kind, summary, context);
+        }
+
         var header = store.HeaderAt(StoreGateway.RevisionOf(result));
         if (result is RangeResult small && !CutAnswer.IsCut(range, small))
         {
@@ -72,23 +91,20 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
 
     private AnswerWriter CreateWriter(ServerCallContext context) => new(context, callers, context.CancellationToken);
 
-    private async Task<OperationResult> RunAsync(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
+    // Not asynchronous, because every small read passes here.
+    private Task<OperationResult> RunAsync(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
     {
         var seenAt = Volatile.Read(ref olderLearnerAt);
-        if (kind != RequestKind.Write && (seenAt == 0 || callers.Clock.GetElapsedTime(seenAt) >= OlderLearnerTime))
-        {
-            try
-            {
-                var bounded = new BoundedReadOperation(operation, AnswerBudget.SmallBytesMax, AnswerBudget.SliceBytes);
-                return await store.RunAsync<OperationResult>(bounded, kind, summary, context);
-            }
-            catch (RpcException failure) when (EtcdStatus.IsUnknownOperation(failure.Status))
-            {
-                Volatile.Write(ref olderLearnerAt, callers.Clock.GetTimestamp());
-            }
-        }
+        var isBounded = kind != RequestKind.Write && (seenAt == 0 || callers.Clock.GetElapsedTime(seenAt) >= OlderLearnerTime);
+        var sent = isBounded ? new BoundedReadOperation(operation, AnswerBudget.SmallBytesMax, AnswerBudget.SliceBytes) : operation;
+        return store.RunAsync<OperationResult>(sent, kind, summary, context);
+    }
 
-        return await store.RunAsync<OperationResult>(operation, kind, summary, context);
+    private Task<OperationResult> RunAtOlderLearnerAsync(
+        Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
+    {
+        Volatile.Write(ref olderLearnerAt, callers.Clock.GetTimestamp());
+        return store.RunAsync<OperationResult>(operation, kind, summary, context);
     }
 
     private async Task WriteAsync(CutAnswer cut, ViewResult? opened, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
