@@ -10,7 +10,7 @@ internal sealed class CountingPipe(IDuplexPipe transport, Counter received, Coun
 {
     public PipeReader Input { get; } = new Reader(transport.Input, received);
 
-    public PipeWriter Output { get; } = new Writer(transport.Output, sent);
+    public PipeWriter Output { get; } = new Writer(new GrowingWriter(transport.Output), sent);
 
     private sealed class Reader(PipeReader reader, Counter counter) : PipeReader
     {

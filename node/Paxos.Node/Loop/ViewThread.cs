@@ -1,3 +1,4 @@
+using Paxos.Node.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Store.Views;
 
@@ -48,6 +49,6 @@ internal sealed class ViewThread(Inbox inbox, Action<Action> guard)
             }
         }
 
-        inbox.PostFromHost(next.Learner, next.Work.Run());
+        inbox.PostFromHost(next.Learner, next.Work.Run(SliceBuffers.Rent));
     }
 }

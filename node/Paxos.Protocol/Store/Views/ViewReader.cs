@@ -45,7 +45,8 @@ public sealed class ViewReader
     }
 
     /// <summary>The encoded <see cref="SliceResult"/>, or a <see cref="FailedResult"/> if no such slice has been measured.</summary>
-    public ReadOnlyMemory<byte> ReadSlice(int index)
+    /// <param name="allocate">Gives memory of a length, with any content; null for a new array.</param>
+    public ReadOnlyMemory<byte> ReadSlice(int index, Func<int, Memory<byte>>? allocate = null)
     {
         if (sizes.Count < scans.Count || index >= starts.Count)
         {
@@ -54,14 +55,14 @@ public sealed class ViewReader
 
         var (offset, start) = ((long)index * sliceBytes, starts[index]);
         var length = (int)Math.Min(sliceBytes, bounds[^1].End - offset);
-        var encoded = GC.AllocateUninitializedArray<byte>(ViewFields.SliceHeadBytes + length);
-        var writer = new SliceWriter(encoded.AsSpan(ViewFields.SliceHeadBytes), (int)(start.Offset - offset));
+        var encoded = allocate?.Invoke(ViewFields.SliceHeadBytes + length) ?? new byte[ViewFields.SliceHeadBytes + length];
+        var writer = new SliceWriter(encoded.Span[ViewFields.SliceHeadBytes..], (int)(start.Offset - offset));
         for (var scan = start.Scan; writer.Position < length; scan++)
         {
             Write(ref writer, scan, scan == start.Scan ? start.Cursor : bounds[scan].First, Math.Min(length, bounds[scan].End - offset));
         }
 
-        ViewFields.WriteSliceHead(encoded, overhang: writer.Position - length);
+        ViewFields.WriteSliceHead(encoded.Span, overhang: writer.Position - length);
         return encoded;
     }
 

@@ -8,9 +8,9 @@ namespace Paxos.Protocol.Store.Views;
 /// </summary>
 public sealed record ViewWork : Message
 {
-    private readonly Func<ReadOnlyMemory<byte>> run;
+    private readonly Func<Func<int, Memory<byte>>?, ReadOnlyMemory<byte>> run;
 
-    private ViewWork(ViewQuery query, Func<ReadOnlyMemory<byte>> run)
+    private ViewWork(ViewQuery query, Func<Func<int, Memory<byte>>?, ReadOnlyMemory<byte>> run)
     {
         (Query, this.run) = (query, run);
     }
@@ -19,15 +19,17 @@ public sealed record ViewWork : Message
     public ViewQuery Query { get; }
 
     /// <summary>Does the work.</summary>
-    public ViewWorkDone Run() => new(Query, run());
+    /// <param name="allocate">As for <see cref="ViewReader.ReadSlice"/>.</param>
+    public ViewWorkDone Run(Func<int, Memory<byte>>? allocate = null) => new(Query, run(allocate));
 
     internal static ViewWork Measure(ViewQuery query, ViewReader reader, ViewResult head, int steps) =>
-        new(query, () => OperationResultCodec.Encode(head with { Sizes = reader.Measure(steps) }));
+        new(query, _ => OperationResultCodec.Encode(head with { Sizes = reader.Measure(steps) }));
 
-    internal static ViewWork ReadSlice(ViewQuery query, ViewReader reader, int index) => new(query, () => reader.ReadSlice(index));
+    internal static ViewWork ReadSlice(ViewQuery query, ViewReader reader, int index) =>
+        new(query, allocate => reader.ReadSlice(index, allocate));
 
     internal static ViewWork Hash(ViewQuery query, Engine.StoreView view, long revision) =>
-        new(query, () => OperationResultCodec.Encode(view.Hash(revision)));
+        new(query, _ => OperationResultCodec.Encode(view.Hash(revision)));
 }
 
 /// <summary>The outcome of <see cref="ViewWork"/>, from the host to the learner.</summary>

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Grpc.Core;
+using Paxos.Node.Memory;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 
@@ -16,6 +17,7 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
     private readonly Queue<Task<OperationResult>> requested = new();
     private readonly long length = source.Sizes.Sum(size => size.Bytes);
     private ISliceSource source = source;
+    private ReadOnlyMemory<byte> current;
     private ReadOnlyMemory<byte> rest;
     private int overhang;
     private int next;
@@ -26,7 +28,7 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
     public static AnswerFlow Of(LocalView view, CancellationToken cancellationToken) =>
         new(view, new AnswerRoom(), () => Task.FromResult<ISliceSource>(view), cancellationToken);
 
-    /// <summary>The next bytes: at least one, and at most <paramref name="bytesMax"/>.</summary>
+    /// <summary>The next bytes: at least one, and at most <paramref name="bytesMax"/>. They are valid until the next call.</summary>
     /// <exception cref="RpcException">They cannot be read.</exception>
     public async ValueTask<ReadOnlyMemory<byte>> ReadAsync(long bytesMax)
     {
@@ -73,12 +75,14 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
     public void Rewind()
     {
         DropRequested();
-        (rest, next) = (default, 0);
+        ReturnCurrent();
+        next = 0;
     }
 
     public void Dispose()
     {
         DropRequested();
+        ReturnCurrent();
         source.Dispose();
         room.Dispose();
     }
@@ -96,10 +100,11 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
     {
         for (var attempt = 1; rest.IsEmpty; attempt++)
         {
+            ReturnCurrent();
             RequestAhead();
             if (await requested.Dequeue() is SliceResult slice)
             {
-                (rest, overhang) = (slice.Bytes, slice.Overhang);
+                (current, rest, overhang) = (slice.Bytes, slice.Bytes, slice.Overhang);
                 next++;
                 RequestAhead();
                 return;
@@ -123,6 +128,12 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
         {
             requested.Enqueue(source.ReadAsync(next + requested.Count, cancellationToken));
         }
+    }
+
+    private void ReturnCurrent()
+    {
+        SliceBuffers.Return(current);
+        (current, rest) = (default, default);
     }
 
     private void DropRequested()

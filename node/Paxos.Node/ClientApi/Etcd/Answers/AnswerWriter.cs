@@ -1,9 +1,10 @@
-using System.Buffers;
 using System.Buffers.Binary;
+using System.IO.Pipelines;
 using System.Text;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.Connections;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Encoding;
 
@@ -103,6 +104,17 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
         await FlushAsync();
     }
 
+    private static void Copy(ReadOnlySpan<byte> bytes, PipeWriter writer)
+    {
+        while (!bytes.IsEmpty)
+        {
+            var count = Math.Min(bytes.Length, GrowingWriter.LargeBytes);
+            bytes[..count].CopyTo(writer.GetSpan(count));
+            writer.Advance(count);
+            bytes = bytes[count..];
+        }
+    }
+
     private async Task BeginMessageAsync(long length)
     {
         if (length > uint.MaxValue)
@@ -153,7 +165,7 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
             }
 
             var count = Math.Min(bytes.Length, AnswerBudget.SliceBytes);
-            http.Response.BodyWriter.Write(bytes.Span[..count]);
+            Copy(bytes.Span[..count], http.Response.BodyWriter);
             bytes = bytes[count..];
             unflushed += count;
             if (unflushed >= AnswerBudget.SliceBytes / 2)

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.Memory;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -67,7 +68,7 @@ internal sealed class LocalView : ISliceSource
     public IReadOnlyList<ScanSize> Sizes { get; }
 
     public Task<OperationResult> ReadAsync(int index, CancellationToken cancellationToken) =>
-        Task.FromResult(OperationResultCodec.Decode(reader.ReadSlice(index)));
+        Task.FromResult(OperationResultCodec.Decode(reader.ReadSlice(index, SliceBuffers.Rent)));
 
     public void Dispose() => room?.Dispose();
 }

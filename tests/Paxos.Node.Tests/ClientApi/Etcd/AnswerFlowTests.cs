@@ -1,0 +1,49 @@
+using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.Memory;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Tests.ClientApi.Etcd;
+
+public sealed class AnswerFlowTests
+{
+    private const int Slices = 200;
+
+    [Fact]
+    public async Task Buffers_are_used_again_but_never_while_their_bytes_are_read()
+    {
+        using var source = new NumberedSlices();
+        using var flow = new AnswerFlow(source, new AnswerRoom { Ahead = 3 }, () => throw new InvalidOperationException(), default);
+
+        for (var half = 0; half < 2 * Slices; half++)
+        {
+            var piece = await flow.ReadAsync(AnswerBudget.SliceBytes / 2);
+
+            // Another answer, which takes a free buffer and gives it back.
+            var other = SliceBuffers.Rent(AnswerBudget.SliceBytes);
+            other.Span.Fill(0xFF);
+            SliceBuffers.Return(other);
+            Assert.Equal((AnswerBudget.SliceBytes / 2, -1), (piece.Length, piece.Span.IndexOfAnyExcept((byte)(half / 2))));
+        }
+
+        Assert.InRange(source.Buffers.Count, 1, Slices - 1);
+    }
+
+    private sealed class NumberedSlices : ISliceSource
+    {
+        public HashSet<Memory<byte>> Buffers { get; } = [];
+
+        public IReadOnlyList<ScanSize> Sizes { get; } = [new(Slices * AnswerBudget.SliceBytes, false, Slices)];
+
+        public Task<OperationResult> ReadAsync(int index, CancellationToken cancellationToken)
+        {
+            var bytes = SliceBuffers.Rent(AnswerBudget.SliceBytes);
+            bytes.Span.Fill((byte)index);
+            Buffers.Add(bytes);
+            return Task.FromResult<OperationResult>(new SliceResult(bytes, 0));
+        }
+
+        public void Dispose()
+        {
+        }
+    }
+}
