@@ -1,6 +1,7 @@
 using System.Globalization;
 using Paxos.Bench.Growing;
 using Paxos.Bench.Overload;
+using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
 using Paxos.Cli.Bench;
 
@@ -36,6 +37,7 @@ internal sealed record BenchArguments(
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- [PART …]
                PART is requests, growth, failover, acceptors, security, memory or stages; all of them unless one is named.
+               Only when named: paired, the rates of requests in short turns and on new clusters in each round, to judge a change
                Only when named, under memory limits (cgroups): absence, lists, flood; alone they default to --systems etcd,combined
                [--systems etcd,combined,apart,answers]  three etcd members, three nodes with all roles, ten nodes with one, a server
                                                 that only answers (default: these); ratios are to the first. With zookeeper the part
@@ -55,13 +57,16 @@ internal sealed record BenchArguments(
                [--absent-megabytes N]           written in the part absence; three times as much disk is needed (default: 5000)
                [--list-megabytes N]             what one list returns, 500 keys of 2 KiB for each (default: 200)
                [--flood-writers N]              (default: 3000)
-               [--limit-mebibytes N]            of each process in lists and flood (default: 5120 and twice a list)
+               [--limit-mebibytes N]            of each process in lists and flood (default: 7168 and twice a list)
                [--output FOLDER]                for bench.json, bench.svg and growth.svg (default: artifacts/bench)
         """;
 
+    /// <summary>The parts that run only when they are named.</summary>
+    public static IReadOnlyList<string> OnlyByName { get; } = ["paired", .. OverloadParts.Names];
+
     /// <summary>The parts.</summary>
     public static IReadOnlyList<string> All { get; } =
-        ["requests", "growth", "failover", "acceptors", "security", "memory", "stages", .. OverloadParts.Names];
+        ["requests", "growth", "failover", "acceptors", "security", "memory", "stages", .. OnlyByName];
 
     /// <summary>The systems.</summary>
     public static IReadOnlyList<string> AllSystems { get; } =
@@ -81,6 +86,9 @@ internal sealed record BenchArguments(
 
     /// <summary>The sizes of the parts under memory limits.</summary>
     public OverloadOptions Overload { get; private init; } = new();
+
+    /// <summary>Each workload with each number of workers.</summary>
+    public IReadOnlyList<Run> Runs => [.. Workloads.SelectMany(workload => Workers.Select(workers => new Run(workload, workers)))];
 
     /// <summary>Reads the command line.</summary>
     /// <exception cref="FormatException">It is wrong.</exception>
@@ -125,7 +133,7 @@ internal sealed record BenchArguments(
             read = read with { Systems = ["etcd", "combined"] };
         }
 
-        return read with { Parts = [.. parts.Count == 0 ? All.Except(OverloadParts.Names) : All.Where(parts.Contains)] };
+        return read with { Parts = [.. parts.Count == 0 ? All.Except(OnlyByName) : All.Where(parts.Contains)] };
     }
 
     private static OverloadOptions WithSize(OverloadOptions sizes, string word, string value) => word switch

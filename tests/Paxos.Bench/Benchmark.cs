@@ -28,7 +28,7 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
     {
         // The other parts must work on a machine without etcd.
         var runsEtcd = arguments.Systems.Contains("etcd")
-            && arguments.Parts.Any(part => part is "requests" or "failover" or "memory" || OverloadParts.Names.Contains(part));
+            && arguments.Parts.Any(part => part is "requests" or "failover" or "memory" || BenchArguments.OnlyByName.Contains(part));
         var etcd = runsEtcd ? $"{await EtcdCluster.ReadVersionAsync(arguments.Etcd)}; " : "";
         var zooKeeper = arguments.Systems.Contains(ZooKeeperCluster.SystemName) ? $"{ZooKeeperCluster.Version} with its C client; " : "";
         results.Versions = $"{etcd}{zooKeeper}client of requests and memory: {client.Name}";
@@ -68,7 +68,13 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
         switch (part)
         {
             case "requests":
-                await MeasureRequestsAsync();
+                var requests = new Requests(arguments, client, arguments.Seconds ?? SecondsOfRequests, progress);
+                await SystemStart.WithAllAsync(
+                    results.Systems, arguments, async systems => results.Requests = await requests.MeasureAsync(systems));
+                break;
+            case "paired":
+                results.Paired = await new Paired(arguments, progress)
+                    .MeasureAsync([.. results.Systems.Except([ZooKeeperCluster.SystemName])]);
                 break;
             case "growth":
                 var curves = Curve.All.Where(curve => arguments.Curves.Contains(curve.Name))
@@ -103,28 +109,6 @@ internal sealed class Benchmark(BenchArguments arguments, TextWriter progress)
                 await overload.MeasureAsync(part, results.Systems.Except([AnswerOnly.SystemName, ZooKeeperCluster.SystemName]));
                 results.Overload = overload.Results;
                 break;
-        }
-    }
-
-    private async Task MeasureRequestsAsync()
-    {
-        var systems = new List<ISystem>();
-        try
-        {
-            foreach (var name in results.Systems)
-            {
-                systems.Add(await SystemStart.RunAsync(name, arguments.Other, arguments.Etcd));
-            }
-
-            results.Requests = await new Requests(arguments, client, arguments.Seconds ?? SecondsOfRequests, progress)
-                .MeasureAsync(systems);
-        }
-        finally
-        {
-            foreach (var system in systems)
-            {
-                await system.DisposeAsync();
-            }
         }
     }
 

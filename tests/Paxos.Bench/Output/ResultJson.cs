@@ -26,6 +26,7 @@ internal static class ResultJson
                 ["allocatedKiB"] = double.IsNaN(sample.AllocatedKibibytes) ? null : Math.Round(sample.AllocatedKibibytes, 1),
                 ["failed"] = sample.Failed,
             })))]),
+        ["paired"] = JsonSerializer.SerializeToNode(results.Paired, JsonSerializerOptions.Web),
         ["growth"] = JsonSerializer.SerializeToNode(results.Growth, JsonSerializerOptions.Web),
         ["failoverSeconds"] = new JsonObject(results.Failovers.Select(system => KeyValuePair.Create(
             system.Key, (JsonNode?)new JsonArray([.. system.Value.Select(wait => (JsonNode)Math.Round(wait.TotalSeconds, 3))])))),

@@ -25,6 +25,11 @@ internal static class ResultTable
             }
         }
 
+        if (results.Paired.Count > 0)
+        {
+            Write(output, results.Paired);
+        }
+
         foreach (var curve in Curve.All.Where(curve => results.Growth.Any(point => point.Curve == curve.Name)))
         {
             Write(output, curve, results.Growth);
@@ -60,6 +65,19 @@ internal static class ResultTable
         if (results.Overload is { } overload)
         {
             OverloadTables.Write(output, overload);
+        }
+    }
+
+    private static void Write(TextWriter output, IReadOnlyList<PairedResult> results)
+    {
+        string[] systems = [.. results.Select(result => result.System).Distinct()];
+        Row(output, [$"a second (ratio to {systems[0]} ± standard error)", .. systems]);
+        Row(output, Enumerable.Repeat("---", 1 + systems.Length));
+        foreach (var run in results.GroupBy(result => result.Run))
+        {
+            Row(output, [run.Key, .. run.Select(result => Text($"{result.PerSecond.Average():#,0}")
+                + (result.System == systems[0] ? "" : Text($" ({result.Ratios.Average():0.000} ± {result.Error:0.000})"))
+                + (result.Failed > 0 ? Text($", {result.Failed} failed") : ""))]);
         }
     }
 

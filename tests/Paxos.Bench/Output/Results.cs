@@ -18,6 +18,9 @@ internal sealed record Results(string Machine, IReadOnlyList<string> Systems)
     public IReadOnlyDictionary<Run, IReadOnlyDictionary<string, IReadOnlyList<Sample>>> Requests { get; set; } =
         new Dictionary<Run, IReadOnlyDictionary<string, IReadOnlyList<Sample>>>();
 
+    /// <summary>The rates in short turns, by run and then by system.</summary>
+    public IReadOnlyList<PairedResult> Paired { get; set; } = [];
+
     /// <summary>The curves, step by step.</summary>
     public IReadOnlyList<Point> Growth { get; set; } = [];
 

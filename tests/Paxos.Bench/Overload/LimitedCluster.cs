@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
 using Paxos.Cli.CommandLine;
 using Paxos.Etcd.Tests.Servers;
@@ -14,6 +15,8 @@ internal sealed class LimitedCluster : IAsyncDisposable
 
     private readonly List<MemoryCgroup> limits = [];
     private IMemberSystem? system;
+
+    public string Name => system!.Name;
 
     public IReadOnlyList<IMember> Members => system!.Members;
 
@@ -65,6 +68,19 @@ internal sealed class LimitedCluster : IAsyncDisposable
 
     /// <summary>Starts all members that have ended, so that the next measurement has a whole cluster if it can.</summary>
     public Task ReviveAsync() => Task.WhenAll(Members.Where(member => member.ProcessId is null).Select(StartAsync));
+
+    /// <summary>Waits until all processes together take less than a fifth of a core for a second, but not for ever.</summary>
+    public async Task UntilIdleAsync()
+    {
+        var (clock, second) = (Stopwatch.StartNew(), TimeSpan.FromSeconds(1));
+        TimeSpan before;
+        do
+        {
+            before = Sampling.ProcessorTimeOf(system!);
+            await Task.Delay(second);
+        }
+        while (Sampling.ProcessorTimeOf(system!) - before > second / 5 && clock.Elapsed < ReadyTimeout);
+    }
 
     public async ValueTask DisposeAsync()
     {

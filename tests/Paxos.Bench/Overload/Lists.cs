@@ -24,31 +24,60 @@ internal sealed class Lists(OverloadOptions options, int rounds, int seconds, Te
 
     private readonly long keys = (long)options.ListMegabytes * ListedKeys.PerMegabyte;
 
-    public async Task<ListResults> MeasureAsync(LimitedCluster cluster)
+    public async Task<IReadOnlyList<ListResults>> MeasureAsync(IReadOnlyList<LimitedCluster> clusters)
     {
-        var (address, results) = (cluster.Endpoints[0].Uri, new ListResults([], []));
-        using var connection = new Connection(address);
-        await progress.WriteLineAsync($"{keys} keys are written");
-        await new Writers([connection]) { Repeats = true }
-            .RunAsync(Load.Writers, number => number < keys ? ListedKeys.PutOf(number) : null);
-        using var polite = await PoliteCaller.StartAsync(address);
-
-        // A process keeps memory that it has once taken, so the form that takes most comes last.
-        foreach (var form in new[] { ListForm.SmallPages, ListForm.Streamed, ListForm.Whole })
+        var results = new List<ListResults>();
+        foreach (var cluster in clusters)
         {
-            await progress.WriteLineAsync($"{Callers} callers list {form.Name}");
-            results.Crowds[form.Name] = await MeasureCrowdAsync(cluster, polite, form);
-            await cluster.ReviveAsync();
+            results.Add(new(await MeasureCrowdsAsync(cluster), []));
         }
 
         foreach (var form in new[] { ListForm.Whole, ListForm.Streamed, ListForm.LargePages, ListForm.SmallPages })
         {
             await progress.WriteLineAsync($"one caller lists {form.Name}");
-            results.Times[form.Name] = await MeasureOneAsync(address, form);
-            await cluster.ReviveAsync();
+            var times = clusters.Select(_ => new List<ListTime>()).ToArray();
+
+            // In turns, so that a machine that becomes slower does so for all.
+            for (var round = 0; round < rounds; round++)
+            {
+                foreach (var (cluster, own) in clusters.Zip(times).Where(pair => pair.Second.TrueForAll(time => time.Failure is null)))
+                {
+                    own.Add(await MeasureOneAsync(cluster.Endpoints[0].Uri, form));
+                    await cluster.ReviveAsync();
+                }
+            }
+
+            foreach (var (result, own) in results.Zip(times))
+            {
+                result.Times[form.Name] = own[^1].Failure is null ? own.OrderBy(time => time.Seconds).ElementAt(rounds / 2) : own[^1];
+            }
         }
 
         return results;
+    }
+
+    private async Task<Dictionary<string, CrowdResult>> MeasureCrowdsAsync(LimitedCluster cluster)
+    {
+        var (address, crowds) = (cluster.Endpoints[0].Uri, new Dictionary<string, CrowdResult>());
+        using var connection = new Connection(address);
+        await progress.WriteLineAsync($"{cluster.Name}: {keys} keys are written");
+        await new Writers([connection]) { Repeats = true }
+            .RunAsync(Load.Writers, number => number < keys ? ListedKeys.PutOf(number) : null);
+
+        // A member that still catches up would gain the keys that it lacks.
+        await cluster.UntilIdleAsync();
+        using var polite = await PoliteCaller.StartAsync(address);
+
+        // A process keeps memory that it has once taken, so the form that takes most comes last.
+        foreach (var form in new[] { ListForm.SmallPages, ListForm.Streamed, ListForm.Whole })
+        {
+            await progress.WriteLineAsync($"{cluster.Name}: {Callers} callers list {form.Name}");
+            crowds[form.Name] = await MeasureCrowdAsync(cluster, polite, form);
+            await cluster.ReviveAsync();
+        }
+
+        await cluster.UntilIdleAsync();
+        return crowds;
     }
 
     private async Task<CrowdResult> MeasureCrowdAsync(LimitedCluster cluster, PoliteCaller polite, ListForm form)
@@ -80,18 +109,14 @@ internal sealed class Lists(OverloadOptions options, int rounds, int seconds, Te
     {
         using var connection = new Connection(address);
         using var lister = new Lister(address, keys);
-        var (times, failure, isOver) = (new List<double>(), default(string), false);
+        var isOver = false;
         var writing = new Writers([connection]) { Pause = TimeSpan.FromMilliseconds(10) }
             .RunAsync(SteadyWriters, _ => Volatile.Read(ref isOver) ? null : ListedKeys.PutOf(Random.Shared.NextInt64(keys)));
-        while (times.Count < rounds && failure is null)
-        {
-            var clock = Stopwatch.StartNew();
-            failure = await lister.ListAsync(form);
-            times.Add(clock.Elapsed.TotalSeconds);
-        }
-
+        var clock = Stopwatch.StartNew();
+        var failure = await lister.ListAsync(form);
+        clock.Stop();
         Volatile.Write(ref isOver, true);
         await writing;
-        return new(failure is null ? times.Order().ElementAt(rounds / 2) : null, failure);
+        return new(failure is null ? clock.Elapsed.TotalSeconds : null, failure);
     }
 }

@@ -20,7 +20,7 @@ internal sealed record OverloadOptions
     public int? GivenLimitMebibytes { get; init; }
 
     /// <summary>By default etcd survives eight lists of 200 MB, so that there is a latency to compare with.</summary>
-    public int LimitMebibytes => GivenLimitMebibytes ?? 5_120 + (2 * ListMegabytes);
+    public int LimitMebibytes => GivenLimitMebibytes ?? 7_168 + (2 * ListMegabytes);
 
     public int QuotaMebibytes => Math.Max(2_048, 2 * ListMegabytes);
 }

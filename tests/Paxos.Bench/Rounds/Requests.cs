@@ -16,7 +16,7 @@ internal sealed class Requests(BenchArguments arguments, ILoadClient client, int
     public async Task<IReadOnlyDictionary<Run, IReadOnlyDictionary<string, IReadOnlyList<Sample>>>> MeasureAsync(
         IReadOnlyList<ISystem> systems)
     {
-        var runs = arguments.Workloads.SelectMany(workload => arguments.Workers.Select(workers => new Run(workload, workers))).ToArray();
+        var runs = arguments.Runs;
         var samples = runs.ToDictionary(run => run, _ => systems.ToDictionary(system => system.Name, _ => new List<Sample>()));
         foreach (var system in systems)
         {

@@ -38,7 +38,7 @@ internal static class Sampling
     public static async Task<(TimeSpan Processor, double AllocatedBytes)> SpentAsync(ISystem system) =>
         (ProcessorTimeOf(system), await system.AllocatedBytesAsync());
 
-    private static TimeSpan ProcessorTimeOf(ISystem system)
+    public static TimeSpan ProcessorTimeOf(ISystem system)
     {
         var sum = TimeSpan.Zero;
         foreach (var id in system.ProcessIds)

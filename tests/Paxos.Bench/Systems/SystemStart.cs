@@ -23,6 +23,28 @@ internal static class SystemStart
         _ => throw new System.Diagnostics.UnreachableException($"A system named {name}."),
     };
 
+    /// <summary>Starts several, and ends them when <paramref name="measure"/> is done.</summary>
+    public static async Task WithAllAsync(IEnumerable<string> names, BenchArguments arguments, Func<IReadOnlyList<ISystem>, Task> measure)
+    {
+        var systems = new List<ISystem>();
+        try
+        {
+            foreach (var name in names)
+            {
+                systems.Add(await RunAsync(name, arguments.Other, arguments.Etcd));
+            }
+
+            await measure(systems);
+        }
+        finally
+        {
+            foreach (var system in systems)
+            {
+                await system.DisposeAsync();
+            }
+        }
+    }
+
     /// <summary>A folder on a disk: what memory holds would make every fsync free.</summary>
     public static string NewFolder() => Directory.CreateTempSubdirectory("paxos-bench-").FullName;
 }

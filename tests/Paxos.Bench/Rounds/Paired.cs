@@ -1,0 +1,79 @@
+using Paxos.Bench.Systems;
+using Paxos.Cli.Bench;
+
+namespace Paxos.Bench.Rounds;
+
+/// <summary>What one system did in one run, on each of its clusters.</summary>
+/// <param name="Ratios">To the first system in the same turns.</param>
+internal sealed record PairedResult(string Run, string System, List<double> PerSecond, List<double> Ratios)
+{
+    public long Failed { get; set; }
+
+    /// <summary>The standard error of the mean ratio; 0 for a single cluster.</summary>
+    public double Error =>
+        Ratios.Count < 2 ? 0 : Math.Sqrt(Ratios.Average(ratio => Math.Pow(ratio - Ratios.Average(), 2)) / (Ratios.Count - 1));
+}
+
+/// <summary>
+/// Tells rates apart that differ by a few percent. A shared machine changes its speed by more than that from second to second, so the
+/// systems take short turns. Two clusters of one build differ by more too, by where their leader is and how many threads they have started.
+/// So a lone worker calls each node in turn, and every round has new clusters.
+/// </summary>
+internal sealed class Paired(BenchArguments arguments, TextWriter progress)
+{
+    // Each of three nodes is called as often before the other system as after it.
+    private const int Turns = 12;
+
+    private static readonly TimeSpan Warmup = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(300);
+
+    // For the just-in-time compiler of this program, and the first collections of the nodes.
+    private static readonly TimeSpan FirstLoad = TimeSpan.FromSeconds(1.5);
+
+    public async Task<IReadOnlyList<PairedResult>> MeasureAsync(IReadOnlyList<string> names)
+    {
+        var runs = arguments.Runs.ToDictionary(run => run, run => names.Select(name => new PairedResult($"{run}", name, [], [])).ToArray());
+        for (var round = 1; round <= arguments.Rounds; round++)
+        {
+            await SystemStart.WithAllAsync(names, arguments, async systems =>
+            {
+                foreach (var system in systems)
+                {
+                    await Load.On(system).FillAsync(CancellationToken.None);
+                    await Load.On(system).RunAsync(EtcdWorkload.Put, Load.Writers, TimeSpan.Zero, FirstLoad, CancellationToken.None);
+                }
+
+                foreach (var (run, results) in runs)
+                {
+                    await MeasureAsync(run, systems, results);
+                    var rates = string.Join(", ", results.Select(result => $"{result.System} {result.PerSecond[^1]:0}/s"));
+                    await progress.WriteLineAsync($"Round {round} of {arguments.Rounds}, {run}: {rates}");
+                }
+            });
+        }
+
+        return [.. runs.Values.SelectMany(results => results)];
+    }
+
+    private static async Task MeasureAsync(Run run, IReadOnlyList<ISystem> systems, PairedResult[] results)
+    {
+        var rates = new double[systems.Count];
+        for (var turn = 0; turn < Turns; turn++)
+        {
+            foreach (var (index, system) in turn % 2 == 0 ? systems.Index() : systems.Index().Reverse())
+            {
+                var (all, first) = (system.Endpoints, turn % system.Endpoints.Count);
+                var load = new EtcdMeasurement([.. all.Skip(first), .. all.Take(first)], Load.Keys, Load.ValueBytes, Load.Timeout);
+                var (counters, elapsed) = await load.RunAsync(run.Workload, run.Workers, Warmup, Turn, CancellationToken.None);
+                rates[index] += counters.Latencies.Count / elapsed.TotalSeconds / Turns;
+                results[index].Failed += counters.Failed;
+            }
+        }
+
+        foreach (var (result, rate) in results.Zip(rates))
+        {
+            result.PerSecond.Add(rate);
+            result.Ratios.Add(rate / rates[0]);
+        }
+    }
+}
