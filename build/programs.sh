@@ -67,11 +67,8 @@ program_sources() {
   for program in "$@"; do
     case $program in
       paxos-node) echo node ;;
-      paxosctl)
-        printf '%s\n' cli swarm/Paxos.Swarm node/Paxos.Node/{Protos,Settings,ClientApi/Etcd/Backups} \
-          operator/Paxos.{Operator.Api,Operator.Planning,Operator/Access,Kubernetes}
-        ;;
-      paxos-operator) printf '%s\n' operator node/Paxos.Node/{Protos,Settings} ;;
+      paxosctl) printf '%s\n' cli swarm/Paxos.Swarm node/Paxos.Api operator/Paxos.{Operator.Api,Operator.Planning,Kubernetes} ;;
+      paxos-operator) printf '%s\n' operator node/Paxos.Api ;;
     esac
   done
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using Paxos.Api.Text;
 using Paxos.Cli.Bench;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Etcdctl;
@@ -20,7 +21,6 @@ using Paxos.Cli.Streams;
 using Paxos.Cli.Swarm;
 using Paxos.Cli.Tls;
 using Paxos.Cli.Verbs;
-using Paxos.Node.Settings;
 
 namespace Paxos.Cli;
 

@@ -1,3 +1,4 @@
+using Paxos.Api;
 using Paxos.Node.Discovery;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Settings;
@@ -42,7 +43,7 @@ internal static class EtcdCommand
         var options = EtcdOptionsReader.Read(flags, environment);
 
         // Without OpenSSL the start below says what is missing.
-        if (options is not null && discovery is not null && MembersFile.Read(options.Data!, []).Count == 0 && OpenSsl.IsInstalled)
+        if (options is not null && discovery is not null && MembersFile.Read(options.Data!, []).Count == 0 && OpenSsl.IsAvailable)
         {
             flags = new GivenFlags(arguments, environment);
             await DiscoverAsync(flags, discovery, options);

@@ -4,6 +4,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Text;
+using Paxos.Api;
 using Paxos.Node.Settings;
 using Paxos.Node.Tls;
 
@@ -75,7 +76,7 @@ internal static class HealthCheck
             var response = await SendAsync(endpoint, request, isTls, limit.Token);
 
             // An image's check lacks the node's command line, which may be what names the certificate.
-            var triesTls = response.Length == 0 && !isTls && OpenSsl.IsInstalled;
+            var triesTls = response.Length == 0 && !isTls && OpenSsl.IsAvailable;
             var (status, body) = Parse(triesTls ? await SendAsync(endpoint, request, isTls: true, limit.Token) : response);
             if (status == HttpStatusCode.OK)
             {
@@ -118,8 +119,8 @@ internal static class HealthCheck
         using var socket = new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(endpoint, cancellationToken);
         await using Stream stream = !isTls ? new NetworkStream(socket)
-            : OpenSsl.IsInstalled ? new SslStream(new NetworkStream(socket))
-            : throw new IOException(OpenSsl.Missing);
+            : OpenSsl.IsAvailable ? new SslStream(new NetworkStream(socket))
+            : throw new IOException(OpenSsl.Missing("The node"));
         if (stream is SslStream tls)
         {
             // Any certificate will do: the address is this machine's, and an expired one is no reason to kill a node.

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Options;
+using Paxos.Api;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Http;
@@ -33,9 +34,9 @@ internal static partial class NodeApplication
     public static async Task<int> RunAsync(NodeOptions options)
     {
         // Also without TLS: hashes and random numbers come from it.
-        if (!OpenSsl.IsInstalled)
+        if (!OpenSsl.IsAvailable)
         {
-            return Refuse([OpenSsl.Missing]);
+            return Refuse([OpenSsl.Missing("The node")]);
         }
 
         if (LogOutputWriter.Redirect(options.LogOutputs) is [_, ..] mistakes)

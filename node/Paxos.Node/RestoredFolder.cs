@@ -1,6 +1,7 @@
 using System.Text;
 using Google.Protobuf;
 using Microsoft.Win32.SafeHandles;
+using Paxos.Api.Backups;
 using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Disk;
 using Paxos.Node.Settings;
@@ -20,14 +21,14 @@ internal sealed class RestoredFolder : IDisposable
 
     private readonly string data;
     private readonly SafeFileHandle file;
-    private readonly SnapshotIndex index;
+    private readonly BackupIndex index;
     private BackupAccess? access;
 
     private RestoredFolder(string data, SafeFileHandle file)
     {
         (this.data, this.file) = (data, file);
         var database = BoltReader.Open(new FileRegion(file, 0, RandomAccess.GetLength(file)));
-        index = EtcdSnapshotReader.Read(database ?? throw new InvalidDataException("it is no bbolt file"), _ => { });
+        index = BackupReader.Read(database ?? throw new InvalidDataException("it is no bbolt file"), _ => { });
         access = index.HasUsers ? AuthBuckets.Decode(index) : null;
         KeyCount = index.Keys.Values.Count(key => !index.IsExpired(key));
     }

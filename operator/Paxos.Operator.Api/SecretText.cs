@@ -1,4 +1,4 @@
-using Paxos.Node.Settings;
+using Paxos.Api.Text;
 
 namespace Paxos.Operator.Api;
 

@@ -1,8 +1,6 @@
-extern alias node;
-
 using System.Text.Json.Nodes;
-using node::Paxos.Node;
-using node::Paxos.Node.Settings;
+using Paxos.Node;
+using Paxos.Node.Settings;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;

@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Paxos.Api.Text;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Node.Settings;
 
 namespace Paxos.Cli.CommandLine;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
+using Paxos.Api.Text;
 using Paxos.Cli.Failures;
-using Paxos.Node.Settings;
 
 namespace Paxos.Cli.CommandLine;
 

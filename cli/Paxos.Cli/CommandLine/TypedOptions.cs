@@ -1,13 +1,15 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
-using Paxos.Node.Settings;
+using Paxos.Api.Text;
 
 namespace Paxos.Cli.CommandLine;
 
 /// <summary>Options whose error messages have the option, the rule and the value.</summary>
 internal static class TypedOptions
 {
+    private static readonly TimeSpan DurationMax = TimeSpan.FromHours(24);
+
     public static Option<long> Number(string name, string description, long low, long high, long fallback)
     {
         return new Option<long>(name)
@@ -38,7 +40,7 @@ internal static class TypedOptions
         CustomParser = result =>
         {
             var text = result.Tokens[0].Value;
-            if (DurationText.TryParse(text, out var duration) && duration >= least)
+            if (DurationText.TryParse(text, out var duration) && duration >= least && duration <= DurationMax)
             {
                 return duration;
             }

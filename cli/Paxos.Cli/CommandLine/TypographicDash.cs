@@ -1,6 +1,6 @@
 using System.Globalization;
+using Paxos.Api.Text;
 using Paxos.Cli.Failures;
-using Paxos.Node.Settings;
 
 namespace Paxos.Cli.CommandLine;
 

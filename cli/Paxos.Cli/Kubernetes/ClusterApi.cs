@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using Paxos.Api.Text;
 using Paxos.Cli.Failures;
 using Paxos.Kubernetes;
-using Paxos.Node.Settings;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Cli.Kubernetes;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
+using Paxos.Api.Text;
 using Paxos.Cli.Failures;
 using Paxos.Kubernetes;
-using Paxos.Node.Settings;
 
 namespace Paxos.Cli.Kubernetes;
 

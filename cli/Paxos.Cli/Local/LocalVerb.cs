@@ -133,7 +133,7 @@ internal static class LocalVerb
         var wanted = request.UsesTls ?? (before && !request.IsFresh);
         if (wanted)
         {
-            OpenSsl.Require();
+            TlsMaterial.RequireOpenSsl();
         }
 
         return wanted == before || request.IsFresh || cluster.Running == 0 ? wanted : throw CommandFailure.Rejected(

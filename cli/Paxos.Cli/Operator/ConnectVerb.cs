@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Paxos.Api.Text;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Kubernetes;
@@ -9,7 +10,6 @@ using Paxos.Cli.Security;
 using Paxos.Cli.Tls;
 using Paxos.Cli.Verbs;
 using Paxos.Kubernetes;
-using Paxos.Node.Settings;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Paxos.Cli.CommandLine;
+using Paxos.Api.Text;
 using Paxos.Cli.Kubernetes;
 using Paxos.Cli.Output;
 using Paxos.Operator.Api.Nodes;

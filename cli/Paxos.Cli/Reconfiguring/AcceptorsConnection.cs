@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Grpc.Core;
-using Paxos.Cli.CommandLine;
+using Paxos.Api.Text;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;

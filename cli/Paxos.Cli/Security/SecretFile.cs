@@ -1,6 +1,6 @@
 using System.Text;
+using Paxos.Api.Text;
 using Paxos.Cli.Failures;
-using Paxos.Node.Settings;
 
 namespace Paxos.Cli.Security;
 

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Paxos.Api;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Certificates;
 
@@ -14,7 +15,7 @@ internal sealed class TlsMaterial
     /// <exception cref="CommandFailure">Usage: a file does not hold what it should.</exception>
     public TlsMaterial(SecretFile? authorities, SecretFile? certificate, SecretFile? key)
     {
-        OpenSsl.Require();
+        RequireOpenSsl();
         (AuthoritiesFile, CertificateFile, this.key) = (authorities, certificate, key);
         Authorities = authorities is null ? null : Load(authorities);
         if (certificate is not null && key is not null)
@@ -34,6 +35,15 @@ internal sealed class TlsMaterial
     public CertificateFacts? Certificate { get; }
 
     public SslStreamCertificateContext? Context { get; }
+
+    /// <exception cref="CommandFailure">Rejected: the library is missing, so that any cryptography would abort the process.</exception>
+    public static void RequireOpenSsl()
+    {
+        if (!OpenSsl.IsAvailable)
+        {
+            throw CommandFailure.Rejected(OpenSsl.Missing("TLS"));
+        }
+    }
 
     /// <exception cref="CommandFailure">Usage: the file has no certificate, or a damaged one.</exception>
     public static IReadOnlyList<CertificateFacts> ReadCertificates(SecretFile file)

@@ -1,5 +1,5 @@
+using Paxos.Api.Text;
 using Paxos.Cli.Failures;
-using Paxos.Node.Settings;
 
 namespace Paxos.Cli.Streams;
 

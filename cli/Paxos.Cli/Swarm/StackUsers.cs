@@ -7,7 +7,6 @@ using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
-using Paxos.Operator.Access;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Resource;
 

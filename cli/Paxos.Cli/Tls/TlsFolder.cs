@@ -31,7 +31,7 @@ internal sealed class TlsFolder
 
     public TlsFolder(string root, TimeProvider time)
     {
-        OpenSsl.Require();
+        TlsMaterial.RequireOpenSsl();
         (Root, this.time) = (root, time);
         (NodesAuthority, ClientsAuthority) = (new(root, "nodes"), new(root, "clients"));
     }

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
+using Paxos.Api.Text;
 using Paxos.Cli.Failures;
-using Paxos.Node.Settings;
 using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Cli.Tls;

@@ -43,7 +43,7 @@ internal sealed class TlsVerb(IReadOnlyList<string> defaultNodes)
     private static Command Bind(VerbBinder binder, Command verb, Action<ParseResult, CommandContext> action) =>
         binder.Bind(verb, (parsed, context, _) =>
         {
-            OpenSsl.Require();
+            TlsMaterial.RequireOpenSsl();
             action(parsed, context);
             return Task.CompletedTask;
         });

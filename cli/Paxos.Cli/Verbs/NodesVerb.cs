@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Paxos.Cli.CommandLine;
+using Paxos.Api.Text;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;

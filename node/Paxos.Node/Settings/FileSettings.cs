@@ -1,3 +1,4 @@
+using Paxos.Api.Text;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 

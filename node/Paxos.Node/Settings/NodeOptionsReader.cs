@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Paxos.Api.Text;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 

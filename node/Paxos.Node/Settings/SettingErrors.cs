@@ -1,3 +1,5 @@
+using Paxos.Api.Text;
+
 namespace Paxos.Node.Settings;
 
 /// <summary>Everything that is wrong with the settings, so that one start reports every mistake.</summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Paxos.Api.Text;
 
 namespace Paxos.Node.Settings;
 

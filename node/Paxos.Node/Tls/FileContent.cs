@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Text;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.Tls;

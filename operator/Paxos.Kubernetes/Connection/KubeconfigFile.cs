@@ -1,8 +1,8 @@
-using Paxos.Node.Settings;
-using YamlDotNet.Core;
-using YamlDotNet.RepresentationModel;
 using k8s.Exceptions;
 using k8s.KubeConfigModels;
+using Paxos.Api.Text;
+using YamlDotNet.Core;
+using YamlDotNet.RepresentationModel;
 
 namespace Paxos.Kubernetes.Connection;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Paxos.Node.Settings;
+using Paxos.Api.Text;
 using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Api.Yaml;

@@ -1,4 +1,4 @@
-using Paxos.Node.Settings;
+using Paxos.Api.Text;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Api.Yaml;

@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Paxos.Operator.Access;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;

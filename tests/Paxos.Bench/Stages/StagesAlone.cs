@@ -1,11 +1,11 @@
 extern alias node;
 using System.Diagnostics;
 using System.Globalization;
-using node::Paxos.Node.Disk.Journals;
-using node::Paxos.Node.Disk.Linux;
-using node::Paxos.Node.Disk.Segments;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
+using Paxos.Node.Disk.Journals;
+using Paxos.Node.Disk.Linux;
+using Paxos.Node.Disk.Segments;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using node::Paxos.Node.Protos.Etcd;
+using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Systems;
 

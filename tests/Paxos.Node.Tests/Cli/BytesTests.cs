@@ -1,8 +1,6 @@
-extern alias cli;
-
-using cli::Paxos.Cli.CommandLine;
-using cli::Paxos.Cli.Etcdctl;
-using cli::Paxos.Cli.Streams;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Etcdctl;
+using Paxos.Cli.Streams;
 
 namespace Paxos.Node.Tests.Cli;
 

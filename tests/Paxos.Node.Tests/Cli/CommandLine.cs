@@ -1,7 +1,5 @@
-extern alias cli;
-
-using cli::Paxos.Cli;
-using cli::Paxos.Cli.Streams;
+using Paxos.Cli;
+using Paxos.Cli.Streams;
 
 namespace Paxos.Node.Tests.Cli;
 

@@ -1,6 +1,6 @@
-extern alias cli;
-
-using cli::Paxos.Cli.CommandLine;
+using System.CommandLine;
+using Paxos.Api.Text;
+using Paxos.Cli.CommandLine;
 
 namespace Paxos.Node.Tests.Cli;
 
@@ -17,7 +17,10 @@ public sealed class DurationTextTests
     [InlineData("1m30s", 90_000)]
     [InlineData("1h0m0.5s", 3_600_500)]
     [InlineData("100us", 0.1)]
-    [InlineData("100µs", 0.1)]
+    [InlineData("100\u00B5s", 0.1)]
+    [InlineData("100\u03BCs", 0.1)]
+    [InlineData("25h", 90_000_000)]
+    [InlineData("1ns", 0.0001)]
     public void Numbers_with_units_are_durations(string text, double milliseconds)
     {
         Assert.True(DurationText.TryParse(text, out var duration));
@@ -31,14 +34,23 @@ public sealed class DurationTextTests
     [InlineData("-1s")]
     [InlineData("1 s")]
     [InlineData("1d")]
-    [InlineData("25h")]
-    [InlineData("23h61m")]
     [InlineData("1m30")]
     [InlineData("1.2.3s")]
     [InlineData("m1s")]
     [InlineData("1e9s")]
     [InlineData("99999999999999999999999h")]
     public void Anything_else_is_no_duration(string text) => Assert.False(DurationText.TryParse(text, out _));
+
+    [Theory]
+    [InlineData("24h", true)]
+    [InlineData("25h", false)]
+    [InlineData("23h61m", false)]
+    public void An_option_takes_at_most_a_day(string text, bool isTaken)
+    {
+        var command = new Command("wait") { TypedOptions.Duration("--for", "How long.") };
+
+        Assert.Equal(isTaken, command.Parse(["--for", text]).Errors.Count == 0);
+    }
 
     [Theory]
     [InlineData(-5, "0s")]

@@ -1,6 +1,4 @@
-extern alias cli;
-
-using cli::Paxos.Cli.Bench;
+using Paxos.Cli.Bench;
 
 namespace Paxos.Node.Tests.Cli;
 

@@ -1,7 +1,5 @@
-extern alias cli;
-
-using cli::Paxos.Cli.Local;
-using cli::Paxos.Cli.Streams;
+using Paxos.Cli.Local;
+using Paxos.Cli.Streams;
 using Paxos.Node.Tests.Processes;
 using Paxos.Processes;
 

@@ -1,13 +1,11 @@
-extern alias cli;
-
 using System.Diagnostics;
 using System.Globalization;
 using System.IO.Pipes;
 using System.Runtime.Versioning;
 using System.Text;
-using cli::Paxos.Cli.Failures;
-using cli::Paxos.Cli.Local;
-using cli::Paxos.Cli.Streams;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Local;
+using Paxos.Cli.Streams;
 
 namespace Paxos.Node.Tests.Cli;
 

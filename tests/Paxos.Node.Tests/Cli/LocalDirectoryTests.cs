@@ -1,7 +1,5 @@
-extern alias cli;
-
-using cli::Paxos.Cli.Failures;
-using cli::Paxos.Cli.Local;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Local;
 
 namespace Paxos.Node.Tests.Cli;
 

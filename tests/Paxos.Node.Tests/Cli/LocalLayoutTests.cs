@@ -1,6 +1,4 @@
-extern alias cli;
-
-using cli::Paxos.Cli.Local;
+using Paxos.Cli.Local;
 
 namespace Paxos.Node.Tests.Cli;
 

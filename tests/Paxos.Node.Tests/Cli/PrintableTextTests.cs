@@ -1,7 +1,5 @@
-extern alias cli;
-
 using System.Text;
-using cli::Paxos.Cli.Output;
+using Paxos.Cli.Output;
 
 namespace Paxos.Node.Tests.Cli;
 

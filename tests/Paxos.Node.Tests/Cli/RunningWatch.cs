@@ -1,8 +1,6 @@
-extern alias cli;
-
 using System.Threading.Channels;
-using cli::Paxos.Cli;
-using cli::Paxos.Cli.Streams;
+using Paxos.Cli;
+using Paxos.Cli.Streams;
 
 namespace Paxos.Node.Tests.Cli;
 

@@ -1,10 +1,9 @@
-extern alias cli;
-
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using cli::Paxos.Cli.Etcdctl.Snapshots;
-using cli::Paxos.Cli.Failures;
 using Google.Protobuf;
+using Paxos.Api.Backups;
+using Paxos.Cli.Etcdctl.Snapshots;
+using Paxos.Cli.Failures;
 using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Protos;
 using Paxos.Node.Tests.ClientApi.Etcd;

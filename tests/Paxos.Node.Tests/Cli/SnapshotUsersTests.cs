@@ -1,6 +1,7 @@
 using System.Text;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Api.Backups;
 using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.Protos;

@@ -1,6 +1,4 @@
-extern alias cli;
-
-using cli::Paxos.Cli.Tls;
+using Paxos.Cli.Tls;
 using Paxos.Node.Tests.Processes;
 using Paxos.Processes;
 using Paxos.Processes.Load;

@@ -98,7 +98,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     public async Task No_method_of_any_other_service_is_served_on_the_peer_port()
     {
         using var channel = nodes.Connect(cluster["client1"].PeerAddress, CertificateProfile.Operator(Orders));
-        var others = typeof(PeerAccess).Assembly.GetTypes().Select(type => type.GetProperty("Descriptor"))
+        var others = typeof(Peer).Assembly.GetTypes().Select(type => type.GetProperty("Descriptor"))
             .Where(property => property?.PropertyType == typeof(ServiceDescriptor))
             .Select(property => (ServiceDescriptor)property!.GetValue(null)!)
             .Except(PeerServices).SelectMany(service => service.Methods).ToList();

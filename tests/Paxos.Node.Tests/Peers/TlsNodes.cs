@@ -1,8 +1,6 @@
-extern alias cli;
-
-using cli::Paxos.Cli.Security;
-using cli::Paxos.Cli.Tls;
 using Grpc.Net.Client;
+using Paxos.Cli.Security;
+using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
 

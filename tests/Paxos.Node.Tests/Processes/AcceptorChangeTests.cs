@@ -1,7 +1,5 @@
-extern alias cli;
-
-using cli::Paxos.Node.Protos;
 using Grpc.Core;
+using Paxos.Node.Protos;
 using Paxos.Node.Tests.Cli;
 using Paxos.Processes;
 using Paxos.Processes.Load;

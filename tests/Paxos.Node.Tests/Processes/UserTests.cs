@@ -21,7 +21,7 @@ public sealed class UserTests
     // Every service that the program has, so that a new one is tried without being named here.
     private static readonly MethodDescriptor[] Methods =
     [
-        .. typeof(CallRules).Assembly.GetTypes()
+        .. typeof(KV).Assembly.GetTypes()
             .Select(type => type.GetProperty("Descriptor", BindingFlags.Public | BindingFlags.Static)?.GetValue(null))
             .OfType<ServiceDescriptor>()
             .Where(service => service.Name is not ("Peer" or "Admin" or "RescueSource"))

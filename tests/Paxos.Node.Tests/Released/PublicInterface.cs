@@ -1,14 +1,12 @@
-extern alias cli;
-
 using System.CommandLine;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using cli::Paxos.Cli;
-using cli::Paxos.Cli.Streams;
 using Google.Protobuf.Reflection;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Logging;
+using Paxos.Cli;
+using Paxos.Cli.Streams;
 using Paxos.Node.Logging;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Events;
@@ -73,7 +71,7 @@ internal static partial class PublicInterface
     }
 
     // Numbers and types matter to programs that were built with the files of then, names to JSON and to those that are built anew.
-    private static IEnumerable<string> Messages() => typeof(NodeStatus).Assembly.GetTypes()
+    private static IEnumerable<string> Messages() => typeof(Protos.Store).Assembly.GetTypes()
         .Where(type => type.Name.EndsWith("Reflection", StringComparison.Ordinal))
         .Select(type => type.GetProperty("Descriptor", BindingFlags.Public | BindingFlags.Static)?.GetValue(null))
         .OfType<FileDescriptor>()

@@ -1,5 +1,5 @@
 using System.Text;
-using Paxos.Node.Settings;
+using Paxos.Api.Text;
 
 namespace Paxos.Node.Tests.Settings;
 

@@ -1,5 +1,3 @@
-extern alias node;
-
 using System.Collections.Concurrent;
 using System.Runtime.Versioning;
 using Grpc.Core;
@@ -10,7 +8,7 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using node::Paxos.Node.Protos;
+using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm.Tests.Cli;

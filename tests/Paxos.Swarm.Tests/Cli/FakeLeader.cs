@@ -1,8 +1,6 @@
-extern alias node;
-
 using System.Runtime.Versioning;
 using Grpc.Core;
-using node::Paxos.Node.Protos;
+using Paxos.Node.Protos;
 
 namespace Paxos.Swarm.Tests.Cli;
 

@@ -1,5 +1,5 @@
 using Google.Protobuf;
-using Paxos.Node.ClientApi.Etcd.Backups;
+using Paxos.Api.Backups;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
@@ -13,9 +13,9 @@ internal static class LegacySnapshotReader
     public static bool Recognizes(FileRegion file) => file.Slice(0, Math.Min(5, file.Length)).Read() is [_, 0x0A, _, 0x08, 1];
 
     /// <param name="advance">Takes the number of bytes that were just read.</param>
-    public static SnapshotIndex Read(FileRegion file, Action<int> advance)
+    public static BackupIndex Read(FileRegion file, Action<int> advance)
     {
-        var index = new SnapshotIndex(bytes => SnapshotEntry.Parser.ParseFrom(bytes).KeyValue) { Bytes = file.Length };
+        var index = new BackupIndex(bytes => SnapshotEntry.Parser.ParseFrom(bytes).KeyValue) { Bytes = file.Length };
         for (var at = 0L; at < file.Length;)
         {
             using var prefix = new CodedInputStream(file.Slice(at, Math.Min(LengthBytesMax, file.Length - at)).Read());

@@ -1,10 +1,10 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Api.Backups;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Verbs;
-using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
@@ -15,7 +15,7 @@ internal static class RestoreLimits
     private const int ShownKeyBytes = 80;
 
     /// <exception cref="CommandFailure">It does not fit. Nothing was written.</exception>
-    public static async Task CheckAsync(SnapshotIndex index, CommandContext context, CancellationToken cancellationToken)
+    public static async Task CheckAsync(BackupIndex index, CommandContext context, CancellationToken cancellationToken)
     {
         var status = await context.CallAsync(
             Effect.None, (channel, options) => channel.Etcd.Maintenance.StatusAsync(new StatusRequest(), options), cancellationToken);

@@ -2,12 +2,12 @@ using System.Security.Cryptography;
 using System.Text;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Api.Backups;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Security;
 using Paxos.Cli.Verbs;
-using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 
@@ -17,7 +17,7 @@ namespace Paxos.Cli.Etcdctl.Snapshots;
 /// The users and roles of a snapshot that is being restored. They are added to the cluster's own, so every step can be repeated.
 /// Authentication is enabled before the first key is written. The snapshot has only hashes, so the restore goes on as a temporary user.
 /// </summary>
-internal sealed class RestoredUsers(SnapshotIndex index, CommandContext context, CancellationToken cancellationToken) : IDisposable
+internal sealed class RestoredUsers(BackupIndex index, CommandContext context, CancellationToken cancellationToken) : IDisposable
 {
     private const string TemporaryUser = "paxosctl-snapshot-restore";
     private const int ShownNamesMax = 10;
@@ -35,7 +35,7 @@ internal sealed class RestoredUsers(SnapshotIndex index, CommandContext context,
     {
         try
         {
-            var (roles, users) = EtcdSnapshotReader.ReadUsers(index);
+            var (roles, users) = BackupReader.ReadUsers(index);
 
             // etcd 3.4 refuses this call, which is as well: it would ignore the hashes, and give every user the empty password.
             isEnabled = (await CallAsync(Effect.None, (auth, options) => auth.AuthStatusAsync(new(), options))).Enabled;

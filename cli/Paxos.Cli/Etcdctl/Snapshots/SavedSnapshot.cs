@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using Google.Protobuf;
+using Paxos.Api.Backups;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Verbs;
-using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
@@ -29,7 +29,7 @@ internal static class SavedSnapshot
     /// <summary>Reads through the whole file, with progress.</summary>
     /// <param name="checksHash">Whether the hash must match if there is one.</param>
     /// <exception cref="CommandFailure">The file is damaged, or no snapshot.</exception>
-    public static SnapshotIndex Read(FileStream file, bool checksHash, CommandContext context, CancellationToken cancellationToken)
+    public static BackupIndex Read(FileStream file, bool checksHash, CommandContext context, CancellationToken cancellationToken)
     {
         var bytes = 0L;
         using var progress = new SnapshotProgress(context.Environment, () => $"Checking the file: {GoText.Size(bytes)} read");
@@ -41,7 +41,7 @@ internal static class SavedSnapshot
         });
     }
 
-    private static SnapshotIndex Read(FileStream file, bool checksHash, Action<int> advance)
+    private static BackupIndex Read(FileStream file, bool checksHash, Action<int> advance)
     {
         if (!file.CanSeek)
         {
@@ -60,7 +60,7 @@ internal static class SavedSnapshot
                 throw new InvalidDataException("its hash does not match what it holds");
             }
 
-            var index = database is null ? LegacySnapshotReader.Read(content, advance) : EtcdSnapshotReader.Read(database, advance);
+            var index = database is null ? LegacySnapshotReader.Read(content, advance) : BackupReader.Read(database, advance);
             return index.Head.Revision is >= 1 and <= RevisionMax
                 ? index
                 : throw new InvalidDataException($"its revision is {index.Head.Revision}, outside 1 to {RevisionMax}");

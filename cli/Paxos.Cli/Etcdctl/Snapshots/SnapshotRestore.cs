@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Grpc.Core;
+using Paxos.Api.Backups;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
-using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
@@ -72,7 +72,7 @@ internal static class SnapshotRestore
         FileStream snapshot, CommandContext context, long by, bool continues, CancellationToken cancellationToken) =>
         RestoreAsync(Read(snapshot, checksHash: true, context, cancellationToken), context, by, continues, cancellationToken);
 
-    private static void LeaveOutUsers(SnapshotIndex index, CommandContext context)
+    private static void LeaveOutUsers(BackupIndex index, CommandContext context)
     {
         context.WriteWarning(
             $"The snapshot's {index.Users.Count} users and {index.Roles.Count} roles are not restored: unless this cluster has "
@@ -82,7 +82,7 @@ internal static class SnapshotRestore
         index.RequiresLogin = false;
     }
 
-    private static SnapshotIndex Read(FileStream snapshot, bool checksHash, CommandContext context, CancellationToken cancellationToken)
+    private static BackupIndex Read(FileStream snapshot, bool checksHash, CommandContext context, CancellationToken cancellationToken)
     {
         var index = SavedSnapshot.Read(snapshot, checksHash, context, cancellationToken);
         return !checksHash || SavedSnapshot.HasHash(snapshot)
@@ -93,7 +93,7 @@ internal static class SnapshotRestore
     }
 
     private static async Task<string> RestoreAsync(
-        SnapshotIndex index, CommandContext context, long by, bool continues, CancellationToken cancellationToken)
+        BackupIndex index, CommandContext context, long by, bool continues, CancellationToken cancellationToken)
     {
         var head = index.Head;
         var restored = new RestoredKeys(context);
@@ -116,7 +116,7 @@ internal static class SnapshotRestore
     }
 
     private static async Task WriteAsync(
-        SnapshotIndex index, RestoredKeys restored, RestoredUsers users, bool continues, CancellationToken cancellationToken)
+        BackupIndex index, RestoredKeys restored, RestoredUsers users, bool continues, CancellationToken cancellationToken)
     {
         var again = index.RequiresLogin ? "Run it again as root, with --continue." : "Run it again with --continue.";
         try

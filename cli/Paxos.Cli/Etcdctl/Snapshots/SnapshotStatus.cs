@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Paxos.Api.Backups;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Verbs;
-using Paxos.Node.ClientApi.Etcd.Backups;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
@@ -40,7 +40,7 @@ internal static class SnapshotStatus
     }
 
     /// <summary>Says what the file holds and a restore leaves out.</summary>
-    public static void WarnOfOmissions(SnapshotIndex index, CommandContext context)
+    public static void WarnOfOmissions(BackupIndex index, CommandContext context)
     {
         if (index.Keys.Values.Count(index.IsExpired) is > 0 and var expired)
         {
@@ -48,7 +48,7 @@ internal static class SnapshotStatus
         }
     }
 
-    private static void Print(SnapshotIndex index, EtcdctlPrinter printer)
+    private static void Print(BackupIndex index, EtcdctlPrinter printer)
     {
         string[] cells =
             [$"{index.Checksum:x}", $"{index.Head.Revision}", $"{index.Keys.Count}", GoText.Size(index.Bytes), index.StorageVersion];

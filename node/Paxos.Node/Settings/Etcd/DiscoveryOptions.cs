@@ -1,3 +1,5 @@
+using Paxos.Api.Text;
+
 namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>The discovery service that etcd's flags name. This is no record, so that no log line can print the password.</summary>

@@ -1,3 +1,4 @@
+using Paxos.Api.Text;
 using Paxos.Protocol;
 
 namespace Paxos.Node.Settings.Etcd;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Paxos.Api.Text;
 
 namespace Paxos.Node.Settings.Etcd;
 

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 using Google.Protobuf;
+using Paxos.Api.Backups;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Store;
 using Permission = Paxos.Node.Protos.Etcd.Permission;
@@ -28,9 +29,9 @@ internal static class AuthBuckets
     }
 
     /// <summary>The users of a file, with a new key of tokens.</summary>
-    public static BackupAccess Decode(SnapshotIndex index)
+    public static BackupAccess Decode(BackupIndex index)
     {
-        var (roles, users) = EtcdSnapshotReader.ReadUsers(index);
+        var (roles, users) = BackupReader.ReadUsers(index);
         var revision = Math.Max(index.AuthRevision, AccessState.Initial.Revision + 1);
         return new BackupAccess(
             index.RequiresLogin

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using Google.Protobuf;
+using Paxos.Api.Backups;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Store;

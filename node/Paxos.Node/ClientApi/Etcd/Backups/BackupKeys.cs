@@ -1,4 +1,5 @@
 using Google.Protobuf;
+using Paxos.Api.Backups;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Protocol.Store;
 using Event = Paxos.Node.Protos.Etcd.Event;

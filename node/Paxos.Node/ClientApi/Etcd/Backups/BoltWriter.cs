@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using Paxos.Api.Backups;
 using Paxos.Protocol;
-using static Paxos.Node.ClientApi.Etcd.Backups.BoltFormat;
+using static Paxos.Api.Backups.BoltFormat;
 
 namespace Paxos.Node.ClientApi.Etcd.Backups;
 

@@ -5,18 +5,18 @@ using Paxos.Node.Protos;
 using KeyValue = Paxos.Node.Protos.Etcd.KeyValue;
 using Permission = Paxos.Node.Protos.Etcd.Permission;
 
-namespace Paxos.Node.ClientApi.Etcd.Backups;
+namespace Paxos.Api.Backups;
 
 /// <summary>Reads etcd's buckets, whether etcd or a node wrote them.</summary>
-internal static class EtcdSnapshotReader
+public static class BackupReader
 {
     /// <summary>A well-formed hash that no password has.</summary>
     private static readonly ByteString LockedHash = ByteString.CopyFromUtf8("$2a$10$".PadRight(60, '.'));
 
     /// <param name="advance">Takes the number of bytes that were just read.</param>
-    public static SnapshotIndex Read(BoltReader file, Action<int> advance)
+    public static BackupIndex Read(BoltReader file, Action<int> advance)
     {
-        var index = new SnapshotIndex(KeyValue.Parser.ParseFrom) { Bytes = file.Length };
+        var index = new BackupIndex(KeyValue.Parser.ParseFrom) { Bytes = file.Length };
         using var note = new MemoryStream(file.ReadNote());
         index.Head.MergeDelimitedFrom(note);
         index.Head.Revision = 1;
@@ -42,7 +42,7 @@ internal static class EtcdSnapshotReader
     /// <summary>Reads roles and users in a form that this store takes, with the rights that they had in etcd.</summary>
     /// <exception cref="InvalidProtocolBufferException">An entry is damaged, or a name is not UTF-8.</exception>
     /// <exception cref="InvalidDataException">Nobody could administer such a store.</exception>
-    public static (IReadOnlyList<SnapshotRole> Roles, IReadOnlyList<SnapshotUser> Users) ReadUsers(SnapshotIndex index)
+    public static (IReadOnlyList<SnapshotRole> Roles, IReadOnlyList<SnapshotUser> Users) ReadUsers(BackupIndex index)
     {
         var roles = index.Roles.Select(place => Normalize(SnapshotRole.Parser.ParseFrom(place.Read()))).ToList();
         var known = roles.Select(role => role.Name).Append(EtcdSchema.RootRole).ToHashSet(StringComparer.Ordinal);
@@ -77,7 +77,7 @@ internal static class EtcdSnapshotReader
         return new SnapshotRole { Name = role.Name, Permissions = { permissions } };
     }
 
-    private static void Add(SnapshotIndex index, string bucket, BoltPair pair, byte[] value)
+    private static void Add(BackupIndex index, string bucket, BoltPair pair, byte[] value)
     {
         switch (bucket, bucket is EtcdSchema.MetaBucket or EtcdSchema.AuthBucket ? Encoding.UTF8.GetString(pair.Key) : null)
         {
@@ -113,7 +113,7 @@ internal static class EtcdSnapshotReader
     }
 
     // Changes come oldest first. One without a key only marks a revision, as after etcdutl's --bump-revision.
-    private static void AddChange(SnapshotIndex index, BoltPair pair, KeyValue change)
+    private static void AddChange(BackupIndex index, BoltPair pair, KeyValue change)
     {
         var (revision, isTombstone) = EtcdSchema.DecodeRevision(pair.Key);
         index.Head.Revision = Math.Max(index.Head.Revision, revision);

@@ -1,17 +1,17 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
-using static Paxos.Node.ClientApi.Etcd.Backups.BoltFormat;
+using static Paxos.Api.Backups.BoltFormat;
 
-namespace Paxos.Node.ClientApi.Etcd.Backups;
+namespace Paxos.Api.Backups;
 
 /// <summary>A key of a bucket, and where its value is.</summary>
-internal readonly record struct BoltPair(byte[] Key, FileRegion Value, bool IsBucket);
+public readonly record struct BoltPair(byte[] Key, FileRegion Value, bool IsBucket);
 
 /// <summary>
 /// Walks once through a bbolt file. No page may be reached twice and no pairs may overlap, so the work is linear in its size whatever
 /// it holds. Damage is an <see cref="InvalidDataException"/>.
 /// </summary>
-internal sealed class BoltReader
+public sealed class BoltReader
 {
     private const int PageBytesMin = 1 << 10;
     private const int PageBytesMax = 1 << 16;

@@ -4,14 +4,14 @@ using Google.Protobuf;
 using Paxos.Node.Protos;
 using KeyValue = Paxos.Node.Protos.Etcd.KeyValue;
 
-namespace Paxos.Node.ClientApi.Etcd.Backups;
+namespace Paxos.Api.Backups;
 
 /// <summary>Where a key's newest version is in the file, and its lease.</summary>
-internal readonly record struct SavedKey(FileRegion Place, long Lease);
+public readonly record struct SavedKey(FileRegion Place, long Lease);
 
-/// <summary>What a snapshot file of either format holds. Values stay in the file, which must remain open.</summary>
+/// <summary>What a backup of either format holds. Values stay in the file, which must remain open.</summary>
 /// <param name="decode">Decodes the bytes at a key's place.</param>
-internal sealed class SnapshotIndex(Func<byte[], KeyValue> decode)
+public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 {
     private const long LeaseSecondsMax = 9_000_000_000;
 
@@ -20,7 +20,7 @@ internal sealed class SnapshotIndex(Func<byte[], KeyValue> decode)
 
     public SnapshotHead Head { get; } = new();
 
-    /// <summary>The keys that exist at the snapshot's revision. The comparer's hash is seeded, so no file can make them collide.</summary>
+    /// <summary>The keys that exist at the backup's revision. The comparer's hash is seeded, so no file can make them collide.</summary>
     public Dictionary<ByteString, SavedKey> Keys { get; } =
         new(EqualityComparer<ByteString>.Create((one, other) => one == other, HashKey));
 

@@ -1,12 +1,12 @@
 using System.Text;
 
-namespace Paxos.Node.Settings;
+namespace Paxos.Api.Text;
 
 /// <summary>
-/// Turns a file's bytes into text, the same everywhere: paxos-node and the operator's projects compile this source file, because none of
-/// them refers to the other. Text is UTF-8, or what the file's first bytes say; bytes that are no text are rejected and never replaced.
+/// Turns a file's bytes into text, the same in every program. Text is UTF-8, or what the file's first bytes say; bytes that are no
+/// text are rejected and never replaced.
 /// </summary>
-internal static class TextFile
+public static class TextFile
 {
     private const char ByteOrderMark = '\uFEFF';
 
@@ -71,4 +71,4 @@ internal static class TextFile
 /// <param name="Line">The line of the first byte that is none, from 1.</param>
 /// <param name="Column">The character of the line, from 1.</param>
 /// <param name="Text">A sentence with the byte, and what to do.</param>
-internal readonly record struct TextError(int Line, int Column, string Text);
+public readonly record struct TextError(int Line, int Column, string Text);

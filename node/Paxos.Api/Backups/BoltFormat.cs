@@ -1,13 +1,12 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 
-namespace Paxos.Node.ClientApi.Etcd.Backups;
+namespace Paxos.Api.Backups;
 
 /// <summary>
-/// The layout of a bbolt file, shared by the node and paxosctl; see docs/disk-format.md. As in bbolt, the structures are
-/// stored as they lie in memory.
+/// The layout of a bbolt file; see docs/disk-format.md. As in bbolt, the structures are stored as they lie in memory.
 /// </summary>
-internal static class BoltFormat
+public static class BoltFormat
 {
     public const int PageHeaderBytes = 16;
     public const int ElementBytes = 16;
@@ -23,7 +22,7 @@ internal static class BoltFormat
     public const int NoteBytes = 128;
 }
 
-internal enum BoltPageKind : ushort
+public enum BoltPageKind : ushort
 {
     Branch = 1,
     Leaf = 2,
@@ -32,19 +31,19 @@ internal enum BoltPageKind : ushort
 }
 
 /// <param name="Overflow">The number of following pages that belong to this one.</param>
-internal readonly record struct BoltPageHeader(long Id, BoltPageKind Kind, ushort Count, uint Overflow);
+public readonly record struct BoltPageHeader(long Id, BoltPageKind Kind, ushort Count, uint Overflow);
 
 /// <param name="Position">The distance from the element to its key.</param>
-internal readonly record struct BoltBranchElement(uint Position, uint KeyBytes, long Child);
+public readonly record struct BoltBranchElement(uint Position, uint KeyBytes, long Child);
 
 /// <param name="Position">The distance from the element to its key, which the value follows.</param>
-internal readonly record struct BoltLeafElement(uint Flags, uint Position, uint KeyBytes, uint ValueBytes)
+public readonly record struct BoltLeafElement(uint Flags, uint Position, uint KeyBytes, uint ValueBytes)
 {
     public const uint BucketFlag = 1;
 }
 
 /// <summary>The content of pages 0 and 1. The valid one with the higher transaction counts.</summary>
-internal readonly record struct BoltMeta(
+public readonly record struct BoltMeta(
     uint Magic, uint Version, int PageBytes, uint Flags, long Root, long Sequence, long FreeList, long Pages, ulong Transaction, ulong Sum)
 {
     public const int Bytes = 64;
@@ -69,7 +68,7 @@ internal readonly record struct BoltMeta(
 }
 
 /// <summary>What etcd keeps in its bbolt file.</summary>
-internal static class EtcdSchema
+public static class EtcdSchema
 {
     public const string KeyBucket = "key";
     public const string LeaseBucket = "lease";

@@ -1,10 +1,7 @@
-namespace Paxos.Node.Settings;
+namespace Paxos.Api.Text;
 
-/// <summary>
-/// Finds the word that a user has misspelt. paxos-node, paxosctl and the operator's projects compile this source file, because none of them
-/// refers to all others.
-/// </summary>
-internal static class WordSuggestion
+/// <summary>Finds the word that a user has misspelt.</summary>
+public static class WordSuggestion
 {
     // Fewer letters are the beginning of too many words.
     private const int PrefixLengthMin = 3;

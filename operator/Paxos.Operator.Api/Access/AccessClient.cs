@@ -2,15 +2,14 @@ using System.Diagnostics;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Resource;
 
-namespace Paxos.Operator.Access;
+namespace Paxos.Operator.Api.Access;
 
 /// <summary>Reads and changes users and roles by etcd's Auth service. Every method throws <see cref="RpcException"/>.</summary>
 /// <param name="invoker">A connection to a client port as root.</param>
 /// <param name="passwords">By user. One who is not in it keeps the password, or is added without one.</param>
-internal sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string, string> passwords)
+public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string, string> passwords)
 {
     /// <summary>A call may hash a password and wait for disks.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);

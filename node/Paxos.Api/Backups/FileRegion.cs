@@ -1,9 +1,9 @@
 using Microsoft.Win32.SafeHandles;
 
-namespace Paxos.Node.ClientApi.Etcd.Backups;
+namespace Paxos.Api.Backups;
 
 /// <summary>A part of a file. Positions and sizes from the file are used only through it, so that none leads outside.</summary>
-internal readonly record struct FileRegion(SafeFileHandle Handle, long Offset, long Length)
+public readonly record struct FileRegion(SafeFileHandle Handle, long Offset, long Length)
 {
     /// <summary>Far more than a value has; etcd warns of requests above 10 MiB.</summary>
     private const int ReadBytesMax = 128 << 20;
