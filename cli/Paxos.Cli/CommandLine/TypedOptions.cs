@@ -25,6 +25,14 @@ internal static class TypedOptions
     public static Option<int?> OptionalNumber(string name, string description, int low, int high) =>
         new(name) { Description = description, HelpName = "N", CustomParser = result => (int)ParseNumber(result, name, low, high) };
 
+    /// <summary>The file that has a PaxosCluster.</summary>
+    public static Option<string> Resource() => new("--file", "-f")
+    {
+        Description = "A PaxosCluster as YAML; - reads standard input.",
+        HelpName = "FILE",
+        Required = true,
+    };
+
     /// <summary>A duration above zero; null where the option is not given.</summary>
     public static Option<TimeSpan?> Duration(string name, string description) =>
         Duration(name, description, TimeSpan.FromTicks(1), "above zero");

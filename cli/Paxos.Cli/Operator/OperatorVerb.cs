@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Paxos.Cli.CommandLine;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Definition;
 using Paxos.Operator.Planning.Objects;
@@ -19,7 +20,7 @@ internal static class OperatorVerb
 
     private static Command Render(VerbBinder binder)
     {
-        var file = ResourceFile.Option();
+        var file = TypedOptions.Resource();
         var command = new Command("render", "Prints every object that the operator would apply for a PaxosCluster.") { file };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {

@@ -1,8 +1,10 @@
 using System.CommandLine;
-using Paxos.Cli.Docker;
+using Paxos.Cli.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
 using Paxos.Swarm;
+using Paxos.Swarm.Rollout;
+using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Cli.Swarm;
 
@@ -41,7 +43,7 @@ internal static class SwarmVerb
 
     private static Command Generate(VerbBinder binder)
     {
-        var file = ResourceFile.Option();
+        var file = TypedOptions.Resource();
         var outputFile = new Option<string?>("--output-file")
         {
             Description = "Where to write the stack. [default: standard output]",
@@ -64,7 +66,7 @@ internal static class SwarmVerb
 
     private static Command Deploy(VerbBinder binder, bool renews)
     {
-        var file = ResourceFile.Option();
+        var file = TypedOptions.Resource();
         var allowDowntime = AllowDowntime();
         var folder = Folder();
         var (name, description) = renews
@@ -80,7 +82,7 @@ internal static class SwarmVerb
                 throw CommandFailure.Usage($"{path} has no certificates to renew: spec.tls.source is None. Deploy it with Operator.");
             }
 
-            ResourceFile.GenerateStack(context, path, cluster);
+            StackFile.Generate(context, path, cluster);
             var docker = DockerCli.FromEnvironment(context.Environment);
             var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
             var deployment = new StackDeployment(context, docker, cluster, access, parsed.GetValue(allowDowntime)) { Renews = renews };
@@ -132,7 +134,7 @@ internal static class SwarmVerb
 
     private static Command Scale(VerbBinder binder)
     {
-        var file = ResourceFile.Option();
+        var file = TypedOptions.Resource();
         var allowDowntime = AllowDowntime();
         var change = new Argument<string>("ROLE=NUMBER") { Description = "Such as learners=3: proposers, acceptors, learners or clients." };
         var folder = Folder();
@@ -156,7 +158,7 @@ internal static class SwarmVerb
         }
 
         var cluster = await ResourceFile.ReadAsync(context, file, cancellationToken);
-        var stack = ResourceFile.GenerateStack(context, file, cluster);
+        var stack = StackFile.Generate(context, file, cluster);
         if (imagesOnly)
         {
             context.Printer.PrintItem(stack.Services[0].Image, stack.Services[0].Image);
@@ -182,7 +184,7 @@ internal static class SwarmVerb
             return;
         }
 
-        await ResourceFile.WriteAsync(outputFile, ComposeFile.ToYaml(stack), cancellationToken);
+        await StackFile.WriteAsync(outputFile, ComposeFile.ToYaml(stack), cancellationToken);
         context.Printer.PrintMessage($"Wrote {outputFile}. Deploy it: docker stack deploy --compose-file {outputFile} {stack.Cluster}");
     }
 }

@@ -1,8 +1,8 @@
 using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Swarm;
 using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout;
 
 namespace Paxos.Swarm.Tests.Cli;
 

@@ -2,15 +2,15 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Reconfiguring;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>The nodes of a stack as its client nodes report them.</summary>
 /// <param name="context">The endpoints to use where the stack publishes no client port.</param>

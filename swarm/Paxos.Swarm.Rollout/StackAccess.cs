@@ -1,11 +1,10 @@
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Security;
 using Paxos.Cli.Tls;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>The values of <c>--tls-folder</c> and <c>--user</c>.</summary>
 internal sealed record AccessOptions(string? Folder, Credentials? Credentials = null);

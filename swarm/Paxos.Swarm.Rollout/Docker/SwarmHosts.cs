@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Paxos.Cli.Docker;
+namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>A host of the swarm, which Docker calls a node.</summary>
 /// <param name="Id">The id; a host that left and joined again occurs twice with one name.</param>

@@ -1,10 +1,9 @@
 using System.Globalization;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Certificates;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>What a service's labels record of its certificates, because Swarm gives no secret back.</summary>
 /// <param name="Folder">Where they came from.</param>

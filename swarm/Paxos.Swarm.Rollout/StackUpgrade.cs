@@ -1,10 +1,9 @@
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>Upgrades the nodes of a stack to another image, one by one.</summary>
 internal sealed class StackUpgrade(CommandContext context, DockerCli docker, string stack, StackAccess access, string image)

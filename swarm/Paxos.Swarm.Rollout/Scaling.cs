@@ -1,14 +1,13 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary><c>swarm scale</c>: changes the number of nodes of a role.</summary>
 internal static partial class Scaling
@@ -56,7 +55,7 @@ internal static partial class Scaling
                 $"Scaling never switches TLS or users off, and {file} would. Correct spec.tls and spec.auth, or deploy the file first.");
         }
 
-        ResourceFile.GenerateStack(context, file, scaled);
+        StackFile.Generate(context, file, scaled);
         var access = new StackAccess(cluster.Metadata.Name, options, file);
         await new StackDeployment(context, docker, scaled, access, allowDowntime).RunAsync(timeout, cancellationToken);
         context.Printer.PrintMessage($"Set spec.{role}.replicas to {number} in {file}, or its next deployment takes this back.");

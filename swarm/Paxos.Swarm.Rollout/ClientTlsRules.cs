@@ -1,9 +1,8 @@
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Nodes;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>Keeps a change of <c>spec.tls</c> from cutting applications off.</summary>
 internal static class ClientTlsRules

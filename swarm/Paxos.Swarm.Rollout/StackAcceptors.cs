@@ -1,14 +1,13 @@
 using System.Diagnostics;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Reconfiguring;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>
 /// Brings the acceptors of a running stack to the number and the hosts that the resource says. A service exists before its acceptor joins,

@@ -1,8 +1,7 @@
-using Paxos.Cli.Docker;
 using Paxos.Operator.Api.Nodes;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>Changes the services of a stack to what the resource says, with a stack file that has only the services to change.</summary>
 /// <param name="stack">The stack as the resource wants it.</param>

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
 using Paxos.Cli.Tls;
@@ -9,9 +8,9 @@ using Paxos.Cli.Verbs;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>Issues a stack's certificates into their folder, and gives them to its services as secrets.</summary>
 internal sealed class StackCertificates(CommandContext context, PaxosCluster cluster, TlsFolder folder)

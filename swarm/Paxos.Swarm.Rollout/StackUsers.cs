@@ -2,15 +2,15 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using Paxos.Cli.Connections;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>Makes the users and roles of a stack as its resource says, by root's certificate.</summary>
 internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAccess access, SwarmHosts hosts, TimeSpan timeout)

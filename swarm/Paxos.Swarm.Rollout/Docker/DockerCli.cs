@@ -6,7 +6,7 @@ using System.Text.Json.Nodes;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 
-namespace Paxos.Cli.Docker;
+namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>
 /// The container engine. It is used through its command line program, which knows contexts, credentials and remote hosts.

@@ -1,16 +1,15 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>Prints every node of a stack as the cluster and as Swarm see it.</summary>
 internal sealed class StackStatus(CommandContext context, DockerCli docker, string stack, StackAccess access)

@@ -1,7 +1,6 @@
-using Paxos.Cli.Docker;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>
 /// A manager can neither list nor empty the volumes of other hosts, so an acceptor whose volume has a removed disk gets a volume of another

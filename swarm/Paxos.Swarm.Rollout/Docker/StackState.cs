@@ -2,9 +2,8 @@ using System.Text.Json.Nodes;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
-using Paxos.Swarm;
 
-namespace Paxos.Cli.Docker;
+namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>The newest task of a service.</summary>
 /// <param name="Id">Each new container has a new task.</param>

@@ -1,11 +1,10 @@
 using System.Diagnostics;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>What a rolling update changes about the nodes of a stack.</summary>
 internal interface IRollingUpdateTarget

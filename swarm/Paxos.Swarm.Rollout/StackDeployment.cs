@@ -1,11 +1,10 @@
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>Deploys a resource as a stack, or changes the running stack to it, and waits until all nodes are ready.</summary>
 /// <param name="allowDowntime">Whether all changed nodes may restart at once, although nothing can be written until most are back.</param>

@@ -1,9 +1,8 @@
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
-using Paxos.Swarm;
 
-namespace Paxos.Cli.Docker;
+namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>
 /// Finds the exact build that an image's name means now, so that a node that starts again later or on another host runs the same program.

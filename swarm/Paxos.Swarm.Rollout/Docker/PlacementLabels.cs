@@ -1,7 +1,7 @@
 using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
 
-namespace Paxos.Cli.Docker;
+namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>Keeps each node with a disk on one host, which a label or the host's name selects.</summary>
 /// <param name="name">The cluster's name.</param>

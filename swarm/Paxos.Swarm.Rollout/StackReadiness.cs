@@ -2,16 +2,15 @@ using System.Diagnostics;
 using System.Text;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
-using Paxos.Cli.Docker;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Tls;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Nodes;
-using Paxos.Swarm;
+using Paxos.Swarm.Rollout.Docker;
 
-namespace Paxos.Cli.Swarm;
+namespace Paxos.Swarm.Rollout;
 
 /// <summary>Waits until every node of a deployed stack is ready, and prints them.</summary>
 internal sealed class StackReadiness(CommandContext context, DockerCli docker, string stack, StackAccess access)

@@ -1,0 +1,36 @@
+using Paxos.Cli.Verbs;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Api.Validation;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>Makes the stack of a PaxosCluster that was read from a file, and writes it.</summary>
+internal static class StackFile
+{
+    /// <summary>What Swarm cannot do ends the command, and warnings go to standard error.</summary>
+    public static StackPlan Generate(CommandContext context, string file, PaxosCluster cluster)
+    {
+        var stack = StackGenerator.Generate(cluster);
+        ResourceFile.WriteWarnings(context, file, stack.Findings.Where(finding => finding.Severity == Severity.Warning));
+        return stack.Services.Count > 0
+            ? stack
+            : throw ResourceFile.CreateFailure(file, [.. stack.Findings.Where(finding => finding.Severity == Severity.Error)]);
+    }
+
+    /// <summary>Writes a new file and then replaces the old one, so that no reader sees half of it.</summary>
+    public static async Task WriteAsync(string path, string text, CancellationToken cancellationToken)
+    {
+        var unfinished = $"{path}.unfinished";
+        try
+        {
+            await File.WriteAllTextAsync(unfinished, text, cancellationToken);
+            File.Move(unfinished, path, overwrite: true);
+        }
+        catch (Exception)
+        {
+            // An incomplete file would keep a full disk full.
+            File.Delete(unfinished);
+            throw;
+        }
+    }
+}
