@@ -1,5 +1,6 @@
-using Paxos.Node;
+using Paxos.Node.Reporting;
 using Paxos.Node.Settings;
+using Paxos.Node.Starting;
 
 // Work on a socket continues on the thread that saw it become ready, instead of waking another one: no handler here blocks. The runtime has
 // no other switch for this, and reads this one when the first socket is created.

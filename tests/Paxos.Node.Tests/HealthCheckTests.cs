@@ -1,5 +1,6 @@
 using System.Net;
 using Paxos.Node.Monitoring;
+using Paxos.Node.Reporting;
 using Paxos.Node.Settings;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Monitoring.Pages;

@@ -4,6 +4,7 @@ using Paxos.Node.Disk.Threads;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
 using Paxos.Node.Settings;
+using Paxos.Node.Starting;
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Gossip;

@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Net.Client;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Reporting;
 using Paxos.Node.Tests.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;

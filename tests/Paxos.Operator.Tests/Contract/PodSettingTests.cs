@@ -1,11 +1,11 @@
-using Paxos.Operator.Api.Resource;
 using System.Net;
 using System.Text.Json.Nodes;
 using k8s.Models;
-using Paxos.Node;
+using Paxos.Node.Reporting;
 using Paxos.Node.Settings;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
+using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Api.Yaml;
 using Paxos.Operator.Planning.Objects;

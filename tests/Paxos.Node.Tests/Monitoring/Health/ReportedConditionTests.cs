@@ -1,4 +1,5 @@
 using Paxos.Node.Monitoring.Health;
+using Paxos.Node.Reporting;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 

@@ -8,7 +8,7 @@ using Paxos.Node.Settings;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Restoration;
 
 /// <summary>What <c>etcdutl snapshot restore</c> has left in the data folder, as parts for the store.</summary>
 internal sealed class RestoredFolder : IDisposable

@@ -7,10 +7,11 @@ using Paxos.Node.Metering;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Peers;
 using Paxos.Node.Rescuing;
+using Paxos.Node.Restoration;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>Registers the services of the process.</summary>
 internal static class NodeServices

@@ -5,7 +5,7 @@ using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
 using Paxos.Protocol.Roles;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>Keeps the <see cref="MembersFile"/> of a node that was started with etcd's flags up to date.</summary>
 internal sealed partial class MembersRecorder(

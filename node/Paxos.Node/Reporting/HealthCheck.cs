@@ -8,7 +8,7 @@ using Paxos.Api;
 using Paxos.Node.Settings;
 using Paxos.Node.Tls;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Reporting;
 
 /// <summary>
 /// A container's health check: it asks the node that runs beside this process, so that an image needs no shell and no other program.

@@ -17,11 +17,12 @@ using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Monitoring.Pages;
 using Paxos.Node.Peers;
 using Paxos.Node.Rescuing;
+using Paxos.Node.Restoration;
 using Paxos.Node.Settings;
 using Paxos.Node.Tls;
 using Paxos.Protocol;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>Runs the node from valid settings to its exit code.</summary>
 internal static partial class NodeApplication

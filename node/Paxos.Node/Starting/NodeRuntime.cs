@@ -7,6 +7,7 @@ using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Peers;
+using Paxos.Node.Reporting;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
@@ -14,7 +15,7 @@ using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>
 /// Starts and stops the parts of the process in their order: disks, the node's thread, links. Only this class knows both the disk and the

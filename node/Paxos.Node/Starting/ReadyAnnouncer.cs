@@ -5,7 +5,7 @@ using Paxos.Node.Monitoring;
 using Paxos.Node.Settings;
 using Paxos.Protocol.Roles;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>Tells whoever started the node that it serves: systemd by sd_notify(3), and tools by the line of etcd's log.</summary>
 internal sealed partial class ReadyAnnouncer(

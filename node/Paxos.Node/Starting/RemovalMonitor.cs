@@ -6,7 +6,7 @@ using Paxos.Node.Protos;
 using Paxos.Node.Settings;
 using Paxos.Protocol.Roles;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>
 /// Ends a node that was started with etcd's flags when its member has been removed, because etcd's tools wait for that and then delete the

@@ -6,7 +6,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Reporting;
 
 /// <summary>Makes the roles' parts of the status; only the owner of the event loop may call it.</summary>
 internal static class RoleStatusMapping

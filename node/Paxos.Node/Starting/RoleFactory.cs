@@ -14,7 +14,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>Creates the process's roles from its settings, with their disks and what these hold.</summary>
 internal sealed class RoleFactory

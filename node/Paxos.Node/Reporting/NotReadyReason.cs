@@ -7,7 +7,7 @@ using Paxos.Protocol;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Reporting;
 
 /// <summary>Why a role cannot do its work.</summary>
 /// <param name="Condition">The reason in one word.</param>

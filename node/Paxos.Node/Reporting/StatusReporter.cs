@@ -15,7 +15,7 @@ using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Reporting;
 
 /// <summary>
 /// Reads the roles and publishes the node's status: four times a second while somebody reads it, otherwise once. Once a second it also

@@ -6,7 +6,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Reporting;
 
 /// <summary>What the roles of a process know, taken together.</summary>
 /// <param name="Configuration">The newest configuration that one of them knows; null while none has one.</param>

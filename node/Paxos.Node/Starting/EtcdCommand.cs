@@ -5,7 +5,7 @@ using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Tls;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>The program in etcd's place: called as <c>paxos-node etcd</c>, or through a link named <c>etcd</c>.</summary>
 internal static class EtcdCommand

@@ -2,9 +2,10 @@ using System.Net;
 using System.Net.Sockets;
 using Paxos.Node.Disk;
 using Paxos.Node.Disk.Storage;
+using Paxos.Node.Restoration;
 using Paxos.Node.Settings;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>
 /// Checks that come before a node's first write. The first start binds the data folder to the node's name, so one that is going to fail

@@ -5,7 +5,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Restoration;
 
 /// <summary>
 /// Loads a <see cref="RestoredFolder"/> into the new cluster through the log, while clients are held back. Every member sends its own copy,

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Paxos.Node;
+namespace Paxos.Node.Starting;
 
 /// <summary>
 /// Turns SIGTERM and SIGINT into a request to stop. The host's own lifetime would close the ports first, and with them the streams that the
