@@ -14,6 +14,7 @@ namespace Paxos.Node.Monitoring;
     UseStringEnumConverter = true,
     Converters = [typeof(UtcTimeConverter)])]
 [JsonSerializable(typeof(NodeStatus))]
+[JsonSerializable(typeof(AdvertisedMember))]
 [JsonSerializable(typeof(LogPage))]
 [JsonSerializable(typeof(IReadOnlyList<LogLine>))]
 internal sealed partial class NodeJson : JsonSerializerContext
@@ -24,7 +25,15 @@ internal sealed partial class NodeJson : JsonSerializerContext
     public static string Serialize(IReadOnlyList<LogLine> lines) => JsonSerializer.Serialize(lines, Default.IReadOnlyListLogLine);
 
     public static string Serialize(LogPage page) => JsonSerializer.Serialize(page, Default.LogPage);
+
+    public static AdvertisedMember ReadMember(string status) => JsonSerializer.Deserialize(status, Default.AdvertisedMember)!;
 }
+
+/// <summary>
+/// The fields of another node's <see cref="NodeStatus"/> that etcd's list of members shows. Only these are read, because that node may be
+/// of another version, and an old one has neither.
+/// </summary>
+internal sealed record AdvertisedMember(string? MemberName, IReadOnlyList<string>? ClientUrls);
 
 /// <summary>Times as RFC 3339 in UTC with milliseconds, always 24 characters: as in the log on standard output.</summary>
 internal sealed class UtcTimeConverter : JsonConverter<DateTimeOffset>

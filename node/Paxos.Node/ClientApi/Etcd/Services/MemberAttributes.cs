@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using System.Text.Json.Nodes;
 using Grpc.Core;
+using Paxos.Node.Monitoring;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 
@@ -58,9 +58,8 @@ internal sealed class MemberAttributes(AdminRelay relay, NodeOptions options, Ti
         using var limit = new CancellationTokenSource(Timeout, timeProvider);
         try
         {
-            var told = JsonNode.Parse(await relay.ReadStatusAsync(name, limit.Token))!;
-            string[] urls = [.. told["clientUrls"]?.AsArray().GetValues<string>() ?? []];
-            return known[name] = new Attributes((string?)told["memberName"] ?? name, urls, timeProvider.GetTimestamp());
+            var told = NodeJson.ReadMember(await relay.ReadStatusAsync(name, limit.Token));
+            return known[name] = new Attributes(told.MemberName ?? name, told.ClientUrls ?? [], timeProvider.GetTimestamp());
         }
         catch (RpcException)
         {
