@@ -12,12 +12,10 @@ namespace Paxos.Protocol.Learning;
 internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence)
 {
     private readonly SnapshotSchedule schedule = new(node.Options.SnapshotSlots, node.Options.SnapshotBytes);
-    private SnapshotEncoder? encoder;
+    private SnapshotAttempt attempt = new(node, 0, Slot.None);
+
+    // The file that is being made durable. A fetched one may begin meanwhile.
     private (ulong Attempt, SnapshotManifest Manifest, bool IsFetched)? sealing;
-    private ulong attempt;
-    private Slot attemptSlot;
-    private bool isFileOpen;
-    private int chunksWaiting;
     private Instant? retryAt;
     private bool isLate;
     private bool hasFailed;
@@ -25,17 +23,17 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     public SnapshotManifest? Durable { get; private set; }
 
     /// <summary>Whether a snapshot is being fetched; this learner begins none of its own state meanwhile.</summary>
-    public bool IsFetching { get; private set; }
+    public bool IsFetching => attempt.IsFetching;
 
     /// <summary>Whether the disk keeps up, so that it may be given more chunks.</summary>
-    public bool IsReadyForChunks => chunksWaiting < node.Options.SnapshotChunksWaitingMax;
+    public bool IsReadyForChunks => attempt.IsReadyForChunks;
 
     public string Activity => IsFetching ? "Fetching"
-        : encoder is not null || sealing is not null ? "Writing"
+        : IsBusy ? "Writing"
         : hasFailed ? "Failed"
         : "Idle";
 
-    private bool IsBusy => encoder is not null || sealing is not null || IsFetching;
+    private bool IsBusy => attempt.Encoder is not null || sealing is not null || IsFetching;
 
     // A change of the acceptors is complete only when snapshots hold the slot in which its epoch started (rule E5).
     private Slot EpochStartedIn => state.Machine.Reconfiguration.StartedIn;
@@ -75,7 +73,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             Begin();
         }
 
-        if (encoder is not null && IsReadyForChunks)
+        if (attempt.Encoder is { } encoder && IsReadyForChunks)
         {
             WriteSlice(encoder);
         }
@@ -84,49 +82,18 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>
     /// Begins the file of a snapshot that is fetched. One of this learner's own state would be outdated soon, and is given up.
     /// </summary>
-    public void BeginFetched(SnapshotManifest manifest)
-    {
-        encoder = null;
-        IsFetching = true;
-        BeginFile(manifest.Slot, manifest.ChunkBytes);
-    }
+    public void BeginFetched(SnapshotManifest manifest) => attempt = attempt.Next(manifest.Slot, manifest.ChunkBytes, encoder: null);
 
     /// <summary>Writes a chunk, unless the file was given up for lack of space.</summary>
-    public void Write(int index, ReadOnlyMemory<byte> chunk)
-    {
-        if (isFileOpen)
-        {
-            chunksWaiting++;
-            node.SendToHost(new WriteSnapshotChunk(attempt, index, chunk));
-        }
-    }
+    public void Write(int index, ReadOnlyMemory<byte> chunk) => attempt.Write(index, chunk);
 
     /// <summary>Every chunk of the fetched snapshot was written.</summary>
-    public void SealFetched(SnapshotManifest manifest)
-    {
-        IsFetching = false;
-        if (isFileOpen)
-        {
-            Seal(manifest, isFetched: true);
-        }
-    }
+    public void SealFetched(SnapshotManifest manifest) => Seal(manifest, isFetched: true);
 
     /// <summary>The fetched snapshot is not needed, or unusable.</summary>
-    public void DropFetched()
-    {
-        IsFetching = false;
-        chunksWaiting = 0;
-        node.SendToHost(new DropSnapshotFile(attempt));
-    }
+    public void DropFetched() => attempt.Drop();
 
-    public void OnChunkWritten(SnapshotChunkWritten written)
-    {
-        if (written.Attempt == attempt)
-        {
-            chunksWaiting--;
-            encoder?.Release(written.Index);
-        }
-    }
+    public void OnChunkWritten(SnapshotChunkWritten written) => attempt.OnChunkWritten(written);
 
     public void OnWritten(SnapshotWritten written)
     {
@@ -155,16 +122,14 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>The disk has no room. The last durable snapshot stays, and this learner tries again later.</summary>
     public void OnWriteFailed(SnapshotWriteFailed failed)
     {
-        if (failed.Attempt != attempt && failed.Attempt != sealing?.Attempt)
+        if (failed.Attempt != attempt.Number && failed.Attempt != sealing?.Attempt)
         {
             return;
         }
 
-        var slot = sealing?.Manifest.Slot ?? attemptSlot;
-        encoder = null;
+        var slot = sealing?.Manifest.Slot ?? attempt.Slot;
+        attempt.GiveUp();
         sealing = null;
-        isFileOpen = false;
-        chunksWaiting = 0;
         hasFailed = true;
         retryAt = node.Now.Plus(node.Options.SnapshotRetryMilliseconds);
         node.Report(new SnapshotFailed(slot, failed.Reason));
@@ -203,17 +168,8 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             return;
         }
 
-        encoder = new SnapshotEncoder(source, node.Options.SnapshotChunkBytes);
-        BeginFile(state.AppliedTo, node.Options.SnapshotChunkBytes);
-    }
-
-    private void BeginFile(Slot slot, int chunkBytes)
-    {
-        attempt++;
-        attemptSlot = slot;
-        isFileOpen = true;
-        chunksWaiting = 0;
-        node.SendToHost(new BeginSnapshotFile(attempt, slot, chunkBytes));
+        var chunkBytes = node.Options.SnapshotChunkBytes;
+        attempt = attempt.Next(state.AppliedTo, chunkBytes, new SnapshotEncoder(source, chunkBytes));
     }
 
     private void WriteSlice(SnapshotEncoder making)
@@ -225,7 +181,6 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
         else if (making.Manifest is { } manifest)
         {
-            encoder = null;
             divergence.AddSnapshot(manifest.Id);
             Seal(manifest, isFetched: false);
         }
@@ -233,7 +188,9 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
 
     private void Seal(SnapshotManifest manifest, bool isFetched)
     {
-        sealing = (attempt, manifest, isFetched);
-        node.SendToHost(new SealSnapshotFile(attempt, manifest));
+        if (attempt.TrySeal(manifest))
+        {
+            sealing = (attempt.Number, manifest, isFetched);
+        }
     }
 }
