@@ -94,6 +94,13 @@ internal sealed record GroupHeader(
         var own = FixedFields.ReadSummary(ref reader);
         var bodyLength = (int)reader.Fixed32();
         var bodyHash = FixedFields.ReadHash(ref reader);
+
+        // A hash that fits does not make the numbers possible, and these would be taken for sizes of arrays.
+        if (recordCount < 0 || bodyLength is < 0 or > int.MaxValue - Size - Blocks.Size)
+        {
+            return null;
+        }
+
         return new GroupHeader(
             magic == SealMagic, salt, sequence, previousHash, previous, own, bodyLength, recordCount, bodyHash)
         {
