@@ -41,7 +41,9 @@ internal static class SavedSnapshot
         });
     }
 
-    private static BackupIndex Read(FileStream file, bool checksHash, Action<int> advance)
+    /// <param name="advance">Takes the number of bytes that were just read.</param>
+    /// <exception cref="CommandFailure">The file is damaged, or no snapshot.</exception>
+    public static BackupIndex Read(FileStream file, bool checksHash, Action<int> advance)
     {
         if (!file.CanSeek)
         {

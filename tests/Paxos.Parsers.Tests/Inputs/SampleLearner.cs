@@ -1,0 +1,37 @@
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Sessions;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
+
+namespace Paxos.Parsers.Tests.Inputs;
+
+/// <summary>A learner's state machine with one session, which applies an operation a second.</summary>
+internal sealed class SampleLearner
+{
+    public const long SessionMilliseconds = 3_600_000;
+
+    private ulong sequence;
+
+    public SampleLearner() => Machine.Apply(Slot.First, Batch.Of(1, [new OpenSession(7)]));
+
+    public StateMachine Machine { get; } = new(SessionMilliseconds);
+
+    public static SampleLearner After(IEnumerable<Operation> operations)
+    {
+        var learner = new SampleLearner();
+        foreach (var operation in operations)
+        {
+            learner.Apply(OperationCodec.Encode(operation));
+        }
+
+        return learner;
+    }
+
+    public OperationResult Apply(ReadOnlyMemory<byte> operation)
+    {
+        sequence++;
+        var batch = Batch.Of((long)sequence * 1_000, [new Execute(SessionId.Of(Slot.First, 0), sequence, sequence, operation)]);
+        var applied = Assert.IsType<CommandAppliedResult>(Assert.Single(Machine.Apply(new Slot(sequence + 1), batch)));
+        return OperationResultCodec.Decode(applied.Response.Result);
+    }
+}

@@ -1,0 +1,34 @@
+using Paxos.Parsers.Tests.Inputs;
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Sessions;
+
+namespace Paxos.Parsers.Tests.Targets;
+
+/// <summary>
+/// The items of a learner's snapshot, under a manifest whose hashes fit them. The first byte is the size of the chunks, less one. A state
+/// that is restored must be one that a learner can go on with.
+/// </summary>
+internal sealed class SnapshotTarget : ParserTarget
+{
+    public override IReadOnlyList<byte[]> Samples { get; } =
+        [.. StoreSamples.Histories.Select(history => (byte[])[200, .. WholeSnapshot.Of(SampleLearner.After(history).Machine).Items])];
+
+    protected override bool Read(byte[] input)
+    {
+        if (input is not [var size, _, ..]
+            || Parse<StateMachine, EncodingException>(WholeSnapshot.Forge(input[1..], size + 1).Restore) is not { } machine)
+        {
+            return false;
+        }
+
+        foreach (var operation in StoreSamples.Probes)
+        {
+            machine.Store.Apply(operation);
+            machine.Store.Sweep();
+        }
+
+        var snapshot = WholeSnapshot.Of(machine);
+        Assert.Equal(snapshot.Items, WholeSnapshot.Of(snapshot.Restore()).Items);
+        return true;
+    }
+}
