@@ -1,4 +1,3 @@
-extern alias node;
 using System.Diagnostics;
 using System.Globalization;
 using Paxos.Bench.Rounds;

@@ -1,4 +1,3 @@
-extern alias node;
 using System.Globalization;
 using Grpc.Core;
 using Microsoft.AspNetCore.Builder;
