@@ -1,13 +1,15 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
-using Paxos.Node.Settings;
+using Paxos.Api.Text;
 
 namespace Paxos.Cli.CommandLine;
 
 /// <summary>Options whose error messages have the option, the rule and the value.</summary>
 internal static class TypedOptions
 {
+    private static readonly TimeSpan DurationMax = TimeSpan.FromHours(24);
+
     public static Option<long> Number(string name, string description, long low, long high, long fallback)
     {
         return new Option<long>(name)
@@ -22,6 +24,14 @@ internal static class TypedOptions
     /// <summary>A number; null where the option is not given.</summary>
     public static Option<int?> OptionalNumber(string name, string description, int low, int high) =>
         new(name) { Description = description, HelpName = "N", CustomParser = result => (int)ParseNumber(result, name, low, high) };
+
+    /// <summary>The file that has a PaxosCluster.</summary>
+    public static Option<string> Resource() => new("--file", "-f")
+    {
+        Description = "A PaxosCluster as YAML; - reads standard input.",
+        HelpName = "FILE",
+        Required = true,
+    };
 
     /// <summary>A duration above zero; null where the option is not given.</summary>
     public static Option<TimeSpan?> Duration(string name, string description) =>
@@ -38,7 +48,7 @@ internal static class TypedOptions
         CustomParser = result =>
         {
             var text = result.Tokens[0].Value;
-            if (DurationText.TryParse(text, out var duration) && duration >= least)
+            if (DurationText.TryParse(text, out var duration) && duration >= least && duration <= DurationMax)
             {
                 return duration;
             }

@@ -1,4 +1,3 @@
-extern alias node;
 using System.Globalization;
 using Grpc.Core;
 using Microsoft.AspNetCore.Builder;
@@ -8,7 +7,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using node::Paxos.Node.Protos.Etcd;
+using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Systems;
 

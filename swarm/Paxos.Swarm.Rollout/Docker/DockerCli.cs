@@ -1,0 +1,137 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Globalization;
+using System.Text;
+using System.Text.Json.Nodes;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
+
+namespace Paxos.Swarm.Rollout.Docker;
+
+/// <summary>
+/// The container engine. It is used through its command line program, which knows contexts, credentials and remote hosts.
+/// </summary>
+internal sealed class DockerCli(string program)
+{
+    /// <summary>The environment variable that names another program than <c>docker</c>.</summary>
+    public const string Variable = "PAXOS_DOCKER";
+
+    /// <summary>The longest time for one command; few of those that are used here wait for anything.</summary>
+    private static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(60);
+
+    public static DockerCli FromEnvironment(CommandEnvironment environment) =>
+        new(environment.ReadVariable(Variable) is { Length: > 0 } given ? given : "docker");
+
+    /// <summary>Runs a command and returns its standard output.</summary>
+    /// <exception cref="CommandFailure">The program cannot be started, or the command failed.</exception>
+    public async Task<string> RunAsync(
+        IReadOnlyList<string> arguments, CancellationToken cancellationToken, string? input = null, TimeSpan? timeout = null)
+    {
+        var allowed = timeout ?? CommandTimeout;
+        var start = new ProcessStartInfo(program, arguments)
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            StandardInputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
+        };
+        using var process = Start(start);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(allowed);
+        try
+        {
+            var output = process.StandardOutput.ReadToEndAsync(limit.Token);
+            var error = process.StandardError.ReadToEndAsync(limit.Token);
+            await WriteAsync(process, input);
+            await process.WaitForExitAsync(limit.Token);
+            return process.ExitCode == 0 ? await output : throw CreateFailure(arguments, (await error).Trim());
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            process.Kill();
+            throw CommandFailure.Unreachable(
+                $"'docker {string.Join(' ', arguments)}' did not end within {allowed.TotalSeconds:0} s.");
+        }
+    }
+
+    /// <summary>Runs a command that prints a JSON document. Docker prints an empty map as null.</summary>
+    public async Task<JsonNode> ReadJsonAsync(CancellationToken cancellationToken, params string[] arguments) =>
+        JsonNode.Parse(await RunAsync(arguments, cancellationToken)) ?? new JsonObject();
+
+    /// <summary>Runs a command that prints a list, one item a line.</summary>
+    public async Task<IReadOnlyList<string>> ReadLinesAsync(CancellationToken cancellationToken, params string[] arguments) =>
+        (await RunAsync(arguments, cancellationToken)).Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
+    /// <summary>Checks that the engine runs and that this host is a manager of a swarm.</summary>
+    public async Task CheckManagerAsync(CancellationToken cancellationToken)
+    {
+        var swarm = await ReadJsonAsync(cancellationToken, "info", "--format", "{{json .Swarm}}");
+        var state = (string?)swarm["LocalNodeState"];
+        if (state != "active")
+        {
+            throw CommandFailure.Rejected(
+                $"Swarm mode must be active on this host. It is '{state}'. Switch it on: docker swarm init (./run.sh swarm does it).");
+        }
+
+        if ((bool?)swarm["ControlAvailable"] != true)
+        {
+            throw CommandFailure.Rejected(
+                "This host must be a manager of its swarm. It is a worker. Call this on a manager, or there: docker node promote "
+                + (string?)swarm["NodeID"]);
+        }
+    }
+
+    /// <summary>The driver of containers that name none.</summary>
+    public async Task<string> LoggingDriverAsync(CancellationToken cancellationToken) =>
+        (await RunAsync(["info", "--format", "{{.LoggingDriver}}"], cancellationToken)).Trim();
+
+    /// <summary>The major version of the engine or of its client, whichever is older; 0 where it is unknown.</summary>
+    public async Task<int> MajorVersionAsync(CancellationToken cancellationToken)
+    {
+        var versions = await ReadLinesAsync(cancellationToken, "version", "--format", "{{println .Client.Version}}{{.Server.Version}}");
+        return versions.Select(version => int.TryParse(version.Split('.')[0], CultureInfo.InvariantCulture, out var major) ? major : 0)
+            .DefaultIfEmpty()
+            .Min();
+    }
+
+    private Process Start(ProcessStartInfo start)
+    {
+        try
+        {
+            return Process.Start(start)!;
+        }
+        catch (Win32Exception exception)
+        {
+            throw CommandFailure.Rejected(
+                $"The program '{program}' is needed and cannot be started: {exception.Message}. Get it from your distribution (Debian, "
+                + "Ubuntu: apt-get install docker.io) or from https://docs.docker.com/engine/install/.");
+        }
+    }
+
+    private static async Task WriteAsync(Process process, string? input)
+    {
+        try
+        {
+            await process.StandardInput.WriteAsync(input);
+            process.StandardInput.Close();
+        }
+        catch (IOException)
+        {
+            // The program ended without reading its input; its exit code and error output say why.
+        }
+    }
+
+    private static CommandFailure CreateFailure(IReadOnlyList<string> arguments, string error)
+    {
+        if (error.Contains("permission denied", StringComparison.OrdinalIgnoreCase))
+        {
+            return CommandFailure.Rejected(
+                $"This user may not use the engine: {error} Be root, or a member of the group docker: sudo usermod -aG docker \"$USER\", "
+                + "and log in again.");
+        }
+
+        return error.Contains("Is the docker daemon running", StringComparison.Ordinal)
+            ? CommandFailure.Rejected($"The engine does not run: {error} Start it: sudo systemctl start docker")
+            : CommandFailure.Rejected($"'docker {string.Join(' ', arguments)}' failed: {error}");
+    }
+}

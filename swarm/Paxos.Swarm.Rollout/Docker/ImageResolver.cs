@@ -1,0 +1,87 @@
+using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+
+namespace Paxos.Swarm.Rollout.Docker;
+
+/// <summary>
+/// Finds the exact build that an image's name means now, so that a node that starts again later or on another host runs the same program.
+/// An engine that has this build does not ask the registry, and so starts nodes even when no name server answers.
+/// </summary>
+internal sealed class ImageResolver(CommandContext context, DockerCli docker, SwarmHosts hosts)
+{
+    /// <summary>An image has about 30 MB, and a distant registry may be slow.</summary>
+    private static readonly TimeSpan PullTimeout = TimeSpan.FromMinutes(5);
+
+    /// <summary>
+    /// Returns the name with the registry's digest; or the image's id, when no registry has it and there is only one host.
+    /// </summary>
+    /// <exception cref="CommandFailure">There is no such image, and this is the only host.</exception>
+    public async Task<string> ResolveAsync(string image, CancellationToken cancellationToken)
+    {
+        if (ImageName.Digest(image) is not null || ImageName.IsId(image))
+        {
+            return image;
+        }
+
+        if ((await InspectAsync(image, cancellationToken) ?? await PullAsync(image, cancellationToken)) is not { } found)
+        {
+            return image;
+        }
+
+        var repository = ImageName.Repository(image);
+        if (found.Skip(1).FirstOrDefault(digest => ImageName.Repository(digest) == repository) is { } known)
+        {
+            return $"{image}@{ImageName.Digest(known)}";
+        }
+
+        if (hosts.All.Count == 1)
+        {
+            return found[0];
+        }
+
+        context.WriteWarning(
+            $"{image} came from no registry, so each of the {hosts.All.Count} hosts must have it: docker push {image}, or load it there.");
+        return image;
+    }
+
+    // The first line is the image's id, and each further line one of its digests.
+    private async Task<IReadOnlyList<string>?> InspectAsync(string image, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await docker.ReadLinesAsync(
+                cancellationToken, "image", "inspect", "--format", "{{println .Id}}{{range .RepoDigests}}{{println .}}{{end}}", image);
+        }
+        catch (CommandFailure failure) when (failure.Message.Contains("No such image", StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+    }
+
+    private async Task<IReadOnlyList<string>?> PullAsync(string image, CancellationToken cancellationToken)
+    {
+        var progress = new ProgressLine(context.Environment);
+        progress.Show($"Pulling {image}.");
+        try
+        {
+            await docker.RunAsync(["pull", "--quiet", image], cancellationToken, timeout: PullTimeout);
+        }
+        catch (CommandFailure failure) when (hosts.All.Count > 1)
+        {
+            context.WriteWarning(
+                $"{image} is not here and cannot be pulled, so each host takes what it finds under that name. {failure.Message}");
+            return null;
+        }
+        catch (CommandFailure failure)
+        {
+            throw CommandFailure.Rejected($"No such image: {image}. It is not here, and cannot be pulled. {failure.Message}");
+        }
+        finally
+        {
+            progress.End();
+        }
+
+        return await InspectAsync(image, cancellationToken);
+    }
+}

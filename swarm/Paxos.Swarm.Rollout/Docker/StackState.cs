@@ -1,0 +1,156 @@
+using System.Text.Json.Nodes;
+using Paxos.Cli.Failures;
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
+
+namespace Paxos.Swarm.Rollout.Docker;
+
+/// <summary>The newest task of a service.</summary>
+/// <param name="Id">Each new container has a new task.</param>
+/// <param name="Host">The id of its host; empty while it waits for one.</param>
+/// <param name="State">Swarm's text, such as <c>Running 3 minutes ago</c>.</param>
+/// <param name="Error">The reason why it does not run; empty otherwise.</param>
+/// <param name="Restarts">The number of earlier tasks, of which Swarm remembers five.</param>
+internal sealed record TaskState(string Id, string Host, string Image, string State, string Error, int Restarts)
+{
+    /// <summary>The state of a service without a task.</summary>
+    public static TaskState None { get; } = new("", "", "", "None", "", 0);
+
+    /// <summary>Whether the container runs and is healthy.</summary>
+    public bool Runs => State.StartsWith("Running", StringComparison.Ordinal);
+
+    /// <summary>Whether the host has no such image and cannot pull it.</summary>
+    public bool LacksImage => !Runs && Error.Contains("No such image", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Whether no host satisfies the service's constraints.</summary>
+    public bool FindsNoHost => Error.Contains("no suitable node", StringComparison.Ordinal);
+}
+
+/// <summary>A service of a running stack.</summary>
+/// <param name="Name">The full name, such as <c>paxos_acceptor1</c>.</param>
+/// <param name="Image">The wanted image: a name, with or without a digest, or an id.</param>
+/// <param name="Spec">The <c>Spec</c> of <c>docker service inspect</c>.</param>
+/// <param name="Ports">Published ports by the container's ports.</param>
+/// <param name="UpdatePaused">Whether Swarm has stopped the latest update because the new task failed.</param>
+internal sealed record StackService(
+    string Name,
+    string Node,
+    string Role,
+    string Image,
+    JsonObject Spec,
+    IReadOnlyDictionary<int, int> Ports,
+    TaskState Task,
+    bool UpdatePaused)
+{
+    /// <summary>The image's name. A service that runs an image by its id has the name in a label.</summary>
+    public string NamedImage => ImageName.IsId(Image) ? LabelOf(ServicePlan.ImageLabel) ?? Image : Image;
+
+    /// <summary>Whether the node has a disk and so must stay on its host.</summary>
+    public bool HasDisk => NodeNames.HasDisk(Role);
+
+    /// <summary>The ids of the hosts of all other nodes of the same role.</summary>
+    public IReadOnlyCollection<string> HostsOfOthers(IReadOnlyList<StackService> all) =>
+        [.. all.Where(other => other.Role == Role && other.Node != Node).Select(other => other.Task.Host)];
+
+    public IReadOnlyList<string> Constraints => Texts(Spec["TaskTemplate"]!["Placement"]?[nameof(Constraints)]);
+
+    public IReadOnlyCollection<string> Variables =>
+        [.. Texts(Spec["TaskTemplate"]!["ContainerSpec"]!["Env"]).Select(variable => variable.Split('=')[0])];
+
+    public TlsStage Tls => ServiceTls.StageOf(Spec);
+
+    /// <summary>The scheme of the node's page.</summary>
+    public string Scheme => Tls == TlsStage.Off ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
+
+    public IEnumerable<string> Secrets =>
+        (Spec["TaskTemplate"]!["ContainerSpec"]![nameof(Secrets)]?.AsArray() ?? []).Select(secret => (string)secret!["SecretName"]!);
+
+    public string? LabelOf(string name) => (string?)Spec["Labels"]?[name];
+
+    private static IReadOnlyList<string> Texts(JsonNode? texts) =>
+        [.. (texts?.AsArray() ?? []).Select(text => text!.GetValue<string>())];
+}
+
+/// <summary>Reads the state of a stack from Swarm.</summary>
+internal static class StackState
+{
+    /// <summary>Reads the services of an existing stack.</summary>
+    /// <exception cref="CommandFailure">There is no such stack, or it was not made from a PaxosCluster.</exception>
+    public static async Task<IReadOnlyList<StackService>> ReadExistingAsync(
+        DockerCli docker, string stack, CancellationToken cancellationToken)
+    {
+        var services = await ReadAsync(docker, stack, cancellationToken);
+        return services.Count > 0 ? services : throw CommandFailure.Rejected($"There is no stack '{stack}' in this swarm.");
+    }
+
+    /// <summary>Reads the services of a stack, ordered by role and number; none where there is no such stack.</summary>
+    /// <exception cref="CommandFailure">The stack was not made from a PaxosCluster.</exception>
+    public static async Task<IReadOnlyList<StackService>> ReadAsync(DockerCli docker, string stack, CancellationToken cancellationToken)
+    {
+        var ids = await docker.ReadLinesAsync(
+            cancellationToken, "service", "ls", "--quiet", "--filter", $"label={DockerServiceSpec.StackLabel}={stack}");
+        if (ids.Count == 0)
+        {
+            return [];
+        }
+
+        var services = await docker.ReadJsonAsync(cancellationToken, ["service", "inspect", .. ids]);
+        var tasks = await TasksAsync(docker, stack, cancellationToken);
+        return
+        [
+            .. services.AsArray()
+                .Select(service => Read(stack, service!, tasks))
+                .OrderBy(service => NodeNames.AllRoles.IndexOf(service.Role))
+                .ThenBy(service => service.Node.Length)
+                .ThenBy(service => service.Node, StringComparer.Ordinal),
+        ];
+    }
+
+    private static StackService Read(string stack, JsonNode service, IReadOnlyDictionary<string, TaskState> tasks)
+    {
+        var spec = service["Spec"]!.AsObject();
+        var name = (string)spec["Name"]!;
+        var labels = spec["Labels"]!;
+        if ((string?)labels[ClusterLabels.Cluster] != stack
+            || (string?)labels[ClusterLabels.Node] is not { } node || (string?)labels[ClusterLabels.Role] is not { } role)
+        {
+            throw CommandFailure.Rejected(
+                $"There is a stack '{stack}' that was not made from a PaxosCluster of that name: its service {name} has no label "
+                + $"{ClusterLabels.Cluster}={stack}. It is left alone; give your cluster another metadata.name.");
+        }
+
+        var ports = new Dictionary<int, int>();
+        foreach (var port in spec["EndpointSpec"]?["Ports"]?.AsArray() ?? [])
+        {
+            ports[(int)port!["TargetPort"]!] = (int)port["PublishedPort"]!;
+        }
+
+        var image = (string)spec["TaskTemplate"]!["ContainerSpec"]!["Image"]!;
+        var task = tasks.GetValueOrDefault((string)service["ID"]!) ?? TaskState.None;
+        var updatePaused = (string?)service["UpdateStatus"]?["State"] == "paused";
+        return new StackService(name, node, role, image, spec, ports, task, updatePaused);
+    }
+
+    private static async Task<IReadOnlyDictionary<string, TaskState>> TasksAsync(
+        DockerCli docker, string stack, CancellationToken cancellationToken)
+    {
+        // Hosts are identified by their ids, because several can have the same name.
+        var lines = await docker.ReadLinesAsync(
+            cancellationToken, "stack", "ps", "--no-resolve", "--no-trunc", "--format", "{{json .}}", stack);
+        var tasks = new Dictionary<string, TaskState>(StringComparer.Ordinal);
+        foreach (var line in lines)
+        {
+            var task = JsonNode.Parse(line)!;
+            var service = Text("Name").Split('.')[0];
+
+            // The newest task comes first.
+            tasks[service] = tasks.TryGetValue(service, out var newest)
+                ? newest with { Restarts = newest.Restarts + 1, Error = newest.Error.Length > 0 ? newest.Error : Text("Error") }
+                : new TaskState(Text("ID"), Text("Node"), Text("Image"), Text("CurrentState"), Text("Error"), Restarts: 0);
+
+            string Text(string property) => (string?)task[property] ?? "";
+        }
+
+        return tasks;
+    }
+}

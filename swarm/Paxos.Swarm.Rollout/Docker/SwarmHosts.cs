@@ -1,0 +1,70 @@
+using System.Text.Json.Nodes;
+
+namespace Paxos.Swarm.Rollout.Docker;
+
+/// <summary>A host of the swarm, which Docker calls a node.</summary>
+/// <param name="Id">The id; a host that left and joined again occurs twice with one name.</param>
+/// <param name="Address">The address of its published ports.</param>
+/// <param name="IsUp">Whether the managers can reach it.</param>
+/// <param name="AcceptsTasks">Whether it may run containers; a drained host may not.</param>
+internal sealed record SwarmHost(
+    string Id, string Name, string Address, bool IsUp, bool AcceptsTasks, IReadOnlyDictionary<string, string> Labels)
+{
+    /// <summary>The prefix of constraints on labels.</summary>
+    public const string LabelPrefix = "node.labels.";
+
+    /// <summary>Whether the host satisfies the constraints, as far as they are of the kinds that stacks use.</summary>
+    public bool Satisfies(IEnumerable<string> constraints) => constraints.All(constraint => constraint.Split(" == ") switch
+    {
+        ["node.hostname", var name] => Name == name,
+        ["node.id", var id] => Id == id,
+        [var label, var value] when label.StartsWith(LabelPrefix, StringComparison.Ordinal) =>
+            Labels.GetValueOrDefault(label[LabelPrefix.Length..]) == value,
+        _ => true,
+    });
+
+    public override string ToString() => $"{Name} ({Id})";
+}
+
+/// <summary>The hosts of the swarm, without old entries of hosts that left and joined again.</summary>
+internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
+{
+    private const string Loopback = "127.0.0.1";
+
+    public static async Task<SwarmHosts> ReadAsync(DockerCli docker, CancellationToken cancellationToken)
+    {
+        var ids = await docker.ReadLinesAsync(cancellationToken, "node", "ls", "--quiet");
+        var nodes = await docker.ReadJsonAsync(cancellationToken, ["node", "inspect", .. ids]);
+        SwarmHost[] all = [.. nodes.AsArray().Select(node => Read(node!))];
+        return new SwarmHosts([.. all.Where(host => host.IsUp || !all.Any(other => other.IsUp && other.Name == host.Name))]);
+    }
+
+    /// <summary>The host's name; its id where it has left the swarm.</summary>
+    public string NameOf(string id) => All.FirstOrDefault(host => host.Id == id)?.Name ?? id;
+
+    public string AddressOf(string id) => All.FirstOrDefault(host => host.Id == id)?.Address ?? Loopback;
+
+    /// <summary>The ids of the hosts that may run a service.</summary>
+    public IReadOnlyCollection<string> AvailableFor(StackService service) =>
+        [.. All.Where(host => host is { IsUp: true, AcceptsTasks: true } && host.Satisfies(service.Constraints)).Select(host => host.Id)];
+
+    private static SwarmHost Read(JsonNode node) => new(
+        (string)node["ID"]!,
+        Text(node, "Description", "Hostname"),
+        ReadAddress(node),
+        Text(node, "Status", "State") == "ready",
+        Text(node, "Spec", "Availability") == "active",
+        (node["Spec"]?["Labels"] as JsonObject ?? []).ToDictionary(label => label.Key, label => (string)label.Value!));
+
+    // A manager may have no address, or only loopback, in its own status. Its address for the other managers can be reached by all hosts.
+    private static string ReadAddress(JsonNode node)
+    {
+        var address = Text(node, "Status", "Addr");
+        var manager = Text(node, "ManagerStatus", "Addr");
+        return address is not ("" or "0.0.0.0" or Loopback) ? address
+            : manager.LastIndexOf(':') is > 0 and var colon ? manager[..colon].Trim('[', ']')
+            : Loopback;
+    }
+
+    private static string Text(JsonNode node, string part, string name) => (string?)node[part]?[name] ?? "";
+}

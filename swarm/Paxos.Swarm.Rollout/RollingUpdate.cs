@@ -1,0 +1,175 @@
+using System.Diagnostics;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>What a rolling update changes about the nodes of a stack.</summary>
+internal interface IRollingUpdateTarget
+{
+    /// <summary>The wanted state, as the end of the sentence <c>learner1 does not run …</c>.</summary>
+    public string Goal { get; }
+
+    public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts);
+
+    /// <summary>What changes about a service, in a few words.</summary>
+    public string Describe(StackService service);
+
+    /// <summary>Changes or removes a service.</summary>
+    /// <param name="constraints">Further constraints for the next container; the caller removes them later.</param>
+    public Task ChangeAsync(StackService service, IReadOnlyList<string> constraints, CancellationToken cancellationToken);
+}
+
+/// <summary>Changes a stack node by node, in the order of <see cref="RollingUpdatePlan"/>.</summary>
+/// <param name="allowDowntime">Whether an acceptor may be replaced although writes stop until it is back.</param>
+internal sealed class RollingUpdate(
+    CommandContext context, DockerCli docker, string stack, StackAccess access, IRollingUpdateTarget target, bool allowDowntime)
+{
+    /// <summary>A node is changed again only when another node has moved to its host meanwhile.</summary>
+    private const int ChangesMax = 3;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Swarm replaces a container within a moment, or not at all when the change needs no new container.</summary>
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Longer than a container may take to stop: until then it keeps its ports, and no host is free for the next one.</summary>
+    private static readonly TimeSpan HostTimeout = TimeSpan.FromSeconds(30);
+
+    private readonly ProgressLine progress = new(context.Environment);
+
+    /// <summary>Updates all nodes that need it, and returns their number.</summary>
+    /// <param name="timeout">The longest time for each node, and for the other nodes to become ready before it.</param>
+    /// <exception cref="CommandFailure">A node may not be replaced, or does not come back.</exception>
+    public async Task<int> RunAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var changes = new Dictionary<string, int>(StringComparer.Ordinal);
+        while (true)
+        {
+            var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
+            var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
+            using var members = new StackMembers(context, services, hosts, access);
+            if (await WaitForNextAsync(members, services, hosts, timeout, cancellationToken) is not { } next)
+            {
+                progress.End();
+                return changes.Count;
+            }
+
+            var service = services.Single(service => service.Node == next.Name);
+            changes[next.Name] = changes.GetValueOrDefault(next.Name) + 1;
+            if (changes[next.Name] > ChangesMax)
+            {
+                progress.End();
+                throw CommandFailure.Rejected(
+                    $"{next.Name} was changed {ChangesMax} times and is still not as wanted: {target.Describe(service)}. Something else "
+                    + $"seems to change it back. No further node is replaced. Compare: docker service inspect {service.Name}");
+            }
+
+            if (next.IsLeader)
+            {
+                await members.TransferLeadershipAsync(next.Name, progress, cancellationToken);
+            }
+
+            await ChangeAsync(service, services, hosts, timeout, cancellationToken);
+        }
+    }
+
+    private async Task<RunningNode?> WaitForNextAsync(
+        StackMembers members, IReadOnlyList<StackService> services, SwarmHosts hosts, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var clock = Stopwatch.StartNew();
+        while (true)
+        {
+            var nodes = new List<RunningNode>();
+            foreach (var service in services)
+            {
+                var (isReady, isLeader) = await members.ReadStateAsync(service, cancellationToken);
+                var isCurrent = target.IsCurrent(service, services, hosts);
+                nodes.Add(new RunningNode(service.Node, service.Role, isCurrent, service.Task.Runs, isReady, isLeader));
+            }
+
+            switch (RollingUpdatePlan.Next(nodes, allowDowntime))
+            {
+                case RollingUpdateStep.Finish:
+                    return null;
+                case RollingUpdateStep.Replace replace:
+                    return replace.Node;
+                case RollingUpdateStep.Reject rejection:
+                    throw CommandFailure.Rejected(rejection.Reason);
+                case RollingUpdateStep.Wait wait when clock.Elapsed > timeout:
+                    progress.End();
+                    throw CommandFailure.Rejected($"No further node is replaced: {wait.Reason} {members.Failure}".TrimEnd()
+                        + " Repair that and run the same command again.");
+                case RollingUpdateStep.Wait wait:
+                    progress.Show($"Waiting: {wait.Reason}");
+                    break;
+            }
+
+            await Task.Delay(PollInterval, cancellationToken);
+            services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
+        }
+    }
+
+    private async Task ChangeAsync(
+        StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        string[] constraints = [.. CrowdedHosts(service, all, hosts).Select(host => $"node.id != {host}")];
+        progress.Show($"{service.Node}: {target.Describe(service)}.");
+        await target.ChangeAsync(service, constraints, cancellationToken);
+        var clock = Stopwatch.StartNew();
+        while (true)
+        {
+            var services = await StackState.ReadAsync(docker, stack, cancellationToken);
+            if (services.FirstOrDefault(other => other.Node == service.Node) is not { } now)
+            {
+                return;
+            }
+
+            var isNew = now.Task.Id != service.Task.Id;
+            if (now.Task.Runs && (isNew || clock.Elapsed > RestartTimeout))
+            {
+                await RemoveConstraintsAsync(service, constraints, cancellationToken);
+                return;
+            }
+
+            if (constraints.Length > 0 && now.Task.FindsNoHost && clock.Elapsed > HostTimeout)
+            {
+                // It is better to share a host with another node of the role than not to run.
+                await RemoveConstraintsAsync(service, constraints, cancellationToken);
+                constraints = [];
+            }
+
+            if ((isNew && now.UpdatePaused) || clock.Elapsed > timeout)
+            {
+                await RemoveConstraintsAsync(service, constraints, cancellationToken);
+                throw CreateFailure(now, timeout);
+            }
+
+            await Task.Delay(PollInterval, cancellationToken);
+        }
+    }
+
+    private static IReadOnlyList<string> CrowdedHosts(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) =>
+        service.HasDisk ? [] : Spreading.FindCrowded(hosts.AvailableFor(service), service.HostsOfOthers(all));
+
+    // This restarts nothing, because the container's host still fits. A node that has to move later may then move to any host.
+    private async Task RemoveConstraintsAsync(StackService service, string[] constraints, CancellationToken cancellationToken)
+    {
+        if (constraints.Length > 0)
+        {
+            string[] options = [.. constraints.SelectMany(constraint => new[] { "--constraint-rm", constraint })];
+            await docker.RunAsync(["service", "update", "--detach", "--quiet", .. options, service.Name], cancellationToken);
+        }
+    }
+
+    private CommandFailure CreateFailure(StackService now, TimeSpan timeout)
+    {
+        progress.End();
+        var when = now.UpdatePaused ? "and Swarm has paused its update" : $"after {timeout.TotalSeconds:0} s";
+        return CommandFailure.Unreachable(
+            $"{now.Node} does not run {target.Goal} {when}: {now.Task.State}. {now.Task.Error} No further node is replaced. Repair "
+            + $"it and run the same command again, or go back: docker service rollback {now.Name}");
+    }
+}

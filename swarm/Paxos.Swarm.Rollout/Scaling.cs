@@ -1,0 +1,86 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Verbs;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
+using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary><c>swarm scale</c>: changes the number of nodes of a role.</summary>
+internal static partial class Scaling
+{
+    /// <summary>Deploys the resource with another number of nodes. The file stays as it is.</summary>
+    public static async Task RunAsync(
+        CommandContext context,
+        string file,
+        string change,
+        AccessOptions options,
+        bool allowDowntime,
+        TimeSpan timeout,
+        CancellationToken cancellationToken)
+    {
+        var (role, number) = Parse(change);
+        var cluster = await ResourceFile.ReadAsync(context, file, cancellationToken);
+        var scaled = cluster with { Spec = WithReplicas(cluster.Spec, role, number) };
+
+        // Parsing the changed resource checks every rule, including those of the field itself.
+        if (ClusterReader.Read(ClusterWriter.Write(scaled)).Errors.FirstOrDefault() is { } broken)
+        {
+            throw CommandFailure.Usage($"{file} with {change}: {broken.Text}");
+        }
+
+        var docker = DockerCli.FromEnvironment(context.Environment);
+        await docker.CheckManagerAsync(cancellationToken);
+        var services = await StackState.ReadAsync(docker, cluster.Metadata.Name, cancellationToken);
+        if (services.Count == 0)
+        {
+            throw CommandFailure.Rejected(
+                $"There is no stack '{cluster.Metadata.Name}' in this swarm. Deploy it: paxosctl swarm deploy -f {file}");
+        }
+
+        var acceptors = services.Count(service => service.Role == NodeNames.Acceptor);
+        if (role != "acceptors" && acceptors != cluster.Spec.Acceptors.Replicas)
+        {
+            throw CommandFailure.Rejected($"Scaling the {role} never changes the acceptors, and {file} has "
+                + $"{cluster.Spec.Acceptors.Replicas} where the stack has {acceptors}. Correct spec.acceptors.replicas first.");
+        }
+
+        if (services.Any(service => (service.Tls != TlsStage.Off && !cluster.Spec.Tls.IsEnabled)
+            || (service.LabelOf(ServicePlan.AuthLabel) is not null && !cluster.Spec.Auth.Enabled)))
+        {
+            throw CommandFailure.Rejected(
+                $"Scaling never switches TLS or users off, and {file} would. Correct spec.tls and spec.auth, or deploy the file first.");
+        }
+
+        StackFile.Generate(context, file, scaled);
+        var access = new StackAccess(cluster.Metadata.Name, options, file);
+        await new StackDeployment(context, docker, scaled, access, allowDowntime).RunAsync(timeout, cancellationToken);
+        context.Printer.PrintMessage($"Set spec.{role}.replicas to {number} in {file}, or its next deployment takes this back.");
+    }
+
+    private static (string Role, int Number) Parse(string change)
+    {
+        var match = ChangePattern().Match(change);
+        if (!match.Success || !int.TryParse(match.Groups[2].Value, CultureInfo.InvariantCulture, out var number))
+        {
+            throw CommandFailure.Usage(
+                $"A change of scale must be ROLE=NUMBER with proposers, acceptors, learners or clients. It is '{change}'.");
+        }
+
+        return (match.Groups[1].Value, number);
+    }
+
+    private static ClusterSpec WithReplicas(ClusterSpec spec, string role, int number) => role switch
+    {
+        "proposers" => spec with { Proposers = spec.Proposers with { Replicas = number } },
+        "acceptors" => spec with { Acceptors = spec.Acceptors with { Replicas = number } },
+        "learners" => spec with { Learners = spec.Learners with { Replicas = number } },
+        _ => spec with { Clients = spec.Clients with { Replicas = number } },
+    };
+
+    [GeneratedRegex("^(proposers|acceptors|learners|clients)=([0-9]+)$")]
+    private static partial Regex ChangePattern();
+}

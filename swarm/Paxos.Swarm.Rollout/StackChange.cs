@@ -1,0 +1,113 @@
+using Paxos.Operator.Api.Nodes;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>Changes the services of a stack to what the resource says, with a stack file that has only the services to change.</summary>
+/// <param name="stack">The stack as the resource wants it.</param>
+/// <param name="image">The image for services that run no pinned build yet.</param>
+internal sealed class StackChange(DockerCli docker, StackPlan stack, string image) : IRollingUpdateTarget
+{
+    /// <summary>Gives each host this host's credentials for the registry. New credentials replace the container.</summary>
+    private const string AuthOption = "--with-registry-auth";
+
+    private readonly HashSet<string> done = new(StringComparer.Ordinal);
+
+    public StackPlan Stack => stack;
+
+    public string Goal => "as the resource says";
+
+    /// <summary>The acceptors' services that the resource no longer has.</summary>
+    public IReadOnlyList<StackService> SurplusAcceptors(IEnumerable<StackService> services) =>
+        [.. services.Where(service => service.Role == NodeNames.Acceptor && Find(service) is null)];
+
+    /// <summary>The fields that differ; none for a node that the resource no longer has.</summary>
+    public IReadOnlyList<ServiceDifference> Differences(StackService service) =>
+        Find(service) is { } wanted ? ServiceComparison.Compare(wanted, service.Spec) : [];
+
+    /// <summary>Each node is changed once at most: a difference that Swarm still shows then would remain after another restart.</summary>
+    public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) => done.Contains(service.Node)
+        || (Find(service) is not null && !Differences(service).Any(difference => difference.Restarts) && !IsCrowded(service, all, hosts));
+
+    public string Describe(StackService service)
+    {
+        // A dozen variables and labels come and go with the secrets.
+        var fields = string.Join(", ", Differences(service).Select(difference => IsOfTls(difference.Field) ? "TLS" : difference.Field)
+            .Distinct());
+        return Find(service) is null ? "is removed" : fields.Length > 0 ? fields : "spreading over the hosts";
+    }
+
+    public Task ChangeAsync(StackService service, IReadOnlyList<string> constraints, CancellationToken cancellationToken)
+    {
+        done.Add(service.Node);
+
+        if (Find(service) is not { } wanted)
+        {
+            return RemoveAsync([service], cancellationToken);
+        }
+
+        // Swarm moves a node whose host no longer meets the constraints, so a node that only has to move needs nothing else.
+        var changed = Pin(wanted, service) with { Constraints = [.. wanted.Constraints, .. constraints] };
+        return DeployAsync([changed], cancellationToken, AuthOption);
+    }
+
+    public Task AddAsync(IReadOnlyCollection<string> nodes, CancellationToken cancellationToken) => DeployAsync(
+        [.. stack.Services.Where(service => nodes.Contains(service.Name)).Select(service => Pin(service, running: null))],
+        cancellationToken,
+        AuthOption);
+
+    /// <summary>Makes or changes services that differ from the stack's own.</summary>
+    public Task StartAsync(IEnumerable<ServicePlan> services, IReadOnlyList<StackService> running, CancellationToken cancellationToken) =>
+        DeployAsync(
+            [.. services.Select(service => Pin(service, running.FirstOrDefault(other => other.Node == service.Name)))],
+            cancellationToken,
+            AuthOption);
+
+    /// <summary>Changes several services at once, although they all restart at the same time.</summary>
+    public async Task ChangeAllAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
+    {
+        StackService[] surplus = [.. services.Where(service => Find(service) is null)];
+        if (surplus.Length > 0)
+        {
+            await RemoveAsync(surplus, cancellationToken);
+        }
+
+        ServicePlan[] changed = [.. services.Except(surplus).Select(service => Pin(Find(service)!, service))];
+        if (changed.Length > 0)
+        {
+            await DeployAsync(changed, cancellationToken, AuthOption);
+        }
+    }
+
+    /// <summary>Changes fields that replace no container. Credentials are not sent, because new ones would replace it.</summary>
+    public Task ChangeWithoutRestartAsync(IEnumerable<StackService> services, CancellationToken cancellationToken) => DeployAsync(
+        [.. services.Select(service => Find(service)! with { PinnedImage = service.Image })], cancellationToken);
+
+    private static bool IsOfTls(string field) => ServiceTls.IsVariable(field) || CertificateLabels.ChangesWithCertificates(field);
+
+    private ServicePlan? Find(StackService service) => stack.Services.FirstOrDefault(wanted => wanted.Name == service.Node);
+
+    // A host that has one node more than another is as even as it can be.
+    private static bool IsCrowded(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts)
+    {
+        var others = service.HostsOfOthers(all);
+        return !service.HasDisk && service.Task.Runs
+            && hosts.AvailableFor(service).Any(
+                host => others.Count(other => other == host) < others.Count(other => other == service.Task.Host));
+    }
+
+    // A pinned build that runs already stays, even when its tag means another build by now.
+    private ServicePlan Pin(ServicePlan wanted, StackService? running) => wanted with
+    {
+        PinnedImage = running is not null && ImageName.IsPinned(running.Image) ? running.Image : image,
+    };
+
+    public Task<string> RemoveAsync(IEnumerable<StackService> services, CancellationToken cancellationToken) =>
+        docker.RunAsync(["service", "rm", .. services.Select(service => service.Name)], cancellationToken);
+
+    private Task<string> DeployAsync(IReadOnlyList<ServicePlan> services, CancellationToken cancellationToken, params string[] options) =>
+        docker.RunAsync(
+            ["stack", "deploy", "--resolve-image", "never", .. options, "--compose-file", "-", stack.Cluster],
+            cancellationToken,
+            ComposeFile.ToYaml(stack with { Services = services }));
+}

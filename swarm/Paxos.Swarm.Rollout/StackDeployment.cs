@@ -1,0 +1,282 @@
+using Paxos.Cli.Failures;
+using Paxos.Cli.Verbs;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>Deploys a resource as a stack, or changes the running stack to it, and waits until all nodes are ready.</summary>
+/// <param name="allowDowntime">Whether all changed nodes may restart at once, although nothing can be written until most are back.</param>
+internal sealed class StackDeployment(
+    CommandContext context, DockerCli docker, PaxosCluster cluster, StackAccess access, bool allowDowntime)
+{
+    /// <summary>Whether all certificates are issued again. Nothing else may change then.</summary>
+    public bool Renews { get; init; }
+
+    private string Name => cluster.Metadata.Name;
+
+    /// <summary>Deploys the stack and prints its nodes.</summary>
+    /// <param name="timeout">The longest time to wait for each node.</param>
+    /// <exception cref="CommandFailure">
+    /// The stack of that name was not made from a PaxosCluster, would lose its quorum, or is not ready in time.
+    /// </exception>
+    public async Task RunAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        await docker.CheckManagerAsync(cancellationToken);
+        var services = Renews
+            ? await StackState.ReadExistingAsync(docker, Name, cancellationToken)
+            : await StackState.ReadAsync(docker, Name, cancellationToken);
+        var stack = await PlanAsync(services, cancellationToken);
+        var image = stack.Services[0].Image;
+        CheckImage(services, image);
+        if (services.Count > 0)
+        {
+            await CheckNetworkAsync(stack, cancellationToken);
+        }
+
+        var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
+        await new PlacementLabels(context, docker, hosts, Name)
+            .EnsureAsync([.. stack.Services.SelectMany(service => service.Constraints)], cancellationToken);
+        var pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
+        WarnOfOtherBuild(services, image, pinned);
+        services = cluster.Spec.Tls.IsEnabled || services.Any(service => service.Tls != TlsStage.Off)
+            ? await ApplyWithTlsAsync(stack, pinned, services, hosts, timeout, cancellationToken)
+            : await ApplyAsync(stack, pinned, services, hosts, timeout, cancellationToken);
+        await new StackReadiness(context, docker, Name, access).PrintAsync(services, hosts, cancellationToken);
+    }
+
+    // Each stage follows from what the services are, so a second run finishes the first.
+    private async Task<IReadOnlyList<StackService>> ApplyWithTlsAsync(
+        StackPlan stack,
+        string image,
+        IReadOnlyList<StackService> services,
+        SwarmHosts hosts,
+        TimeSpan timeout,
+        CancellationToken cancellationToken)
+    {
+        var wanted = ServiceTls.StageOf(cluster.Spec.Tls);
+        var certificates = new StackCertificates(context, cluster, access.OpenFolder(services));
+        if (!allowDowntime)
+        {
+            using var members = new StackMembers(context, services, hosts, access);
+            await ClientTlsRules.CheckAsync(members, services, wanted, cancellationToken);
+        }
+
+        certificates.Ensure(stack, hosts.All);
+        var users = new StackUsers(context, cluster.Spec.Auth, access, hosts, timeout);
+        users.ReadPasswords();
+        var change = ChangeTo(certificates.Secure(stack, wanted), image, services, hosts);
+        if (!allowDowntime)
+        {
+            certificates.CheckRollable(stack, services);
+            CheckQuorum(change, services, hosts);
+        }
+
+        if (Renews)
+        {
+            CheckNothingElseChanges(change, services);
+            certificates.Renew();
+        }
+
+        // Users are switched off first: the deployment removes the label, and may end TLS, which root's certificate needs.
+        if (!cluster.Spec.Auth.Enabled && services.Any(service => service.LabelOf(ServicePlan.AuthLabel) is not null))
+        {
+            await users.ApplyAsync(services, cancellationToken);
+        }
+
+        if (ServiceTls.MustMove(services.Select(service => service.Tls), wanted))
+        {
+            context.WriteWarning("TLS: moving. Every node restarts twice, and takes both TLS and plaintext in between.");
+            services = await ApplyAsync(certificates.Secure(stack, TlsStage.Moving), image, services, hosts, timeout, cancellationToken);
+        }
+
+        services = await ApplyAsync(certificates.Secure(stack, wanted), image, services, hosts, timeout, cancellationToken);
+        if (cluster.Spec.Auth.Enabled && !Renews)
+        {
+            await users.ApplyAsync(services, cancellationToken);
+        }
+
+        await StackCertificates.RemoveUnusedAsync(context, docker, Name, cancellationToken);
+        return services;
+    }
+
+    // The file may be months older than the stack.
+    private static void CheckNothingElseChanges(StackChange change, IReadOnlyList<StackService> services)
+    {
+        var nodes = change.Stack.Services.Select(service => service.Name).ToHashSet();
+        nodes.SymmetricExceptWith(services.Select(service => service.Node));
+        var fields = services.SelectMany(change.Differences).Select(difference => difference.Field)
+            .Where(field => !CertificateLabels.ChangesWithCertificates(field));
+        if (nodes.Union(fields).ToArray() is [_, ..] others)
+        {
+            throw CommandFailure.Rejected("A renewal changes only certificates, and the resource differs from the stack in "
+                + $"{string.Join(", ", others)}. No service was changed. Correct the file, or deploy it first.");
+        }
+    }
+
+    // The acceptors come first, because no node is restarted while one of them is blank or removed.
+    private async Task<IReadOnlyList<StackService>> ApplyAsync(
+        StackPlan stack,
+        string image,
+        IReadOnlyList<StackService> services,
+        SwarmHosts hosts,
+        TimeSpan timeout,
+        CancellationToken cancellationToken)
+    {
+        var change = ChangeTo(stack, image, services, hosts);
+        var acceptors = new StackAcceptors(context, docker, change, services, hosts, timeout);
+        if (!allowDowntime)
+        {
+            CheckQuorum(change, services, hosts);
+        }
+
+        var areSettled = services.Count > 0 && await acceptors.TryRunAsync(access, cluster.Spec.Version, allowDowntime, cancellationToken);
+        if (acceptors.HasChanged)
+        {
+            await ReadAgainAsync();
+        }
+
+        if (!await ChangeAsync(change, services, hosts, timeout, cancellationToken) && !acceptors.HasChanged)
+        {
+            context.WriteWarning("Every service is as the resource says.");
+        }
+
+        var isOpen = !areSettled && VersionSettings.ChangesAcceptors(cluster.Spec.Version);
+        return await new StackReadiness(context, docker, Name, access)
+            .WaitAsync(hosts, timeout, isOpen ? SettleAsync : null, cancellationToken);
+
+        async Task ReadAgainAsync()
+        {
+            services = await StackState.ReadExistingAsync(docker, Name, cancellationToken);
+            change = ChangeTo(stack, image, services, hosts);
+        }
+
+        // The volumes of a stack that was removed may hold a cluster with other acceptors than the resource has.
+        async Task SettleAsync()
+        {
+            await ReadAgainAsync();
+            await new StackAcceptors(context, docker, change, services, hosts, timeout)
+                .TryRunAsync(access, cluster.Spec.Version, allowDowntime, cancellationToken);
+        }
+    }
+
+    // Nodes that run keep the ports of their pages, even when the number of other nodes changes.
+    private async Task<StackPlan> PlanAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
+    {
+        var pages = services.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
+            .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
+        return StackGenerator.Generate(cluster, pages)
+            .AdaptTo(await docker.LoggingDriverAsync(cancellationToken), await docker.MajorVersionAsync(cancellationToken));
+    }
+
+    // The stack as the resource wants it, with what its services keep from earlier changes of the acceptors.
+    private StackChange ChangeTo(StackPlan stack, string image, IReadOnlyList<StackService> services, SwarmHosts hosts)
+    {
+        var kept = stack.Services.Select(wanted => services.FirstOrDefault(service => service.Node == wanted.Name) is { } running
+            ? wanted.Keep(running.Spec)
+            : AcceptorVolumes.Recall(wanted, hosts));
+        return new StackChange(docker, stack with { Services = [.. kept] }, image);
+    }
+
+    // The resource may be older than the running stack, so a deployment never changes the image by the way.
+    private void CheckImage(IReadOnlyList<StackService> services, string image)
+    {
+        if (services.FirstOrDefault(service => !ImageName.IsSame(service.NamedImage, image)) is { } other)
+        {
+            throw CommandFailure.Rejected(
+                $"The stack '{Name}' runs {other.NamedImage} ({other.Node}), and the resource says {image}. Upgrade the nodes first: "
+                + $"paxosctl swarm upgrade --stack {Name} --image {image}; or set spec.version to what runs.");
+        }
+    }
+
+    // Swarm creates the network once and never changes it, so other options would silently have no effect.
+    private async Task CheckNetworkAsync(StackPlan stack, CancellationToken cancellationToken)
+    {
+        var name = $"{stack.Cluster}_{ComposeFile.Network}";
+        var options = await docker.ReadJsonAsync(cancellationToken, "network", "inspect", name, "--format", "{{json .Options}}");
+        foreach (var (option, wanted) in stack.NetworkOptions)
+        {
+            var found = (string?)options[option];
+            if (wanted != found)
+            {
+                throw CommandFailure.Rejected(
+                    $"The network {name} has the option {option}={found ?? "(none)"}, and the resource wants {wanted ?? "none"}. Swarm "
+                    + "cannot change a network. Remove the stack and deploy it again; the data stays in volumes, and the cluster does not "
+                    + $"serve meanwhile: docker stack rm {stack.Cluster}");
+            }
+        }
+    }
+
+    private void WarnOfOtherBuild(IReadOnlyList<StackService> services, string image, string pinned)
+    {
+        if (ImageName.IsPinned(pinned)
+            && services.Any(service => ImageName.IsPinned(service.Image) && !ImageName.IsSame(service.Image, pinned)))
+        {
+            context.WriteWarning(
+                $"{image} now means another build than the one that runs, which stays. To upgrade the nodes to the new build: "
+                + $"paxosctl swarm upgrade --stack {Name} --image {image}");
+        }
+    }
+
+    // Returns whether there was anything to change.
+    private async Task<bool> ChangeAsync(
+        StackChange change, IReadOnlyList<StackService> services, SwarmHosts hosts, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        string[] added = [.. change.Stack.Services.Select(service => service.Name).Except(services.Select(service => service.Node))];
+        StackService[] restarted = [.. services.Where(service => !change.IsCurrent(service, services, hosts))];
+        StackService[] relabelled = [.. services.Except(restarted).Where(service => change.Differences(service).Count > 0)];
+        if (added.Length > 0)
+        {
+            await change.AddAsync(added, cancellationToken);
+        }
+
+        if (relabelled.Length > 0)
+        {
+            await change.ChangeWithoutRestartAsync(relabelled, cancellationToken);
+        }
+
+        if (restarted.Length > 0)
+        {
+            await RestartAsync(change, restarted, timeout, cancellationToken);
+        }
+
+        return added.Length + relabelled.Length + restarted.Length > 0;
+    }
+
+    private async Task RestartAsync(
+        StackChange change, IReadOnlyList<StackService> services, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var reasons = services.GroupBy(change.Describe, service => service.Node);
+        context.WriteWarning($"Changes {(allowDowntime ? "at once" : "one after another")}:"
+            + string.Concat(reasons.Select(reason => $"\n  {string.Join(", ", reason)}: {reason.Key}")));
+        if (allowDowntime)
+        {
+            await change.ChangeAllAsync(services, cancellationToken);
+        }
+        else
+        {
+            await new RollingUpdate(context, docker, Name, access, change, allowDowntime: false).RunAsync(timeout, cancellationToken);
+        }
+    }
+
+    // Restarting a node that does not run stops no writes.
+    private void CheckQuorum(StackChange change, IReadOnlyList<StackService> running, SwarmHosts hosts)
+    {
+        StackService[] services = [.. running.Except(change.SurplusAcceptors(running))];
+        var restarted = services.Where(service => Renews || !change.IsCurrent(service, running, hosts));
+        foreach (var role in restarted.Where(service => service.Task.Runs).GroupBy(service => service.Role))
+        {
+            var names = change.Stack.Services.Where(service => service.Role == role.Key).Select(service => service.Name)
+                .Union(services.Where(service => service.Role == role.Key).Select(service => service.Node));
+            var all = names.Count();
+            var needed = role.Key == NodeNames.Acceptor ? (all / 2) + 1 : 1;
+            if (all - 1 < needed)
+            {
+                throw CommandFailure.Rejected(
+                    $"{string.Join(", ", role.Select(service => service.Node))} must restart, and of {all} {role.Key}s {needed} must "
+                    + "answer: nothing can be written until it is back. If that may be: --allow-downtime.");
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Reconfiguring;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>The nodes of a stack as its client nodes report them.</summary>
+/// <param name="context">The endpoints to use where the stack publishes no client port.</param>
+internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
+    : IDisposable
+{
+    private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Longer than the second that a leader gives one transfer, plus the time until its status shows the result.</summary>
+    private static readonly TimeSpan TransferAttemptTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>Enough for several attempts, so that one of them succeeds on a busy machine.</summary>
+    private static readonly TimeSpan TransferTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly StoreConnection? connection = Connect(context.Endpoints, services, hosts, access);
+
+    /// <summary>Why the latest request for a node's status failed; null if it did not.</summary>
+    public string? Failure { get; private set; }
+
+    /// <summary>Only through the stack's own ports: any other endpoint may belong to another cluster.</summary>
+    /// <exception cref="CommandFailure">The stack has no such port.</exception>
+    public StoreConnection OwnConnection => services.Any(IsPublished)
+        ? Connection
+        : throw CommandFailure.Rejected("No client node has a published port to ask it through: deploy spec.publish.clientFrom first.");
+
+    /// <inheritdoc cref="OwnConnection"/>
+    public AcceptorsConnection Acceptors => field ??= new AcceptorsConnection(OwnConnection, context.Environment);
+
+    private StoreConnection Connection =>
+        connection ?? throw CommandFailure.Unreachable("The stack has no published client port, and --endpoints names none.");
+
+    /// <exception cref="CommandFailure">No leader answers.</exception>
+    public Task<AcceptorsState> ReadAcceptorsAsync(CancellationToken cancellationToken) =>
+        Acceptors.ReadAsync(ConnectionTimeout, cancellationToken);
+
+    /// <summary>
+    /// Whether a node is ready, and whether it leads. Where no client port is published, Swarm's health check decides, and a leader
+    /// transfers its leadership only while it shuts down.
+    /// </summary>
+    public async Task<(bool IsReady, bool IsLeader)> ReadStateAsync(StackService service, CancellationToken cancellationToken)
+    {
+        if (await ReadStatusAsync(service.Node, cancellationToken) is { } status)
+        {
+            return ((bool)status["ready"]!, IsLeading(status));
+        }
+
+        var isPublished = services.Any(other => other.Ports.ContainsKey(NodeImage.ClientPort));
+        return (!isPublished && service.Task.Runs, false);
+    }
+
+    /// <exception cref="CommandFailure">No client node answers.</exception>
+    public async Task<IReadOnlyDictionary<string, NodeRecord>> ReadAllAsync(CancellationToken cancellationToken)
+    {
+        var response = await Connection.CallAsync(
+            Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
+        return response.Nodes.ToDictionary(node => node.Name, StringComparer.Ordinal);
+    }
+
+    /// <summary>
+    /// Asks a leader to transfer its leadership, and repeats it, because a transfer fails when the other proposer needs longer than a
+    /// second. When all attempts fail the leader is stopped all the same: it tries once more while it shuts down, and otherwise its
+    /// successor is elected, which delays writes for a moment.
+    /// </summary>
+    public async Task TransferLeadershipAsync(string leader, ProgressLine progress, CancellationToken cancellationToken)
+    {
+        progress.Show($"{leader} leads and transfers its leadership.");
+        var clock = Stopwatch.StartNew();
+        do
+        {
+            try
+            {
+                await Connection.CallAsync(
+                    Effect.Changes,
+                    (channel, options) => channel.Node.MoveLeaderAsync(new MoveLeaderRequest(), options),
+                    cancellationToken);
+            }
+            catch (CommandFailure failure)
+            {
+                progress.Show($"{leader} does not transfer its leadership: {failure.Message}");
+            }
+
+            if (await HasTransferredAsync(leader, cancellationToken))
+            {
+                return;
+            }
+        }
+        while (clock.Elapsed < TransferTimeout);
+    }
+
+    /// <summary>A node's status.json; null where it does not answer.</summary>
+    public async Task<JsonNode?> ReadStatusAsync(string node, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var response = await Connection.CallAsync(
+                Effect.None,
+                (channel, options) => channel.Node.MemberStatusAsync(new MemberStatusRequest { Name = node }, options),
+                cancellationToken);
+            Failure = null;
+            return JsonNode.Parse(response.Json);
+        }
+        catch (CommandFailure failure)
+        {
+            Failure = failure.Message;
+            return null;
+        }
+    }
+
+    public void Dispose() => connection?.Dispose();
+
+    private static bool IsPublished(StackService service) =>
+        service.Task.Host.Length > 0 && service.Ports.ContainsKey(NodeImage.ClientPort);
+
+    private static StoreConnection? Connect(
+        IReadOnlyList<Endpoint> named, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
+    {
+        var endpoints = services.Any(IsPublished)
+            ? from client in services.Where(IsPublished)
+              let endpoint = new Endpoint(hosts.AddressOf(client.Task.Host), client.Ports[NodeImage.ClientPort])
+              select endpoint with { Settings = access.SettingsFor(client) }
+            : from client in services.Where(service => service.Role == NodeNames.Client).TakeLast(1)
+              from endpoint in named
+              select endpoint with { Settings = access.SettingsFor(client) };
+        return endpoints.ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;
+    }
+
+    private static bool IsLeading(JsonNode status) => (string?)status["proposer"]?["state"] == "Leading";
+
+    private async Task<bool> HasTransferredAsync(string leader, CancellationToken cancellationToken)
+    {
+        var clock = Stopwatch.StartNew();
+        while (await ReadStatusAsync(leader, cancellationToken) is { } status && IsLeading(status))
+        {
+            if (clock.Elapsed > TransferAttemptTimeout)
+            {
+                return false;
+            }
+
+            await Task.Delay(PollInterval, cancellationToken);
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,136 @@
+using System.Diagnostics;
+using System.Text;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Tls;
+using Paxos.Cli.Verbs;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>Waits until every node of a deployed stack is ready, and prints them.</summary>
+internal sealed class StackReadiness(CommandContext context, DockerCli docker, string stack, StackAccess access)
+{
+    private const string LogLines = "20";
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>
+    /// Hosts ask a registry again when it was unreachable for a moment; an image that is still missing then stays missing.
+    /// </summary>
+    private static readonly TimeSpan ImageTimeout = TimeSpan.FromSeconds(30);
+
+    /// <param name="admit">Runs once, when only running acceptors are left to wait for: they may need the leader to admit them.</param>
+    /// <exception cref="CommandFailure">Nodes are not ready in time; the message has their tasks' errors and logs.</exception>
+    public async Task<IReadOnlyList<StackService>> WaitAsync(
+        SwarmHosts hosts, TimeSpan timeout, Func<Task>? admit, CancellationToken cancellationToken)
+    {
+        var clock = Stopwatch.StartNew();
+        var progress = new ProgressLine(context.Environment);
+        while (true)
+        {
+            var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
+            var reasons = new List<(StackService Service, string Reason)>();
+            foreach (var service in services)
+            {
+                if (await ReadNotReadyReasonAsync(service, hosts, cancellationToken) is { } reason)
+                {
+                    reasons.Add((service, reason));
+                }
+            }
+
+            if (admit is not null && reasons.All(reason => reason.Service is { Role: NodeNames.Acceptor, Task.Runs: true }))
+            {
+                progress.End();
+                await admit();
+                admit = null;
+                clock.Restart();
+                continue;
+            }
+
+            progress.Show($"{services.Count - reasons.Count} of {services.Count} nodes are ready.");
+            if (reasons.Count == 0)
+            {
+                progress.End();
+                return services;
+            }
+
+            if (clock.Elapsed > timeout || (clock.Elapsed > ImageTimeout && reasons.Any(reason => reason.Service.Task.LacksImage)))
+            {
+                progress.End();
+                throw CommandFailure.Unreachable(
+                    $"Not ready after {clock.Elapsed.TotalSeconds:0} s:{await DescribeAsync(reasons, cancellationToken)}");
+            }
+
+            await Task.Delay(PollInterval, cancellationToken);
+        }
+    }
+
+    public async Task PrintAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        await new StackStatus(context, docker, stack, access).PrintReadyAsync(services, hosts, cancellationToken);
+        if (services.FirstOrDefault(service => service.Ports.ContainsKey(NodeImage.ClientPort)) is { } client)
+        {
+            context.Printer.PrintMessage(
+                $"""
+                {FirstSteps(client, hosts)}
+                  {ShellCommands.Program} swarm status --stack {stack}
+                  docker stack rm {stack}            # the data stays in volumes
+                """);
+        }
+    }
+
+    private string FirstSteps(StackService client, SwarmHosts hosts)
+    {
+        var port = client.Ports[NodeImage.ClientPort];
+        if (client.Tls == TlsStage.Off)
+        {
+            return ShellCommands.FirstSteps(port);
+        }
+
+        var files = access.OpenFolder(client);
+        var root = files.User(TlsFolder.RootUser);
+        return $"""
+            The pages ask for the user paxos and the password in {Word(files.WebPasswordFile)}.
+            Try:
+              {ShellCommands.Program} --endpoints {new Endpoint(hosts.AddressOf(client.Task.Host), port)} put colour blue \
+                --cacert {Word(files.ClientsAuthority.TrustFile)} --cert {Word(root.CertificateFile)} --key {Word(root.KeyFile)}
+            """;
+
+        static string Word(string path) => ShellWord.Quote(new[] { path, Path.GetRelativePath(".", path) }.MinBy(one => one.Length)!);
+    }
+
+    // A node that publishes no page counts as ready when its container is healthy.
+    private async Task<string?> ReadNotReadyReasonAsync(StackService service, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        if (!service.Task.Runs)
+        {
+            return service.Task.Error.Length > 0 ? service.Task.Error : $"its task is {service.Task.State}";
+        }
+
+        using var probe = new ReadinessProbe(ProbeTimeout, access.TlsFor(service));
+        var host = hosts.AddressOf(service.Task.Host);
+        return service.Ports.TryGetValue(NodeImage.WebPort, out var port)
+            && await probe.ReadNotReadyReasonAsync(host, port, cancellationToken) is { } reason
+                ? $"{reason} ({service.Scheme}://{host}:{port}/readyz)"
+                : null;
+    }
+
+    private async Task<string> DescribeAsync(
+        IReadOnlyList<(StackService Service, string Reason)> unready, CancellationToken cancellationToken)
+    {
+        var text = new StringBuilder();
+        foreach (var (service, reason) in unready)
+        {
+            text.Append($"\n{service.Name}: {reason}. Task: {service.Task.State} {service.Task.Error}");
+            var log = await docker.ReadLinesAsync(cancellationToken, "service", "logs", "--raw", "--tail", LogLines, service.Name);
+            text.Append(string.Concat(log.Select(line => $"\n    {line}")));
+        }
+
+        return text.ToString();
+    }
+}

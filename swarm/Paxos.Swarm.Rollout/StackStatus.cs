@@ -1,0 +1,131 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos;
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>Prints every node of a stack as the cluster and as Swarm see it.</summary>
+internal sealed class StackStatus(CommandContext context, DockerCli docker, string stack, StackAccess access)
+{
+    private const string Alive = "Alive";
+
+    // A node's new state reaches all others within a few rounds of gossip, of half a second each.
+    private static readonly TimeSpan GossipInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan GossipTimeout = TimeSpan.FromSeconds(5);
+
+    private static readonly string[] Titles =
+        [.. NodesTable.Titles, "SERVICE", "TASK", "HOST", "IMAGE", "RESTARTS", "PAGE"];
+
+    public async Task PrintAsync(CancellationToken cancellationToken)
+    {
+        await docker.CheckManagerAsync(cancellationToken);
+        var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
+        var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
+        Print(services, await ReadMembersAsync(services, hosts, cancellationToken), hosts);
+    }
+
+    /// <summary>Prints a stack that has just become ready, once gossip has brought that to the client node that answers.</summary>
+    public async Task PrintReadyAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        var clock = Stopwatch.StartNew();
+        var members = await ReadMembersAsync(services, hosts, cancellationToken);
+        while (services.Any(service => members.GetValueOrDefault(service.Node) is { Status: not Alive }) && clock.Elapsed < GossipTimeout)
+        {
+            await Task.Delay(GossipInterval, cancellationToken);
+            members = await ReadMembersAsync(services, hosts, cancellationToken);
+        }
+
+        Print(services, members, hosts);
+    }
+
+    private void Print(IReadOnlyList<StackService> services, IReadOnlyDictionary<string, NodeRecord> members, SwarmHosts hosts)
+    {
+        StackRow[] rows =
+        [
+            .. services.Select(service => new StackRow(
+                service,
+                members.GetValueOrDefault(service.Node),
+                hosts.NameOf(service.Task.Host),
+                service.Ports.TryGetValue(NodeImage.WebPort, out var port) && service.Task.Host.Length > 0
+                    ? $"{service.Scheme}://{hosts.AddressOf(service.Task.Host)}:{port}"
+                    : "")),
+        ];
+        var first = services.Select(CertificateLabels.Of).MinBy(certificates => certificates?.End);
+        var stage = services.Min(service => service.Tls) switch
+        {
+            TlsStage.Required => "required",
+            TlsStage.Optional => "optional",
+            _ => "moving",
+        };
+        var tls = first is null ? null : new JsonObject { ["state"] = stage, ["notAfter"] = $"{first.End:s}Z", ["folder"] = first.Folder };
+        context.Printer.Print(
+            JsonNodes.Fields(("nodes", new JsonArray([.. rows.Select(ToJson)])), ("tls", tls)),
+            output => Table.Write(output, Titles, rows.Select(Row)));
+        if (first is not null)
+        {
+            context.Printer.PrintMessage($"TLS: {stage}. The certificates are valid until {first.End:u}.");
+            if (first.Due < DateTimeOffset.UtcNow)
+            {
+                context.WriteWarning($"the certificates have been due since {first.Due:u}. Renew them: paxosctl swarm renew -f FILE");
+            }
+        }
+    }
+
+    // Swarm's view is printed even when no client node answers: it is needed most then.
+    private async Task<IReadOnlyDictionary<string, NodeRecord>> ReadMembersAsync(
+        IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var members = new StackMembers(context, services, hosts, access);
+            return await members.ReadAllAsync(cancellationToken);
+        }
+        catch (CommandFailure failure)
+        {
+            context.WriteWarning($"no client node reports the members: {failure.Message}");
+            return new Dictionary<string, NodeRecord>();
+        }
+    }
+
+    private static JsonObject ToJson(StackRow row) => new()
+    {
+        ["name"] = row.Service.Node,
+        ["role"] = row.Service.Role,
+        ["status"] = row.Member?.Status,
+        ["leader"] = row.Member?.Leader ?? false,
+        ["applied"] = row.Member?.Applied,
+        ["ageMs"] = row.Member?.AgeMilliseconds,
+        ["peerAddress"] = row.Member?.PeerAddress,
+        ["service"] = row.Service.Name,
+        ["task"] = row.Service.Task.State,
+        ["error"] = row.Service.Task.Error,
+        ["host"] = row.Host,
+        ["image"] = row.Image,
+        ["restarts"] = row.Service.Task.Restarts,
+        ["page"] = row.Page,
+    };
+
+    private static string[] Row(StackRow row) =>
+    [
+        .. row.Member is null ? NodesTable.UnknownRow(row.Service.Node, row.Service.Role) : NodesTable.Row(row.Member),
+        row.Service.Name,
+        row.Service.Task.State,
+        row.Host,
+        ImageName.WithoutDigest(row.Image),
+        row.Service.Task.Restarts.ToString(CultureInfo.InvariantCulture),
+        row.Page,
+    ];
+
+    private sealed record StackRow(StackService Service, NodeRecord? Member, string Host, string Page)
+    {
+        // The task may still run an older image than the service has. An id says nothing to people, so its name is shown.
+        public string Image => ImageName.IsId(Service.Task.Image) ? Service.NamedImage : Service.Task.Image;
+    }
+}

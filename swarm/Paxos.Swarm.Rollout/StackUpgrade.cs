@@ -1,0 +1,89 @@
+using Paxos.Cli.Failures;
+using Paxos.Cli.Verbs;
+using Paxos.Operator.Api;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>Upgrades the nodes of a stack to another image, one by one.</summary>
+internal sealed class StackUpgrade(CommandContext context, DockerCli docker, string stack, StackAccess access, string image)
+    : IRollingUpdateTarget
+{
+    private string pinned = "";
+
+    public string Goal => image;
+
+    /// <param name="timeout">The longest time for each node, and for the other nodes to become ready before it.</param>
+    /// <exception cref="CommandFailure">There is no such image, a node may not be replaced, or one does not come back.</exception>
+    public async Task RunAsync(bool allowDowntime, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        await docker.CheckManagerAsync(cancellationToken);
+        var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
+        var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
+        new PlacementLabels(context, docker, hosts, stack).Check(services.SelectMany(service => service.Constraints));
+        if (ImageName.Tag(image) is { } tag && !VersionSettings.HasTls(tag) && services.Any(service => service.Tls != TlsStage.Off))
+        {
+            throw CommandFailure.Rejected($"The stack '{stack}' has TLS, which no version before 0.4.0 knows. {image} is older: choose a "
+                + "later image, or deploy the resource without spec.tls first.");
+        }
+
+        if (ImageName.Tag(image) is { } version && !VersionSettings.ChangesAcceptors(version)
+            && await ReadEpochAsync(services, hosts, cancellationToken) is > 0 and var epoch)
+        {
+            throw CommandFailure.Rejected($"The acceptors of '{stack}' have changed (epoch {epoch}), and no version before 0.3.0 can read "
+                + $"its data since. {image} is older: choose a later image, or restore a snapshot into a new stack.");
+        }
+
+        pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
+        var changed = await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
+        context.Printer.PrintMessage(changed == 0 ? $"Every node already runs {image}." : $"Upgraded {changed} nodes to {image}.");
+    }
+
+    /// <summary>Whether a service runs the image. The builds are compared only where both are pinned.</summary>
+    public bool IsCurrent(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts) =>
+        ImageName.IsSame(service.NamedImage, image)
+        && (service.Image == pinned || !ImageName.IsPinned(service.Image) || !ImageName.IsPinned(pinned));
+
+    public string Describe(StackService service) => $"{service.NamedImage} becomes {image}";
+
+    /// <summary>
+    /// Changes the image and everything else that depends on the version, so that a later deployment of a resource with that version finds
+    /// nothing to change.
+    /// </summary>
+    public async Task ChangeAsync(StackService service, IReadOnlyList<string> constraints, CancellationToken cancellationToken)
+    {
+        List<string> options =
+        [
+            "--image", pinned,
+            "--label-add", $"{ServiceComparison.StackImageLabel}={image}",
+            "--label-add", $"{ServicePlan.ImageLabel}={image}",
+        ];
+        if (ImageName.Tag(image) is { } version)
+        {
+            var label = $"{ClusterLabels.Version}={version}";
+            var settings = VersionSettings.Change(version, service.Variables);
+            options.AddRange("--label-add", label, "--container-label-add", label);
+            options.AddRange(settings.Added.SelectMany(variable => new[] { "--env-add", variable }));
+            options.AddRange(settings.Removed.SelectMany(variable => new[] { "--env-rm", variable }));
+        }
+
+        options.AddRange(constraints.SelectMany(constraint => new[] { "--constraint-add", constraint }));
+        await docker.RunAsync(
+            ["service", "update", "--detach", "--quiet", "--with-registry-auth", "--no-resolve-image", .. options, service.Name],
+            cancellationToken);
+    }
+
+    // Going back must stay possible for a cluster that does not answer.
+    private async Task<uint?> ReadEpochAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    {
+        using var members = new StackMembers(context, services, hosts, access);
+        try
+        {
+            return (await members.ReadAcceptorsAsync(cancellationToken)).Epoch;
+        }
+        catch (CommandFailure)
+        {
+            return null;
+        }
+    }
+}
