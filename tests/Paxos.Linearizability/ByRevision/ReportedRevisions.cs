@@ -18,7 +18,7 @@ internal static class ReportedRevisions
         CompactedResult compacted => new Placed(call, compacted.Revision, IsMaker: false),
         RangeResult range => new Placed(call, range.Revision, IsMaker: false),
         ChangesResult changes => new Placed(call, changes.Revision, IsMaker: false),
-        TransactionResult transaction when !call.IsWrite => new Placed(call, transaction.Revision, IsMaker: false),
+        TransactionResult transaction => new Placed(call, transaction.Revision, IsMaker: HasChanged(transaction)),
         _ => null,
     };
 
@@ -29,4 +29,7 @@ internal static class ReportedRevisions
         CompareAndSetResult { Current: { } current } => [current],
         _ => [],
     };
+
+    private static bool HasChanged(OperationResult result) =>
+        result is WrittenResult or DeletedResult { Deleted: > 0 } || (result is TransactionResult inner && inner.Results.Any(HasChanged));
 }

@@ -63,7 +63,10 @@ internal static class RevisionCheck
         return CheckOrder(calls, placed, isDecided: decided is not null);
     }
 
-    private static Verdict CheckOrder(IReadOnlyList<StoreCall> calls, List<Placed> placed, bool isDecided)
+    /// <summary>Checks that calls whose revisions are known agree with the compactions and with real time.</summary>
+    /// <param name="placed">Those calls, with a maker for each revision at which one stands.</param>
+    /// <param name="isDecided">Whether all compactions that happened are among them.</param>
+    public static Verdict CheckOrder(IReadOnlyList<StoreCall> calls, List<Placed> placed, bool isDecided)
     {
         var pendingCompactions = calls.Where(call => call is { IsPending: true, Operation: CompactOperation } && !isDecided);
         var stages = new Stages(placed, pendingCompactions);

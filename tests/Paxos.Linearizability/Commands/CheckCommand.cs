@@ -1,4 +1,5 @@
 using Paxos.Linearizability.ByRevision;
+using Paxos.Linearizability.Etcd;
 using Paxos.Linearizability.General;
 using Paxos.Linearizability.Models;
 using Paxos.Linearizability.Text;
@@ -48,6 +49,11 @@ internal static class CheckCommand
     private static Verdict Check(HistoryKind kind, IReadOnlyList<Call> calls, Arguments arguments)
     {
         var steps = arguments.StepsMax;
+        if (kind == HistoryKind.Etcd)
+        {
+            return EtcdCheck.Check(calls);
+        }
+
         if (kind != HistoryKind.Store)
         {
             return GeneralCheck.Check(calls.Cast<RegisterCall>(), new RegisterModel(), steps ?? GeneralCheck.StepsMaxDefault);

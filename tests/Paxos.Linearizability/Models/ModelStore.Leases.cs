@@ -55,6 +55,19 @@ internal sealed partial class ModelStore
     /// <summary>The keys of a lease.</summary>
     public IEnumerable<string> NamesOf(long lease) => KeysOf(lease).Select(key => key.Name);
 
+    /// <summary>What a revision has changed, in its order.</summary>
+    public IEnumerable<Change> ChangesAt(long revision) =>
+        changes[(int)(revision - FirstRevision - 1)].Select(key => ChangeOf(key, revision));
+
+    /// <summary>Whether two versions of a key are equal, or both missing.</summary>
+    public static bool AreSame(KeyValue? one, KeyValue? other) => one is null || other is null
+        ? one is null && other is null
+        : (Text(one.Key), Text(one.Value), one.CreateRevision, one.ModRevision, one.Version, one.Lease)
+            == (Text(other.Key), Text(other.Value), other.CreateRevision, other.ModRevision, other.Version, other.Lease);
+
+    private static Change ChangeOf(ModelKey key, long revision) =>
+        new(key.At(revision)!, key.At(revision - 1) is { IsTombstone: false } before ? before : null);
+
     private static bool Matches(Change expected, Change reported, ChangesOperation asked) =>
         AreSame(expected.Current, reported.Current)
         && (asked.ReturnsPrevious ? AreSame(expected.Previous, reported.Previous) || MayLack(reported, asked) : reported.Previous is null);
@@ -63,11 +76,6 @@ internal sealed partial class ModelStore
     private static bool MayLack(Change reported, ChangesOperation asked) =>
         reported.Previous is null && reported.Current.ModRevision == asked.From;
 
-    private static bool AreSame(KeyValue? one, KeyValue? other) => one is null || other is null
-        ? one is null && other is null
-        : (Text(one.Key), Text(one.Value), one.CreateRevision, one.ModRevision, one.Version, one.Lease)
-            == (Text(other.Key), Text(other.Value), other.CreateRevision, other.ModRevision, other.Version, other.Lease);
-
     private IEnumerable<Change> Happened(ChangesOperation asked, long next)
     {
         var range = keys.Between(asked.Key, asked.RangeEnd).ToHashSet();
@@ -75,10 +83,10 @@ internal sealed partial class ModelStore
         {
             foreach (var key in changes[(int)(revision - FirstRevision - 1)].Where(range.Contains))
             {
-                var now = key.At(revision)!;
-                if (!(now.IsTombstone ? asked.SkipsDeletions : asked.SkipsPuts))
+                var change = ChangeOf(key, revision);
+                if (!(change.Current.IsTombstone ? asked.SkipsDeletions : asked.SkipsPuts))
                 {
-                    yield return new Change(now, key.At(revision - 1) is { IsTombstone: false } before ? before : null);
+                    yield return change;
                 }
             }
         }

@@ -63,6 +63,18 @@ internal sealed partial class ModelStore
         return result;
     }
 
+    /// <summary>The key as it is; null when it does not exist.</summary>
+    public KeyValue? Living(ReadOnlyMemory<byte> key) => keys.Living(key);
+
+    /// <summary>Passes over revisions that changed only keys which the model does not have.</summary>
+    public void SkipTo(long revision)
+    {
+        while (Revision < revision)
+        {
+            changes.Add([]);
+        }
+    }
+
     /// <summary>Takes the last change back. A compaction is none, and neither are leases.</summary>
     public void Undo()
     {

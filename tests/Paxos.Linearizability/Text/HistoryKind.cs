@@ -14,4 +14,7 @@ internal enum HistoryKind
 
     /// <summary>A map from keys to values, without revisions.</summary>
     KeyValue = 4,
+
+    /// <summary>Some keys of a store, by etcd's API, with leases and watches.</summary>
+    Etcd = 5,
 }

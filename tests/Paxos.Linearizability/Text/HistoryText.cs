@@ -3,10 +3,10 @@ using System.Diagnostics;
 namespace Paxos.Linearizability.Text;
 
 /// <summary>
-/// Histories as text, to be kept and checked again. The first line says what is called: <c>history store</c>, <c>history register</c>,
-/// <c>history cas-register</c> or <c>history key-value</c>. Then one line a call: the process, the times of call and answer (<c>-</c>:
-/// none), the call, <c>=</c>, and the answer (<c>?</c>: unknown; <c>refused</c>: promised not to have happened). Empty lines and
-/// lines that begin with <c>#</c> say nothing.
+/// Histories as text, to be kept and checked again. The first line is <c>history</c> and a kind: <c>store</c>, <c>etcd</c>,
+/// <c>register</c>, <c>cas-register</c> or <c>key-value</c>. Then one line a call: the process, the times of call and answer (<c>-</c>:
+/// none), the call, <c>=</c>, and the answer (<c>?</c>: unknown; <c>refused</c>: promised not to have happened). The line of a watch begins
+/// with <c>watch</c>. Empty lines and lines that begin with <c>#</c> say nothing.
 /// </summary>
 internal static class HistoryText
 {
@@ -20,6 +20,7 @@ internal static class HistoryText
         HistoryKind.Register => "register",
         HistoryKind.CasRegister => "cas-register",
         HistoryKind.KeyValue => "key-value",
+        HistoryKind.Etcd => "etcd",
         _ => throw new UnreachableException($"A history of an unknown kind: {kind}."),
     };
 
@@ -50,7 +51,12 @@ internal static class HistoryText
                 continue;
             }
 
-            calls.Add(known == HistoryKind.Store ? StoreText.Parse(words, number) : RegisterText.Parse(words, number, known));
+            calls.Add(known switch
+            {
+                HistoryKind.Etcd when words.Take("watch") => StoreText.ParseWatch(words, number),
+                HistoryKind.Etcd or HistoryKind.Store => StoreText.Parse(words, number),
+                _ => RegisterText.Parse(words, number, known),
+            });
         }
 
         CheckProcesses(calls);

@@ -16,8 +16,8 @@ internal static partial class StoreText
     /// <summary>An answer.</summary>
     public static string Format(OperationResult result) => result switch
     {
-        WrittenResult written => Invariant($"written {written.Revision} {Quote(written.Key)}"),
-        DeletedResult deleted => Invariant($"deleted {deleted.Revision} {deleted.Deleted}"),
+        WrittenResult written => Invariant($"written {written.Revision} {Quote(written.Key)}{FormatPrevious(written.Previous)}"),
+        DeletedResult deleted => Invariant($"deleted {deleted.Revision} {deleted.Deleted}{Each("was", deleted.Previous, Format)}"),
         CompareAndSetResult { Succeeded: true } compared => Invariant($"swapped {compared.Revision}"),
         CompareAndSetResult compared =>
             Invariant($"differs {compared.Revision} {(compared.Current is null ? "none" : Format(compared.Current))}"),
@@ -29,7 +29,7 @@ internal static partial class StoreText
 
     /// <summary>A key as it was seen.</summary>
     public static string Format(KeyValue pair) => Invariant(
-        $"{Quote(pair.Key)} {Quote(pair.Value)} {pair.CreateRevision} {pair.ModRevision} {pair.Version}");
+        $"{Quote(pair.Key)} {Quote(pair.Value)} {pair.CreateRevision} {pair.ModRevision} {pair.Version}{FormatLease(pair.Lease)}");
 
     /// <summary>Reads a line.</summary>
     /// <exception cref="HistoryFormatException">It is wrong.</exception>
@@ -63,8 +63,10 @@ internal static partial class StoreText
     private static string Format(Operation operation) => operation switch
     {
         AppendOperation append => $"append {Quote(append.Value)}",
-        PutOperation put => $"put {Quote(put.Key)} {Quote(put.Value)}",
-        DeleteRangeOperation delete => $"delete {Quote(delete.Key)}{FormatEnd(delete.RangeEnd)}",
+        PutOperation put =>
+            $"put {Quote(put.Key)} {Quote(put.Value)}{FormatLease(put.Lease)}{(put.ReturnsPrevious ? " previous" : "")}",
+        DeleteRangeOperation delete =>
+            $"delete {Quote(delete.Key)}{FormatEnd(delete.RangeEnd)}{(delete.ReturnsPrevious ? " previous" : "")}",
         CompareAndSetOperation compare =>
             Invariant($"cas {Quote(compare.Key)} {Quote(compare.Value)} if {compare.ExpectedModRevision}"),
         CompactOperation compact => Invariant($"compact {compact.Revision}"),
@@ -75,17 +77,10 @@ internal static partial class StoreText
         _ => FormatFurther(operation),
     };
 
-    private static string Format(RangeResult range)
-    {
-        var text = new StringBuilder(Invariant($"read {range.Revision} count {range.Count}"));
-        text.Append(range.More ? " more" : "");
-        foreach (var pair in range.KeyValues)
-        {
-            text.Append(" : ").Append(Format(pair));
-        }
+    private static string Format(RangeResult range) =>
+        Invariant($"read {range.Revision} count {range.Count}{(range.More ? " more" : "")}{Each(":", range.KeyValues, Format)}");
 
-        return text.ToString();
-    }
+    private static string FormatLease(long lease) => lease == 0 ? "" : Invariant($" lease {lease}");
 
     private static string FormatEnd(ReadOnlyMemory<byte> end) => end.IsEmpty ? "" : $" to {Quote(end)}";
 
@@ -105,9 +100,13 @@ internal static partial class StoreText
             case "append":
                 return new AppendOperation(Bytes(words, "the value"));
             case "put":
-                return new PutOperation(Bytes(words, "the key"), Bytes(words, "the value"));
+                return new PutOperation(Bytes(words, "the key"), Bytes(words, "the value"))
+                {
+                    Lease = Option(words, "lease"),
+                    ReturnsPrevious = words.Take("previous"),
+                };
             case "delete":
-                return new DeleteRangeOperation(Bytes(words, "the key"), ParseEnd(words));
+                return new DeleteRangeOperation(Bytes(words, "the key"), ParseEnd(words)) { ReturnsPrevious = words.Take("previous") };
             case "cas":
                 var (key, value) = (Bytes(words, "the key"), Bytes(words, "the value"));
                 words.Expect("if");
@@ -117,17 +116,14 @@ internal static partial class StoreText
             case "range":
                 return ParseRange(words);
             default:
-                throw words.Wrong($"the store is called with append, put, delete, cas, compact or range. It is '{verb}'");
+                return ParseFurtherOperation(words, verb);
         }
     }
 
     private static RangeOperation ParseRange(Words words)
     {
         var (key, end) = (Bytes(words, "the key"), ParseEnd(words));
-        var limit = words.Take("limit") ? words.Number("the limit", 1) : 0;
-        var revision = words.Take("at") ? words.Number("the revision", 1) : 0;
-        var since = words.Take("since") ? words.Number("the lowest revision", 1) : 0;
-        return new RangeOperation(key, end, limit, revision, since);
+        return new RangeOperation(key, end, Option(words, "limit"), Option(words, "at"), Option(words, "since"));
     }
 
     private static OperationResult ParseResult(Words words)
@@ -136,9 +132,12 @@ internal static partial class StoreText
         switch (kind)
         {
             case "written":
-                return new WrittenResult(words.Number("the revision", 1), Bytes(words, "the key"));
+                return new WrittenResult(words.Number("the revision", 1), Bytes(words, "the key")) { Previous = ParsePrevious(words) };
             case "deleted":
-                return new DeletedResult(words.Number("the revision", 1), words.Number("the number of keys", 0));
+                return new DeletedResult(words.Number("the revision", 1), words.Number("the number of keys", 0))
+                {
+                    Previous = Each("was", words, ParseKeyValue),
+                };
             case "swapped":
                 return new CompareAndSetResult(true, words.Number("the revision", 1), null);
             case "differs":
@@ -151,9 +150,7 @@ internal static partial class StoreText
             case "failed":
                 return ParseFailure(words);
             default:
-                throw words.Wrong(
-                    "an answer is written, deleted, swapped, differs, compacted, read, failed, refused or ?. "
-                    + $"It is '{kind}'");
+                return ParseFurtherResult(words, kind);
         }
     }
 
@@ -163,21 +160,18 @@ internal static partial class StoreText
         words.Expect("count");
         var count = words.Number("the count", 0);
         var more = words.Take("more");
-        var pairs = new List<KeyValue>();
-        while (words.Take(":"))
-        {
-            pairs.Add(ParseKeyValue(words));
-        }
-
-        return new RangeResult(revision, pairs, more, count);
+        return new RangeResult(revision, Each(":", words, ParseKeyValue), more, count);
     }
 
     private static KeyValue ParseKeyValue(Words words) => new(
         Bytes(words, "the key"),
         Bytes(words, "the value"),
-        CreateRevision: words.Number("the create revision", 1),
+        CreateRevision: words.Number("the create revision", 0),
         ModRevision: words.Number("the mod revision", 1),
-        Version: words.Number("the version", 1));
+        Version: words.Number("the version", 0))
+    {
+        Lease = Option(words, "lease"),
+    };
 
     private static FailedResult ParseFailure(Words words)
     {
@@ -186,7 +180,8 @@ internal static partial class StoreText
         {
             nameof(StoreError.Compacted) => new FailedResult(StoreError.Compacted, string.Empty),
             nameof(StoreError.FutureRevision) => new FailedResult(StoreError.FutureRevision, string.Empty),
-            _ => throw words.Wrong($"an error is Compacted or FutureRevision. It is '{word}'"),
+            nameof(StoreError.LeaseNotFound) => new FailedResult(StoreError.LeaseNotFound, string.Empty),
+            _ => throw words.Wrong($"an error is Compacted, FutureRevision or LeaseNotFound. It is '{word}'"),
         };
     }
 
@@ -197,6 +192,10 @@ internal static partial class StoreText
         (CompareAndSetOperation, CompareAndSetResult) => true,
         (CompactOperation, CompactedResult or FailedResult) => true,
         (RangeOperation, RangeResult or FailedResult) => true,
+        (TransactionOperation, TransactionResult) => true,
+        (GrantLeaseOperation or RenewLeaseOperation, LeaseResult) => true,
+        (RevokeLeaseOperation, RevokedResult) => true,
+        (PutOperation or RevokeLeaseOperation, FailedResult { Error: StoreError.LeaseNotFound }) => true,
         _ => false,
     };
 }
