@@ -5,21 +5,33 @@ namespace Paxos.Chaos;
 /// <summary>The options of a run.</summary>
 /// <param name="Duration">How long faults are injected.</param>
 /// <param name="Seed">It decides the schedule of faults and of operations, but not their exact timing.</param>
-/// <param name="Keep">Whether logs, data and history are kept even if no check fails.</param>
+/// <param name="Keep">Whether logs and history are kept even if no check fails.</param>
 internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
 {
     /// <summary>How to call the program.</summary>
     public const string Usage =
         """
-        Usage: dotnet run -c Release --project tests/Paxos.Chaos -- [--duration 2m] [--seed N] [--keep]
-               --duration   how long faults strike: a number and s, m or h (default: 2m; at most 24h)
-               --seed       what decides the schedule (default: 1)
-               --keep       leaves logs, data and the history behind even when all went well
-        Root may make network namespaces and mount disks, and does; anyone else gets the faults that signals can make.
-        Exit code: 0 when nothing was lost or invented and every node came back, 1 when not, 2 when the arguments are wrong.
+        Usage: dotnet run -c Release --project tests/Paxos.Chaos -- [--duration 2m] [--topology T] [--signals-only] [--seed N] [--keep]
+               --duration       how long faults strike each topology: a number and s, m or h (default: 2m; at most 24h)
+               --topology       apart: ten nodes with one role each; combined: three with all roles (default: one after the other)
+               --signals-only   makes no network namespace, disk or cgroup, even as root
+               --seed           what decides the schedule (default: 1)
+               --keep           leaves logs and the history behind even when all went well
+               dotnet run -c Release --project tests/Paxos.Chaos -- --planted-bugs
+                                runs the workload on a copy of the node with bugs, each of which its judge must catch
+        Root may make network namespaces, disks and cgroups, and does; anyone else gets the faults that signals can make.
+        Exit code: 0 when every check passes, 1 when not, 2 when the arguments are wrong.
         """;
 
     private static readonly TimeSpan Longest = TimeSpan.FromHours(24);
+
+    public IReadOnlyList<Topology> Topologies { get; init; } = Enum.GetValues<Topology>();
+
+    /// <summary>Whether it creates nothing on the machine but processes and files.</summary>
+    public bool IsSignalsOnly { get; init; }
+
+    /// <summary>Whether it tries the planted bugs, and no faults.</summary>
+    public bool PlantsBugs { get; init; }
 
     /// <summary>Reads the command line.</summary>
     /// <exception cref="FormatException">It is wrong.</exception>
@@ -32,6 +44,10 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
             {
                 "--duration" => arguments with { Duration = ParseDuration(Following(words, ++index)) },
                 "--seed" => arguments with { Seed = ParseSeed(Following(words, ++index)) },
+                "--topology" => arguments with { Topologies = [ParseTopology(Following(words, ++index))] },
+                "--signals-only" => arguments with { IsSignalsOnly = true },
+                "--planted-bugs" when words.Count == 1 => arguments with { PlantsBugs = true },
+                "--planted-bugs" => throw new FormatException("--planted-bugs takes no other option."),
                 "--keep" => arguments with { Keep = true },
                 var unknown => throw new FormatException($"'{unknown}' is no option."),
             };
@@ -42,6 +58,13 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
 
     private static string Following(IReadOnlyList<string> words, int index) =>
         index < words.Count ? words[index] : throw new FormatException($"{words[index - 1]} must be followed by a value.");
+
+    private static Topology ParseTopology(string word) => word switch
+    {
+        "apart" => Topology.Apart,
+        "combined" => Topology.Combined,
+        _ => throw new FormatException($"--topology must be followed by apart or combined. It is '{word}'."),
+    };
 
     private static ulong ParseSeed(string word) =>
         ulong.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var seed)
@@ -63,4 +86,14 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
             ? number * unit
             : throw new FormatException($"--duration must be followed by a number and s, m or h, at most 24h. It is '{word}'.");
     }
+}
+
+/// <summary>How the roles are spread over processes.</summary>
+internal enum Topology
+{
+    /// <summary>The ten documented nodes, with one role each.</summary>
+    Apart = 1,
+
+    /// <summary>Three nodes with all four roles.</summary>
+    Combined = 2,
 }

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Paxos.Chaos;
+using Paxos.Chaos.Planted;
 
 ChaosArguments arguments;
 try
@@ -24,4 +25,7 @@ void Stop(PosixSignalContext context)
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop);
-return await ChaosRun.RunAsync(arguments, new Progress(Console.Out), stopping.Token);
+var progress = new Progress(Console.Out);
+return await (arguments.PlantsBugs
+    ? PlantedBugs.RunAsync(progress, stopping.Token)
+    : ChaosRun.RunAsync(arguments, progress, stopping.Token));

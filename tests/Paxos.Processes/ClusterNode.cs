@@ -64,6 +64,9 @@ internal sealed class ClusterNode : IDisposable
 
     private Process Started => process ?? throw new InvalidOperationException($"{Name} was never started.");
 
+    /// <summary>Whether it has a role, alone or among others.</summary>
+    public bool Holds(string role) => Role.Split(',').Contains(role);
+
     public void Start()
     {
         if (IsRunning)

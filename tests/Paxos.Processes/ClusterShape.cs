@@ -16,6 +16,13 @@ internal sealed record ClusterShape(int Proposers = 3, int Acceptors = 3, int Le
     // Each cluster's ports begin behind those of the last one: while that one runs, its nodes look for a dead one at its old port.
     private static int next = FirstPort;
 
+    /// <summary>Nodes with all four roles, on ports of loopback that nobody listens on.</summary>
+    public static IReadOnlyList<LocalNode> PlaceCombined(int count) =>
+    [
+        .. new ClusterShape(0, 0, 0, count).Place()
+            .Select((node, index) => node with { Name = $"node{index + 1}", Roles = "proposer,acceptor,learner,client", HasDisk = true }),
+    ];
+
     /// <summary>The nodes, on ports of loopback that nobody listens on.</summary>
     /// <exception cref="InvalidOperationException">There are not enough free ports.</exception>
     public IReadOnlyList<LocalNode> Place() => PlaceFrom(next)

@@ -85,7 +85,7 @@ internal sealed class ProcessCluster : IAsyncDisposable
     public ClusterNode this[string name] => Nodes.Single(node => node.Name == name);
 
     /// <summary>The nodes that hold a role, alone or among others.</summary>
-    public IReadOnlyList<ClusterNode> Of(string role) => [.. Nodes.Where(node => node.Role.Split(',').Contains(role))];
+    public IReadOnlyList<ClusterNode> Of(string role) => [.. Nodes.Where(node => node.Holds(role))];
 
     /// <summary>Gives one node of a cluster with TLS other settings for its next start.</summary>
     /// <param name="certificates">Null for plaintext only.</param>

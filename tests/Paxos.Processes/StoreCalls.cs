@@ -5,7 +5,7 @@ using KeyValue = Paxos.Protocol.Store.KeyValue;
 
 namespace Paxos.Processes;
 
-/// <summary>The store's requests and responses on the wire, as operations and results.</summary>
+/// <summary>Ranges, their pages, and their form in the node's own API.</summary>
 internal static class StoreCalls
 {
     /// <summary>Reads every appended value, oldest first.</summary>
@@ -29,29 +29,18 @@ internal static class StoreCalls
         : null;
 
     /// <summary>A range on the wire.</summary>
-    public static RangeRequest RequestOf(RangeOperation range, bool isSerializable) => new()
+    public static RangeRequest RequestOf(RangeOperation range) => new()
     {
         Key = UnsafeByteOperations.UnsafeWrap(range.Key),
         RangeEnd = UnsafeByteOperations.UnsafeWrap(range.RangeEnd),
         Limit = range.Limit,
         Revision = range.Revision,
-        MinModRevision = range.MinModRevision,
-        Consistency = isSerializable ? Consistency.Serializable : Consistency.Linearizable,
+        Consistency = Consistency.Linearizable,
     };
 
-    /// <summary>The answer to a write.</summary>
-    public static OperationResult FromWire(WriteResponse response) => new WrittenResult(response.Revision, response.Key.Memory);
-
-    /// <summary>The answer to a deletion.</summary>
-    public static OperationResult FromWire(DeleteRangeResponse response) => new DeletedResult(response.Revision, response.Deleted);
-
-    /// <summary>The answer to a comparison.</summary>
-    public static OperationResult FromWire(CompareAndSetResponse response) =>
-        new CompareAndSetResult(response.Succeeded, response.Revision, response.Current is { } current ? FromWire(current) : null);
-
     /// <summary>The answer to a read.</summary>
-    public static OperationResult FromWire(RangeResponse response) =>
-        new RangeResult(response.Revision, [.. response.Kvs.Select(FromWire)], response.More, response.Count);
+    public static RangeResult FromWire(RangeResponse response) =>
+        new(response.Revision, [.. response.Kvs.Select(FromWire)], response.More, response.Count);
 
     private static KeyValue FromWire(Paxos.Node.Protos.KeyValue pair) =>
         new(pair.Key.Memory, pair.Value.Memory, pair.CreateRevision, pair.ModRevision, pair.Version);

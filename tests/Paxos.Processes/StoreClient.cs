@@ -1,9 +1,9 @@
-using System.Diagnostics;
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Cli.Security;
 using Paxos.Node.Protos;
+using Paxos.Processes.Load;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Processes;
@@ -11,7 +11,7 @@ namespace Paxos.Processes;
 /// <summary>
 /// A client of the store: one connection to one client node, and a deadline on every call. It never repeats a call.
 /// </summary>
-internal sealed class StoreClient : IDisposable
+internal sealed class StoreClient : IRoute, IDisposable
 {
     private const int MessageBytesMax = 16 * 1024 * 1024;
 
@@ -64,7 +64,7 @@ internal sealed class StoreClient : IDisposable
     /// <returns>The revision that stored it.</returns>
     /// <exception cref="RpcException">It was not acknowledged.</exception>
     public async Task<long> AppendAsync(ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default) =>
-        ((WrittenResult)await RunAsync(new AppendOperation(value), false, cancellationToken)).Revision;
+        (await store.AppendAsync(new AppendRequest { Value = Wrap(value) }, Options(cancellationToken))).Revision;
 
     /// <summary>Appends a text.</summary>
     /// <returns>The revision that stored it.</returns>
@@ -88,7 +88,7 @@ internal sealed class StoreClient : IDisposable
 
     /// <summary>The store's revision, by a linearizable read.</summary>
     /// <exception cref="RpcException">It was not answered.</exception>
-    public async Task<long> ReadRevisionAsync() => ((RangeResult)await RunAsync(StoreCalls.RevisionOnly)).Revision;
+    public async Task<long> ReadRevisionAsync() => (await ReadAsync(StoreCalls.RevisionOnly)).Revision;
 
     /// <summary>Every appended value, oldest first, by linearizable reads.</summary>
     /// <exception cref="RpcException">A read was not answered.</exception>
@@ -98,7 +98,7 @@ internal sealed class StoreClient : IDisposable
         RangeOperation? next = StoreCalls.AllValues;
         while (next is not null)
         {
-            var page = (RangeResult)await RunAsync(next);
+            var page = await ReadAsync(next);
             values.AddRange(page.KeyValues.Select(pair =>
                 new StoredValue(pair.ModRevision, System.Text.Encoding.UTF8.GetString(pair.Value.Span))));
             next = StoreCalls.After(next, page);
@@ -107,40 +107,17 @@ internal sealed class StoreClient : IDisposable
         return values;
     }
 
-    /// <summary>Any operation.</summary>
-    /// <param name="operation">The operation.</param>
-    /// <param name="isSerializable">Whether a read may be old.</param>
-    /// <param name="cancellationToken">Ends the wait, not the operation.</param>
-    /// <exception cref="RpcException">It was not answered.</exception>
-    public async Task<OperationResult> RunAsync(
-        Operation operation, bool isSerializable = false, CancellationToken cancellationToken = default)
-    {
-        var options = Options(cancellationToken);
-        return operation switch
-        {
-            AppendOperation append => StoreCalls.FromWire(await store.AppendAsync(
-                new AppendRequest { Value = Wrap(append.Value) }, options)),
-            PutOperation put => StoreCalls.FromWire(await store.PutAsync(
-                new PutRequest { Key = Wrap(put.Key), Value = Wrap(put.Value) }, options)),
-            DeleteRangeOperation delete => StoreCalls.FromWire(await store.DeleteRangeAsync(
-                new DeleteRangeRequest { Key = Wrap(delete.Key), RangeEnd = Wrap(delete.RangeEnd) }, options)),
-            CompareAndSetOperation compare => StoreCalls.FromWire(await store.CompareAndSetAsync(
-                new CompareAndSetRequest
-                {
-                    Key = Wrap(compare.Key),
-                    Value = Wrap(compare.Value),
-                    ExpectedModRevision = compare.ExpectedModRevision,
-                },
-                options)),
-            RangeOperation range => StoreCalls.FromWire(await store.RangeAsync(StoreCalls.RequestOf(range, isSerializable), options)),
-            _ => throw new UnreachableException($"No application of the tests asks for a {operation.GetType().Name}."),
-        };
-    }
+    /// <inheritdoc/>
+    public Task<T> CallAsync<T>(CallKind kind, Func<CallInvoker, CallOptions, Task<T>> call, CancellationToken cancellationToken) =>
+        call(Channel.CreateCallInvoker(), Options(cancellationToken));
 
     /// <inheritdoc/>
     public void Dispose() => Channel.Dispose();
 
     private static ByteString Wrap(ReadOnlyMemory<byte> bytes) => UnsafeByteOperations.UnsafeWrap(bytes);
+
+    private async Task<RangeResult> ReadAsync(RangeOperation range) =>
+        StoreCalls.FromWire(await store.RangeAsync(StoreCalls.RequestOf(range), Options(CancellationToken.None)));
 
     private CallOptions Options(CancellationToken cancellationToken) =>
         new(deadline: DateTime.UtcNow + callTimeout, cancellationToken: cancellationToken);

@@ -1,18 +1,22 @@
 using System.Runtime.InteropServices;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
+using Paxos.Linearizability.Models;
 using Paxos.Processes.Load;
+using Paxos.Protocol.Store;
 using Paxos.Writers;
 
 const string Usage =
     """
     Usage: Paxos.Writers HOST:PORT,HOST:PORT FILE [--cacert CA --cert CERTIFICATE --key KEY]
-           writes through these client nodes until it is told to end (SIGTERM), then puts every acknowledged value into FILE, a line each.
-           FILE exists as soon as it writes.
-    Exit code: 0 when every call was answered, writes soon, and the history is linearizable; 1 when not; 2 for wrong arguments.
+           runs the recorded workload through these client nodes, or members of an etcd, until it is told to end (SIGTERM). It compacts.
+           FILE exists as soon as it writes, and gets the acknowledged values that are never replaced or deleted, a line each.
+    Exit code: 0 when every call was answered, writes soon, and the judge accepts the history; 1 when not; 2 for wrong arguments.
     """;
+
+// An upgrade may interrupt writes for as long as the loss of a leader does, which is a second; the rest allows for a machine that is busy
+// with starting nodes.
+const int PauseSecondsMax = 4;
 
 if (args is not [var list, var file, .. [] or ["--cacert", _, "--cert", _, "--key", _]])
 {
@@ -31,40 +35,31 @@ try
     var tls = args is [_, _, _, var ca, _, var certificate, _, var key]
         ? new ClientTls(SecretFile.Read("--cacert", ca), SecretFile.Read("--cert", certificate), SecretFile.Read("--key", key))
         : null;
-    var endpoints = Endpoint.ParseList(list, new ClientSettings(tls));
-    using (var connection = Connect(0))
-    {
-        await Writer.WarmUpAsync(connection);
-    }
+    var endpoints = list.Split(',');
+    using var route = new FailoverRoute(endpoints, tls);
+    var prefix = $"writer{DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()}";
+    await using var load = ClientLoad.Start(prefix, [route], endpoints.Length, endpoints.Length, TimeSpan.FromMilliseconds(20));
 
-    using var tally = new WriteTally();
-    var history = new CallRecorder();
-    var writer = new Writer(tally, history);
-    var loops = Task.WhenAll(endpoints.Select(async (_, first) =>
-    {
-        using StoreConnection writing = Connect(first), reading = Connect(first);
-        await Task.WhenAll(
-            writer.RunAsync($"writer{first + 1}", writing, stopping.Token),
-            writer.RunReadsAsync($"reader{first + 1}", reading, stopping.Token));
-    }));
+    // The first calls of a process compile code, for seconds on a busy machine.
+    await load.UntilAcknowledgedAsync(20, TimeSpan.Zero);
     await File.WriteAllTextAsync(file, "");
-    await loops;
-    await File.WriteAllLinesAsync(file, tally.Written);
-    Console.WriteLine(tally.Summary);
-    foreach (var failure in tally.Failures.Take(20))
-    {
-        Console.WriteLine(failure);
-    }
+    var pauses = new PauseMeter();
+    await Task.Factory.StartNew(() => pauses.Run(() => load.AcknowledgedWrites, stopping.Token), TaskCreationOptions.LongRunning);
 
-    using var auditor = Connect(0);
-    var verdict = await writer.AuditAsync(auditor);
-    Console.WriteLine($"The history of {history.Calls.Count} writes and reads: {verdict}");
-    return tally.Failures.Count == 0 && verdict.IsLinearizable ? 0 : 1;
-
-    StoreConnection Connect(int first) => new([.. endpoints.Skip(first), .. endpoints.Take(first)], TimeSpan.FromSeconds(10));
+    var verdict = await Audit.CheckAsync(load, route);
+    var (answered, records) = (load.Recorder.Calls.Where(call => call.IsAnswered).ToArray(), load.Requests.Family("records").Key);
+    await File.WriteAllLinesAsync(file, answered.Select(call => call.Operation).OfType<PutOperation>()
+        .Where(put => put.Key.Span.StartsWith(records.Span)).Select(put => ModelStore.Text(put.Value)));
+    Console.WriteLine(Audit.Describe(load));
+    Console.WriteLine($"The slowest call took {answered.Max(call => call.ReturnedAt - call.InvokedAt) / 1_000} ms. "
+        + $"No write was answered for {pauses.Longest.TotalSeconds:0.00} s at most, and {PauseSecondsMax} are allowed; "
+        + $"the machine stood still for {pauses.StoodStill.TotalSeconds:0.00} s beside that.");
+    load.Recorder.Failures.Take(20).ToList().ForEach(failure => Console.WriteLine($"{failure.Value} failed: {failure.Key}"));
+    Console.WriteLine($"The history: {verdict}");
+    return load.Recorder.Failures.Count == 0 && pauses.Longest.TotalSeconds <= PauseSecondsMax && verdict.IsLinearizable ? 0 : 1;
 }
-catch (CommandFailure wrong)
+catch (Exception wrong) when (wrong is CommandFailure or TimeoutException)
 {
     Console.Error.WriteLine(wrong.Message);
-    return wrong.ExitCode;
+    return (wrong as CommandFailure)?.ExitCode ?? 1;
 }

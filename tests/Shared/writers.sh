@@ -20,7 +20,7 @@ start_writers() {
   within 60 test -e "$work/written"
 }
 
-# The writers' exit code is 0 if every write was answered in time, and the history of writes and reads is linearizable.
+# The writers' exit code is 0 if every call was answered, writes in time, and the judge accepts the history.
 stop_writers() {
   local process=$writers
   writers=
@@ -43,7 +43,8 @@ load_went_well() {
 
 nothing_lost() {
   [[ -s $work/written ]] || return 1
-  "$PROGRAMS/paxosctl/paxosctl" --endpoints "$endpoints" "${client_options[@]}" --timeout 20s read > "$work/read" || return 1
+  "$PROGRAMS/paxosctl/paxosctl" --endpoints "$endpoints" "${client_options[@]}" --timeout 20s get '' --prefix --print-value-only \
+    > "$work/read" || return 1
   comm -23 <(sort "$work/written") <(grep -oE 'writer[0-9]+-[0-9]+' "$work/read" | sort) > "$work/lost"
   sed 's/^/lost: /' "$work/lost"
   [[ ! -s $work/lost ]]

@@ -35,4 +35,7 @@ internal enum FaultKind
 
     /// <summary>An acceptor's data is lost for good.</summary>
     LostDisk = 11,
+
+    /// <summary>A node with a disk is dead for a third of the run, while the others write large values, take snapshots and trim.</summary>
+    Absence = 12,
 }

@@ -13,24 +13,23 @@ namespace Paxos.Chaos.Faults;
 /// <param name="kinds">The kinds that are possible on this machine.</param>
 /// <param name="targets">All nodes.</param>
 /// <param name="cluster">Their cluster.</param>
-/// <param name="setLarge">Tells the applications whether to write large values.</param>
+/// <param name="writeLarge">Makes the workload write large values.</param>
 internal sealed class FaultSource(
-    Prng random, IReadOnlyList<FaultKind> kinds, IReadOnlyList<Target> targets, ProcessCluster cluster, Action<bool> setLarge)
+    Prng random, IReadOnlyList<FaultKind> kinds, IReadOnlyList<Target> targets, ProcessCluster cluster, Action writeLarge)
 {
     private static readonly string[] Roles = ["proposer", "acceptor", "learner", "client"];
 
     private readonly Queue<FaultKind> round = new();
     private uint lostDisks;
 
-    /// <summary>The next fault and how long it should last; null if none of its nodes can take it at present.</summary>
+    /// <summary>The next fault; null if none of its nodes can take it at present.</summary>
     /// <param name="leader">The leader's status, if one is known.</param>
-    public (Fault Fault, TimeSpan Duration)? Next(NodeFacts? leader)
+    public Fault? Next(NodeFacts? leader)
     {
         var kind = NextKind();
         var (role, first, size) = (Roles[random.Next(0, Roles.Length - 1)], (int)random.Next(0, 4), random.Next(1, 20));
         var (hitsLeader, strength) = (random.Chance(0.5), random.Next(0, 1_000) / 1_000.0);
         var mask = random.Chance(0.4) ? ulong.MaxValue : random.NextBits();
-        var duration = TimeSpan.FromMilliseconds(random.Next(1_000, 8_000));
         var free = targets.Where(target => target.Fault is null).ToArray();
         if (kind is FaultKind.FullDisk or FaultKind.SlowDisk or FaultKind.FailingDisk)
         {
@@ -40,12 +39,12 @@ internal sealed class FaultSource(
         {
             // Two lost disks of three are a lost majority, so each waits until the epoch that replaces the last one is complete.
             var isWhole = lostDisks == 0 || (leader is { ChangesAcceptors: false } && leader.Epoch == lostDisks);
-            free = [.. free.Where(target => isWhole && target.Node.Role == "acceptor")];
+            free = [.. free.Where(target => isWhole && target.Node.Holds("acceptor"))];
             lostDisks += free.Length > 0 ? 1U : 0;
         }
         else
         {
-            free = [.. free.Where(target => target.Node.Role == role)];
+            free = [.. free.Where(target => target.Node.Holds(role))];
         }
 
         if (free.Length == 0)
@@ -63,7 +62,21 @@ internal sealed class FaultSource(
             _ => 1,
         };
         Target[] chosen = [.. Enumerable.Range(start, Math.Min(count, free.Length)).Select(index => free[index % free.Length])];
-        return (Make(kind, chosen, strength, mask), duration);
+        return Make(kind, chosen, strength, mask);
+    }
+
+    /// <summary>The absence of an acceptor or a learner; null if each has a fault at present.</summary>
+    public Fault? Absence()
+    {
+        var free = targets.Where(target => target is { Fault: null, Node: var node } && (node.Holds("acceptor") || node.Holds("learner")))
+            .ToArray();
+        if (free.Length == 0)
+        {
+            return null;
+        }
+
+        writeLarge();
+        return new KillFault(FaultKind.Absence, [free[random.Next(0, free.Length - 1)]]);
     }
 
     private FaultKind NextKind()
@@ -93,7 +106,7 @@ internal sealed class FaultSource(
         var isDeaf = strength < 0.5;
         return kind switch
         {
-            FaultKind.Kill => new KillFault(chosen),
+            FaultKind.Kill => new KillFault(kind, chosen),
             FaultKind.Pause => new PauseFault(chosen),
             FaultKind.Partition => new NetworkFault(kind, chosen, $"both ways, {whom}", async network =>
             {
@@ -112,7 +125,7 @@ internal sealed class FaultSource(
                 chosen[0],
                 [.. far.Select(target => target.Node.PeerAddress)],
                 TimeSpan.FromMilliseconds(10 + (int)(490 * strength))),
-            FaultKind.FullDisk => new FullDiskFault(chosen, setLarge),
+            FaultKind.FullDisk => new FullDiskFault(chosen, writeLarge),
             FaultKind.SlowDisk => new SlowDiskFault(chosen[0], TimeSpan.FromMilliseconds(50 + (int)(750 * strength))),
             FaultKind.FailingDisk => new FailingDiskFault(chosen[0]),
             FaultKind.LostDisk => new LostDiskFault(chosen[0], cluster),

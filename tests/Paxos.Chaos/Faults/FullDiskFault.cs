@@ -2,8 +2,8 @@ namespace Paxos.Chaos.Faults;
 
 /// <summary>Disks without free space. The nodes have reserved some, so large values are written to use that up.</summary>
 /// <param name="targets">Nodes with disks of their own.</param>
-/// <param name="setLarge">Tells the applications whether to write large values.</param>
-internal sealed class FullDiskFault(IReadOnlyList<Target> targets, Action<bool> setLarge)
+/// <param name="writeLarge">Makes the workload write large values.</param>
+internal sealed class FullDiskFault(IReadOnlyList<Target> targets, Action writeLarge)
     : Fault(FaultKind.FullDisk, targets, string.Empty)
 {
     /// <inheritdoc/>
@@ -14,13 +14,12 @@ internal sealed class FullDiskFault(IReadOnlyList<Target> targets, Action<bool> 
             await target.Disk!.FillAsync();
         }
 
-        setLarge(true);
+        writeLarge();
     }
 
     /// <inheritdoc/>
     public override Task<string?> HealAsync()
     {
-        setLarge(false);
         foreach (var target in Targets)
         {
             target.Disk!.Empty();

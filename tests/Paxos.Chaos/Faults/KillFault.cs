@@ -1,7 +1,7 @@
 namespace Paxos.Chaos.Faults;
 
 /// <summary>SIGKILL, and a later start.</summary>
-internal sealed class KillFault(IReadOnlyList<Target> targets) : Fault(FaultKind.Kill, targets, string.Empty)
+internal sealed class KillFault(FaultKind kind, IReadOnlyList<Target> targets) : Fault(kind, targets, string.Empty)
 {
     /// <inheritdoc/>
     public override async Task StrikeAsync()

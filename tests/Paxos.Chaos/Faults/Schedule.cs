@@ -4,17 +4,17 @@ using Paxos.Protocol;
 
 namespace Paxos.Chaos.Faults;
 
-/// <summary>Injects and repairs faults, a few at once on different nodes, and watches for nodes that end by themselves.</summary>
+/// <summary>Injects and repairs faults, on different nodes at once, and watches for nodes that end by themselves.</summary>
 /// <param name="random">It decides the schedule.</param>
 /// <param name="source">The faults.</param>
 /// <param name="targets">All nodes.</param>
 /// <param name="progress">Reports each fault.</param>
 internal sealed class Schedule(Prng random, FaultSource source, IReadOnlyList<Target> targets, Progress progress)
 {
-    // With more at once so little of the cluster is left that it does nothing, and the run shows nothing.
-    private const int AtOnceMax = 3;
-
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+
+    // With more at once so little of the cluster is left that it does nothing, and the run shows nothing. One fault may hit several nodes.
+    private readonly int atOnceMax = targets.Count / 3;
 
     private readonly List<(Fault Fault, TimeSpan HealAt)> active = [];
     private readonly SortedDictionary<FaultKind, int> counts = [];
@@ -36,13 +36,14 @@ internal sealed class Schedule(Prng random, FaultSource source, IReadOnlyList<Ta
             foreach (var due in active.Where(item => item.HealAt <= clock.Elapsed).ToArray())
             {
                 await HealAsync(due);
+                strikeAt = active.Count == 0 ? clock.Elapsed + Between(300, 2_500) : strikeAt;
             }
 
             LookForEndedNodes();
-            if (clock.Elapsed >= strikeAt && active.Count < AtOnceMax)
+            if (clock.Elapsed >= strikeAt && active.Count < atOnceMax)
             {
-                await StrikeAsync(clock);
-                strikeAt = clock.Elapsed + TimeSpan.FromMilliseconds(random.Next(300, 2_500));
+                await StrikeAsync(clock, duration);
+                strikeAt = clock.Elapsed + Between(300, 2_500);
             }
 
             await Task.Delay(LookInterval, CancellationToken.None);
@@ -68,22 +69,27 @@ internal sealed class Schedule(Prng random, FaultSource source, IReadOnlyList<Ta
         }
     }
 
-    private async Task StrikeAsync(Stopwatch clock)
+    private TimeSpan Between(long low, long high) => TimeSpan.FromMilliseconds(random.Next(low, high));
+
+    // The middle third of a run has the absence. A short run has short faults, so that it has several.
+    private async Task StrikeAsync(Stopwatch clock, TimeSpan run)
     {
-        if (source.Next(await LeaderAsync()) is not { } next)
+        var isAbsence = clock.Elapsed >= run / 3 && !counts.ContainsKey(FaultKind.Absence);
+        var duration = isAbsence ? run / 3 : Between(1_000, (long)Math.Clamp(run.TotalMilliseconds / 15, 1_000, 8_000));
+        if ((isAbsence ? source.Absence() : source.Next(await LeaderAsync())) is not { } fault)
         {
             return;
         }
 
-        foreach (var target in next.Fault.Targets)
+        foreach (var target in fault.Targets)
         {
-            target.Fault = next.Fault;
+            target.Fault = fault;
         }
 
-        progress.Say($"{next.Fault}");
-        counts[next.Fault.Kind] = counts.GetValueOrDefault(next.Fault.Kind) + 1;
-        active.Add((next.Fault, clock.Elapsed + next.Duration));
-        await next.Fault.StrikeAsync();
+        progress.Say($"{fault}");
+        counts[fault.Kind] = counts.GetValueOrDefault(fault.Kind) + 1;
+        active.Add((fault, clock.Elapsed + duration));
+        await fault.StrikeAsync();
     }
 
     private async Task HealAsync((Fault Fault, TimeSpan HealAt) item)
@@ -111,7 +117,7 @@ internal sealed class Schedule(Prng random, FaultSource source, IReadOnlyList<Ta
     private async Task<NodeFacts?> LeaderAsync()
     {
         // Paused nodes would not answer.
-        var asked = targets.Where(target => target.Node.Role == "proposer" && target.Fault is null).Select(target => target.Node).ToArray();
+        var asked = targets.Where(target => target.Node.Holds("proposer") && target.Fault is null).Select(target => target.Node);
         var facts = await Task.WhenAll(asked.Select(node => node.LookAsync()));
         return facts.FirstOrDefault(fact => fact?.ProposerState == "Leading");
     }

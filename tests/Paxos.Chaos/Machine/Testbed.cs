@@ -4,12 +4,15 @@ using Paxos.Processes;
 
 namespace Paxos.Chaos.Machine;
 
-/// <summary>The ten nodes, with networks and disks of their own where this machine allows them.</summary>
+/// <summary>The nodes, with networks, disks and cgroups of their own where this machine allows them.</summary>
 internal sealed class Testbed
 {
-    private const int WebPort = 8000;
-    private const int PeerPort = 7000;
-    private const int ClientPort = 6001;
+    // The least that docs/memory.md recommends for a learner, and half of it for the other roles.
+    private const int LearnerMebibytes = 512;
+    private const int OtherMebibytes = 256;
+
+    // With small segments a full disk matters soon, and with frequent snapshots a node that was away needs one.
+    private static readonly string[] Settings = ["journalSegmentMebibytes: 4", "snapshotMebibytes: 4", "replaceAfterSeconds: 1"];
 
     private static readonly FaultKind[] ProcessFaults = [FaultKind.Kill, FaultKind.Pause, FaultKind.LostDisk];
 
@@ -38,30 +41,28 @@ internal sealed class Testbed
     /// <param name="folder">An empty folder.</param>
     /// <param name="undo">Records how to remove it.</param>
     /// <param name="progress">Reports what is not possible here.</param>
-    public static async Task<Testbed> MakeAsync(string folder, Undo undo, Progress progress)
+    public static async Task<Testbed> MakeAsync(string folder, Topology topology, bool isSignalsOnly, Undo undo, Progress progress)
     {
-        var noNetworks = await Networks.ObstacleAsync();
+        var unwanted = isSignalsOnly ? "--signals-only is given" : null;
+        var noNetworks = unwanted ?? await Networks.ObstacleAsync();
         progress.Say(noNetworks is null
             ? "Every node has a network namespace of its own."
             : $"No network faults, all nodes are on loopback: {noNetworks}.");
-        var noDisks = await DiskImage.ObstacleAsync(folder);
+        var noDisks = unwanted ?? await DiskImage.ObstacleAsync(folder);
         progress.Say(noDisks is null ? "Every acceptor has a disk of its own." : $"No disk faults: {noDisks}.");
+        var noCgroups = unwanted ?? CgroupObstacle();
+        progress.Say(noCgroups is null ? "Every node has a cgroup that limits its memory." : $"Nodes limit their own memory: {noCgroups}.");
 
-        var layout = noNetworks is null ? Layout() : new ClusterShape().Place();
+        var layout = topology == Topology.Apart ? new ClusterShape().Place() : ClusterShape.PlaceCombined(3);
         var networks = noNetworks is null ? await Networks.MakeAsync(layout.Count, undo) : null;
         var places = new List<NodePlace>();
         foreach (var (index, node) in layout.Index())
         {
-            places.Add(networks is null
-                ? new NodePlace(node, "127.0.0.1", NodeUnderTest.Path)
-                : new NodePlace(node, networks[index].Address, await WrapAsync(folder, node.Name, networks[index])));
+            places.Add(await PlaceAsync(folder, node, networks?[index], hasCgroup: noCgroups is null, undo));
         }
 
         var disks = noDisks is null ? await MakeDisksAsync(folder, layout, undo) : [];
-
-        // With small segments a full disk matters soon.
-        var home = Directory.CreateDirectory(Path.Combine(folder, "cluster")).FullName;
-        var cluster = new ProcessCluster(home, places, "journalSegmentMebibytes: 4", "replaceAfterSeconds: 1");
+        var cluster = new ProcessCluster(Directory.CreateDirectory(Path.Combine(folder, "cluster")).FullName, places, Settings);
         undo.Add("the nodes", () => cluster.DisposeAsync().AsTask());
         foreach (var node in cluster.Nodes.Where(node => disks.ContainsKey(node.Name)))
         {
@@ -86,29 +87,36 @@ internal sealed class Testbed
         return new Testbed(cluster, targets, kinds);
     }
 
-    // The ten documented nodes. Each has its own address, so all use the same ports.
-    private static LocalNode[] Layout()
+    private static string? CgroupObstacle()
     {
-        (string Role, int Count)[] roles = [("proposer", 3), ("acceptor", 3), ("learner", 2), ("client", 2)];
-        return
-        [
-            .. roles.SelectMany(role => Enumerable.Range(1, role.Count).Select(number => new LocalNode(
-                $"{role.Role}{number}",
-                role.Role,
-                WebPort,
-                PeerPort,
-                role.Role == "client" ? ClientPort : null,
-                HasDisk: role.Role is "acceptor" or "learner"))),
-        ];
+        try
+        {
+            new MemoryCgroup(OtherMebibytes, NodeUnderTest.Path).Dispose();
+            return null;
+        }
+        catch (NotSupportedException)
+        {
+            return "no memory cgroup can be made";
+        }
     }
 
-    private static async Task<string> WrapAsync(string folder, string name, NodeNetwork network)
+    // The node's program is a script that becomes it, in its network and within its memory limit.
+    private static async Task<NodePlace> PlaceAsync(string folder, LocalNode node, NodeNetwork? network, bool hasCgroup, Undo undo)
     {
-        var script = Path.Combine(folder, $"{name}.sh");
-        var command = $"exec {string.Join(' ', network.Enter)} '{NodeUnderTest.Path}' \"$@\" --listen-address {network.Address}";
-        await File.WriteAllTextAsync(script, $"#!/bin/sh\n{command}\n");
+        var (script, address) = (Path.Combine(folder, $"{node.Name}.sh"), network?.Address ?? "127.0.0.1");
+        var mebibytes = node.Roles.Contains("learner", StringComparison.Ordinal) ? LearnerMebibytes : OtherMebibytes;
+        var options = $"--listen-address {address}{(hasCgroup ? "" : $" --memory-mebibytes {mebibytes}")}";
+        var enter = string.Join(' ', network?.Enter ?? []);
+        await File.WriteAllTextAsync(script, $"#!/bin/sh\nexec {enter} '{NodeUnderTest.Path}' \"$@\" {options}\n");
         await Shell.RunAsync("chmod", "u+x", script);
-        return script;
+        if (!hasCgroup)
+        {
+            return new NodePlace(node, address, script);
+        }
+
+        var cgroup = new MemoryCgroup(mebibytes, script);
+        undo.Add($"the cgroup of {node.Name}", () => Task.Run(cgroup.Dispose));
+        return new NodePlace(node, address, cgroup.Program);
     }
 
     private static string DataOf(string folder, string name) => Path.Combine(folder, "disks", name, "data");

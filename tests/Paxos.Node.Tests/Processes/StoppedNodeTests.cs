@@ -6,6 +6,7 @@ using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Processes;
 using Paxos.Processes.Load;
+using RenewLeaseOperation = Paxos.Protocol.Store.RenewLeaseOperation;
 
 namespace Paxos.Node.Tests.Processes;
 
@@ -73,7 +74,8 @@ public sealed class StoppedNodeTests(TenNodes ten)
             await cluster.UntilReadyAsync(node);
         }
 
-        Assert.DoesNotContain(load.Recorder.Calls, call => call.Outcome == Outcome.Unknown);
+        // Renewals are on streams, which a node ends when it stops.
+        Assert.DoesNotContain(load.Recorder.Calls, call => call is { Outcome: Outcome.Unknown, Operation: not RenewLeaseOperation });
         await ten.CheckAsync(load);
         Array.ForEach(connections, connection => connection.Dispose());
     }

@@ -1,6 +1,6 @@
+using System.Diagnostics;
 using Paxos.Linearizability;
-using Paxos.Linearizability.ByRevision;
-using Paxos.Linearizability.Models;
+using Paxos.Linearizability.Etcd;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Processes.Load;
@@ -8,33 +8,57 @@ namespace Paxos.Processes.Load;
 /// <summary>Checks what a load recorded.</summary>
 internal static class Audit
 {
-    private const string Auditor = "auditor";
+    private const int PageKeys = 500;
+    private static readonly TimeSpan StreamTime = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// Reads back everything that is stored and checks the whole history: every acknowledged write is there exactly once, at the
-    /// revision of its response, every other one at most once, and all of it, reads too, is linearizable.
+    /// Finishes the load, revokes its leases, lists its keys, lets the witness catch up, and judges the history. A call that fails is
+    /// recorded as a failure and made again, because connections may still be broken from the last fault.
     /// </summary>
-    /// <param name="load">The load, which has stopped. All other writes must have ended before it began, and be appends or the
-    /// only put of a key.</param>
-    /// <param name="client">The connection to read by.</param>
-    public static Task<Verdict> CheckAsync(ClientLoad load, StoreClient client) => CheckAsync(
-        load.Recorder, value => value.StartsWith($"{load.Prefix}-", StringComparison.Ordinal), range => client.RunAsync(range));
-
-    /// <summary>The same for any recorded calls.</summary>
-    /// <param name="isRecorded">Whether a stored value is that of a recorded call.</param>
-    public static async Task<Verdict> CheckAsync(
-        CallRecorder recorder, Func<string, bool> isRecorded, Func<RangeOperation, Task<OperationResult>> read)
+    /// <exception cref="TimeoutException">The store does not answer within <see cref="ProcessCluster.Timeout"/>.</exception>
+    public static async Task<Verdict> CheckAsync(ClientLoad load, IRoute route)
     {
-        var others = new List<StoreCall>();
-        RangeOperation? next = StoreCalls.Everything;
-        while (next is not null)
+        await load.FinishAsync();
+
+        // A lease that ran out later would make a revision in the middle of the next test.
+        var grants = load.Recorder.Calls.Where(call => call.IsAnswered).Select(call => call.Operation).OfType<GrantLeaseOperation>();
+        foreach (var grant in grants.ToArray())
         {
-            var page = (RangeResult)await recorder.RecordAsync(Auditor, next, () => read(next));
-            others.AddRange(page.KeyValues.Where(pair => !isRecorded(ModelStore.Text(pair.Value))).Select(WrittenBefore));
-            next = StoreCalls.After(next, page);
+            await UntilAnsweredAsync(load, route, () => new RevokeLeaseOperation(grant.Lease));
         }
 
-        return RevisionCheck.Check([.. others, .. recorder.Calls]);
+        var range = load.Keys with { Limit = PageKeys };
+        while (await UntilAnsweredAsync(load, route, () => range) is RangeResult page && StoreCalls.After(range, page) is { } next)
+        {
+            range = next;
+        }
+
+        // This write comes after all that any call has seen.
+        var last = ((WrittenResult)await UntilAnsweredAsync(load, route, load.Requests.Record)).Revision;
+        for (var waited = Stopwatch.StartNew(); load.Witness.Next <= last; await Task.Delay(PauseAfterFailure))
+        {
+            if (waited.Elapsed > ProcessCluster.Timeout)
+            {
+                return Verdict.Violation(Rule.NoGap, $"a watch from revision {load.Witness.Next} does not get to {last}");
+            }
+
+            await load.Witness.WatchAsync(route, StreamTime, until: last, CancellationToken.None);
+        }
+
+        return EtcdCheck.Check(load.Recorder.History);
+    }
+
+    /// <summary>What a load has done, on one line.</summary>
+    public static string Describe(ClientLoad load)
+    {
+        var history = load.Recorder.History;
+        var (calls, watches) = (load.Recorder.Calls.CountBy(call => call.Outcome).ToDictionary(), history.OfType<WatchCall>().ToArray());
+        var answers = watches.SelectMany(watch => watch.Answers).ToArray();
+        return $"{calls.GetValueOrDefault(Outcome.Answered)} calls answered, {calls.GetValueOrDefault(Outcome.Unknown)} unknown, "
+            + $"{calls.GetValueOrDefault(Outcome.Refused)} refused; {watches.Length} watches got "
+            + $"{answers.Sum(answer => answer.Events.Count)} events and {answers.Count(answer => answer.Progress > 0)} reports of "
+            + $"progress, {answers.Count(answer => answer.CompactRevision > 0)} were compacted";
     }
 
     /// <summary>The longest time without an acknowledged write, from one moment to another.</summary>
@@ -56,15 +80,16 @@ internal static class Audit
         return longest;
     }
 
-    // A value of another client: a call that this history has no times of.
-    private static StoreCall WrittenBefore(KeyValue pair) => new()
+    private static async Task<OperationResult> UntilAnsweredAsync(ClientLoad load, IRoute route, Func<Operation> next)
     {
-        Number = -(int)pair.ModRevision,
-        Process = "earlier",
-        InvokedAt = 0,
-        Outcome = Outcome.Unknown,
-        Operation = ModelStore.Text(pair.Key) == ModelStore.AppendedKey(pair.ModRevision)
-            ? new AppendOperation(pair.Value)
-            : new PutOperation(pair.Key, pair.Value),
-    };
+        for (var waited = Stopwatch.StartNew(); waited.Elapsed < ProcessCluster.Timeout; await Task.Delay(PauseAfterFailure))
+        {
+            if ((await load.Recorder.CallAsync("auditor", route, next())).Result is { } result)
+            {
+                return result;
+            }
+        }
+
+        throw new TimeoutException($"The store does not answer the audit. Failures: {string.Join(", ", load.Recorder.Failures)}");
+    }
 }

@@ -1,144 +1,158 @@
 using System.Diagnostics;
+using Paxos.Linearizability.Models;
+using Paxos.Protocol;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Processes.Load;
 
 /// <summary>
-/// Closed loops that append values, all different, or read the revision linearizably, and record the responses. A write that fails is not
-/// repeated, so each value is stored at most once.
+/// The recorded workload on etcd's API: loops that write and read, one that keeps leases, one that compacts, and three watches. A call that
+/// fails is not repeated. <see cref="Audit"/> judges it; docs/testing-histories.md describes both.
 /// </summary>
-internal sealed class ClientLoad : IAsyncDisposable
+internal sealed partial class ClientLoad : IAsyncDisposable
 {
-    /// <summary>The pause after a failure, so that a loop does not spin on a node that is down.</summary>
-    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(20);
-
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(5);
 
-    private readonly string prefix;
+    private readonly IReadOnlyList<IRoute> routes;
     private readonly TimeSpan pause;
-    private readonly CallRecorder recorder = new();
+    private readonly CancellationTokenSource finishing = new();
     private readonly CancellationTokenSource stopping = new();
     private readonly List<Task> loops = [];
-    private int number;
+    private readonly Task begun;
     private int visitors;
-    private volatile bool isFinishing;
+    private int acknowledgedWrites;
 
-    private ClientLoad(string prefix, TimeSpan pause)
+    private ClientLoad(string prefix, IReadOnlyList<IRoute> routes, TimeSpan pause, bool isAlone)
     {
-        this.prefix = prefix;
-        this.pause = pause;
+        (Prefix, Requests, this.routes, this.pause) = (prefix, new Requests(prefix), routes, pause);
+        Keys = isAlone ? StoreCalls.Everything : Requests.All;
+        Witness = new Follower("witness", Recorder, Keys, hasPrevious: true);
+        begun = BeginAsync();
     }
 
     /// <summary>The load's clock.</summary>
-    public TimeSpan Now => recorder.Now;
+    public TimeSpan Now => Recorder.Now;
 
-    /// <summary>What every value begins with.</summary>
-    public string Prefix => prefix;
+    /// <summary>What every key and value begins with.</summary>
+    public string Prefix { get; }
 
     /// <summary>Everything that was called so far.</summary>
-    public CallRecorder Recorder => recorder;
+    public CallRecorder Recorder { get; } = new();
 
-    /// <summary>What was written so far.</summary>
-    public IReadOnlyList<WriteRecord> Writes => [.. recorder.Calls.Where(call => call.IsWrite).Select(WriteRecord.FromCall)];
+    public Requests Requests { get; }
+
+    /// <summary>The keys that it answers for.</summary>
+    public RangeOperation Keys { get; }
+
+    /// <summary>The watch that misses nothing, because compactions wait for it.</summary>
+    public Follower Witness { get; }
+
+    /// <summary>The puts, deletions and transactions so far.</summary>
+    public IReadOnlyList<WriteRecord> Writes => [.. Recorder.Calls.Where(WriteRecord.IsOfKeys).Select(WriteRecord.FromCall)];
+
+    /// <summary>How many of them were acknowledged.</summary>
+    public int AcknowledgedWrites => Volatile.Read(ref acknowledgedWrites);
+
+    /// <summary>So that a loop does not spin on a node that is down.</summary>
+    private TimeSpan PauseAfterFailure => TimeSpan.FromMilliseconds(Math.Max(20, 10 * pause.TotalMilliseconds));
 
     /// <summary>Starts the loops.</summary>
-    /// <param name="prefix">What every value begins with.</param>
-    /// <param name="clients">The client nodes, which the loops take in turn.</param>
+    /// <param name="prefix">What every key and value begins with; no earlier load on the store has had it.</param>
+    /// <param name="routes">Each loop keeps to one of them, and each stream of a watch takes any.</param>
     /// <param name="writers">How many loops write.</param>
     /// <param name="readers">How many read.</param>
-    /// <param name="pause">How long a loop waits after each answer; zero for as fast as it can.</param>
+    /// <param name="pause">How long those wait after each answer; zero for as fast as they can.</param>
+    /// <param name="seed">It decides what each loop asks for.</param>
+    /// <param name="sharing">Who else uses the store.</param>
     public static ClientLoad Start(
-        string prefix, IReadOnlyList<StoreClient> clients, int writers, int readers, TimeSpan pause)
+        string prefix, IReadOnlyList<IRoute> routes, int writers, int readers, TimeSpan pause, ulong seed = 1, Sharing sharing = default)
     {
-        var load = new ClientLoad(prefix, pause);
-        for (var loop = 0; loop < writers + readers; loop++)
+        var (load, random) = (new ClientLoad(prefix, routes, pause, sharing == Sharing.Nobody), new Prng(seed));
+        var (objects, group) = (load.Requests.Family("objects"), load.Requests.Family("group"));
+        Enumerable.Range(1, writers).ToList().ForEach(number => Repeat($"writer{number}", load.WriteAsync));
+        Enumerable.Range(1, readers).ToList().ForEach(number => Repeat($"reader{number}", load.ReadAsync));
+        Repeat("leases", load.LeaseAsync);
+        Follow(load.Witness);
+        Follow(new Follower("objects", load.Recorder, objects, hasPrevious: false));
+        Follow(new Follower("group", load.Recorder, group, hasPrevious: true));
+        if (sharing != Sharing.Loads)
         {
-            var client = clients[loop % clients.Count];
-            load.loops.Add(
-                load.RunAsync($"{(loop < writers ? "writer" : "reader")}{loop}", client, loop < writers));
+            Repeat("compactor", load.CompactAsync);
         }
 
         return load;
+
+        void Follow(Follower follower) => Repeat("watch", loop => load.FollowAsync(loop, follower));
+
+        void Repeat(string name, Func<Loop, Task> round) =>
+            load.loops.Add(load.RepeatAsync(new Loop(name, routes[load.loops.Count % routes.Count], new Prng(random.NextBits())), round));
     }
 
     /// <summary>One more write, at once, beside those of the loops.</summary>
-    public Task WriteAsync(StoreClient client)
+    public async Task WriteAsync(IRoute route)
     {
-        var append = NextAppend();
-        return recorder.CallAsync(
-            $"visitor{Interlocked.Increment(ref visitors)}", client, append, cancellationToken: stopping.Token);
+        await begun;
+        await CallAsync($"visitor{Interlocked.Increment(ref visitors)}", route, Requests.Record());
     }
 
     /// <summary>Waits until so many writes that were issued at some time or later are acknowledged.</summary>
     /// <exception cref="TimeoutException">They are not within <see cref="ProcessCluster.Timeout"/>.</exception>
-    public Task UntilAcknowledgedAsync(int count, TimeSpan issuedSince) => UntilAsync(
-        $"{count} writes of {prefix} are acknowledged",
-        () => Count(issuedSince, isWrite: true) >= count);
+    public Task UntilAcknowledgedAsync(int count, TimeSpan issuedSince) =>
+        UntilAsync($"{count} writes of {Prefix} are acknowledged", count, issuedSince, WriteRecord.IsOfKeys);
 
-    /// <summary>Waits until so many reads that were issued at some time or later are answered.</summary>
+    /// <summary>Waits until so many linearizable reads that were issued at some time or later are answered.</summary>
     /// <exception cref="TimeoutException">They are not within <see cref="ProcessCluster.Timeout"/>.</exception>
-    public Task UntilReadAsync(int count, TimeSpan issuedSince) => UntilAsync(
-        $"{count} reads are answered", () => Count(issuedSince, isWrite: false) >= count);
+    public Task UntilReadAsync(int count, TimeSpan issuedSince) =>
+        UntilAsync($"{count} reads are answered", count, issuedSince, call => call is { Operation: RangeOperation, IsSerializable: false });
 
     /// <summary>Ends the loops when their calls have ended, so that every failure is the cluster's.</summary>
-    public Task FinishAsync()
+    public async Task FinishAsync()
     {
-        isFinishing = true;
-        return Task.WhenAll(loops);
+        await finishing.CancelAsync();
+        await Task.WhenAll(loops);
     }
 
     /// <summary>Ends the loops. Calls that are under way may or may not take effect.</summary>
-    public async Task StopAsync()
-    {
-        await stopping.CancelAsync();
-        await Task.WhenAll(loops);
-    }
+    public Task StopAsync() => Task.WhenAll(FinishAsync(), stopping.CancelAsync());
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await StopAsync();
+        finishing.Dispose();
         stopping.Dispose();
     }
 
-    private static async Task UntilAsync(string what, Func<bool> holds)
+    private async Task UntilAsync(string what, int count, TimeSpan issuedSince, Func<StoreCall, bool> counts)
     {
         var waited = Stopwatch.StartNew();
-        while (!holds())
+        while (Recorder.Calls.Count(call => call.IsAnswered && CallRecorder.Time(call.InvokedAt) >= issuedSince && counts(call)) < count)
         {
+            if (loops.Find(loop => loop.IsFaulted) is { } broken)
+            {
+                await broken;
+            }
+
             if (waited.Elapsed > ProcessCluster.Timeout)
             {
-                throw new TimeoutException($"Not within {ProcessCluster.Timeout.TotalSeconds} s: {what}.");
+                throw new TimeoutException(
+                    $"Not within {ProcessCluster.Timeout.TotalSeconds} s: {what}. Failures: {string.Join(", ", Recorder.Failures)}");
             }
 
             await Task.Delay(LookInterval);
         }
     }
+}
 
-    private int Count(TimeSpan issuedSince, bool isWrite) => recorder.Calls.Count(call =>
-        call.IsAnswered && call.IsWrite == isWrite && CallRecorder.Time(call.InvokedAt) >= issuedSince);
+/// <summary>Who else uses the store of a load.</summary>
+internal enum Sharing
+{
+    /// <summary>Clients that write other keys, and compact nothing during the load.</summary>
+    Clients,
 
-    private AppendOperation NextAppend() =>
-        new(System.Text.Encoding.UTF8.GetBytes($"{prefix}-{Interlocked.Increment(ref number)}"));
+    /// <summary>Nobody ever has, so the load must account for every revision.</summary>
+    Nobody,
 
-    private async Task RunAsync(string name, StoreClient client, bool isWriter)
-    {
-        try
-        {
-            while (!isFinishing && !stopping.IsCancellationRequested)
-            {
-                Operation operation = isWriter ? NextAppend() : StoreCalls.RevisionOnly;
-                var call = await recorder.CallAsync(name, client, operation, cancellationToken: stopping.Token);
-                var wait = call.IsAnswered ? pause : PauseAfterFailure;
-                if (wait > TimeSpan.Zero)
-                {
-                    await Task.Delay(wait, stopping.Token);
-                }
-            }
-        }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-        {
-            // The load ends in the middle of a pause.
-        }
-    }
+    /// <summary>Other loads, at the same time. None of them compacts, for that would take events from the others.</summary>
+    Loads,
 }

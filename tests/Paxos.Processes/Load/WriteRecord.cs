@@ -1,3 +1,4 @@
+using Paxos.Linearizability.ByRevision;
 using Paxos.Linearizability.Models;
 using Paxos.Protocol.Store;
 
@@ -13,9 +14,12 @@ internal sealed record WriteRecord(TimeSpan IssuedAt, TimeSpan? AnsweredAt, long
     /// <summary>Whether it was acknowledged, and so must never be lost.</summary>
     public bool IsAcknowledged => Revision is not null;
 
-    /// <summary>A recorded append.</summary>
+    /// <summary>Whether a call is a put, a deletion or a transaction.</summary>
+    public static bool IsOfKeys(StoreCall call) => call.Operation is PutOperation or DeleteRangeOperation or TransactionOperation;
+
+    /// <summary>Such a call as it was recorded.</summary>
     public static WriteRecord FromCall(StoreCall call) => new(
         CallRecorder.Time(call.InvokedAt),
         call.IsAnswered ? CallRecorder.Time(call.ReturnedAt) : null,
-        (call.Result as WrittenResult)?.Revision);
+        ReportedRevisions.Place(call)?.Revision);
 }
