@@ -28,8 +28,8 @@ internal sealed class CallRecorder
     /// <summary>The calls that have ended, in the order in which they ended.</summary>
     public IReadOnlyCollection<StoreCall> Calls => calls;
 
-    /// <summary>The calls and the watches that have ended.</summary>
-    public IReadOnlyList<Call> History => [.. calls, .. watches];
+    /// <summary>The calls and the watches that have ended. The queues are copied first, because they may grow meanwhile.</summary>
+    public IReadOnlyList<Call> History => [.. calls.ToArray(), .. watches.ToArray()];
 
     /// <summary>How many calls have failed, by cause. A watch that breaks is no failure: it goes on.</summary>
     public IReadOnlyDictionary<string, int> Failures => failures;
