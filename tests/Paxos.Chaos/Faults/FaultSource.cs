@@ -38,7 +38,7 @@ internal sealed class FaultSource(
         else if (kind == FaultKind.LostDisk)
         {
             // Two lost disks of three are a lost majority, so each waits until the epoch that replaces the last one is complete.
-            var isWhole = lostDisks == 0 || (leader is { ChangesAcceptors: false } && leader.Epoch == lostDisks);
+            var isWhole = IsWhole(leader) && !targets.Any(target => target.Fault?.Kind == FaultKind.Absence);
             free = [.. free.Where(target => isWhole && target.Node.Holds("acceptor"))];
             lostDisks += free.Length > 0 ? 1U : 0;
         }
@@ -65,12 +65,15 @@ internal sealed class FaultSource(
         return Make(kind, chosen, strength, mask);
     }
 
-    /// <summary>The absence of an acceptor or a learner; null if each has a fault at present.</summary>
-    public Fault? Absence()
+    /// <summary>The absence of an acceptor or a learner; null if none can take it at present.</summary>
+    /// <param name="leader">The leader's status, if one is known.</param>
+    public Fault? Absence(NodeFacts? leader)
     {
         var free = targets.Where(target => target is { Fault: null, Node: var node } && (node.Holds("acceptor") || node.Holds("learner")))
             .ToArray();
-        if (free.Length == 0)
+
+        // Beside a lost disk it would stop the cluster for all of its time, and the run would show nothing.
+        if (free.Length == 0 || !IsWhole(leader))
         {
             return null;
         }
@@ -78,6 +81,8 @@ internal sealed class FaultSource(
         writeLarge();
         return new KillFault(FaultKind.Absence, [free[random.Next(0, free.Length - 1)]]);
     }
+
+    private bool IsWhole(NodeFacts? leader) => lostDisks == 0 || (leader is { ChangesAcceptors: false } && leader.Epoch == lostDisks);
 
     private FaultKind NextKind()
     {

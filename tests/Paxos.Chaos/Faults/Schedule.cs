@@ -76,7 +76,8 @@ internal sealed class Schedule(Prng random, FaultSource source, IReadOnlyList<Ta
     {
         var isAbsence = clock.Elapsed >= run / 3 && !counts.ContainsKey(FaultKind.Absence);
         var duration = isAbsence ? run / 3 : Between(1_000, (long)Math.Clamp(run.TotalMilliseconds / 15, 1_000, 8_000));
-        if ((isAbsence ? source.Absence() : source.Next(await LeaderAsync())) is not { } fault)
+        var leader = await LeaderAsync();
+        if ((isAbsence ? source.Absence(leader) : source.Next(leader)) is not { } fault)
         {
             return;
         }
