@@ -1,10 +1,12 @@
 using System.Runtime.Versioning;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Cli;
 
 [SupportedOSPlatform("linux")]
+[Trait("Area", "kubernetes")]
 public sealed class ConnectVerbTests
 {
     [Fact]
@@ -18,9 +20,9 @@ public sealed class ConnectVerbTests
         Assert.Equal("hunter2\n", await File.ReadAllTextAsync(Path.Combine(folder, "password")));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Path.Combine(folder, "password")));
 
-        staged.Server.Faults.ForgetRequests();
+        staged.Proxy.Faults.ForgetRequests();
         await RunAsync(staged, "connect paxos -n prod --user reports --endpoints db.example.com:2379");
-        Assert.Single(staged.Server.Faults.Requests, request => request.Resource == "secrets");
+        Assert.Single(staged.Proxy.Faults.Requests, request => request.Resource == "secrets");
         Assert.Equal(["ca.crt", "endpoints", "tls.crt", "tls.key"], Directory.GetFiles(folder).Select(Path.GetFileName).Order());
         Assert.Equal("https://db.example.com:2379", await File.ReadAllTextAsync(Path.Combine(folder, "endpoints")));
 
@@ -36,7 +38,7 @@ public sealed class ConnectVerbTests
     public async Task A_refusal_saves_nothing(string options, bool isForbidden, int exitCode, string expected)
     {
         await using var staged = await SecuredAsync();
-        staged.Server.Faults.Answer(request => isForbidden && request.Resource == "secrets", 403);
+        staged.Proxy.Faults.Answer(request => isForbidden && request.Resource == "secrets", 403);
 
         var run = await RunAsync(staged, $"connect paxos -n prod{options}");
 
@@ -53,25 +55,29 @@ public sealed class ConnectVerbTests
         var run = await RunAsync(staged, "status paxos -n prod");
 
         Assert.Matches("TLS +source Operator, clients Optional\n(.*\n)?USERS +root, billing, reports\n", run.Output);
-        Assert.DoesNotContain(staged.Server.Faults.Requests, request => request.Resource == "secrets");
+        Assert.DoesNotContain(staged.Proxy.Faults.Requests, request => request.Resource == "secrets");
     }
 
     private static async Task<StagedCluster> SecuredAsync()
     {
         var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
-        staged.Merge(staged.Clusters, "paxos", """
+        await staged.Api.MergeAsync(Kind.Cluster, "paxos", """
             {"spec": {"version": "0.4.0", "tls": {"source": "Operator", "clients": "Optional"}, "auth": {"enabled": true, "users": [
               {"name": "billing", "passwordSecret": {"name": "billing-etcd", "key": "word"}}, {"name": "reports", "certificate": true}]}}}
             """);
         var validity = Validity.From(staged.Now, TimeSpan.FromDays(1));
         var authority = CertificateAuthority.Create("clients", validity);
         var pair = authority.Issue(CertificateProfile.User("reports"), validity);
-        staged.AddSecret("paxos-trust", ("ca.crt", authority.Certificate));
-        staged.AddSecret("billing-etcd", ("word", "\uFEFFhunter2\r\n"));
-        staged.AddSecret("paxos-user-reports", ("ca.crt", authority.Certificate), ("tls.crt", pair.Certificate), ("tls.key", pair.Key));
+        await staged.AddSecretAsync("paxos-trust", ("ca.crt", authority.Certificate));
+        await staged.AddSecretAsync("billing-etcd", ("word", "\uFEFFhunter2\r\n"));
+        await staged.AddSecretAsync(
+            "paxos-user-reports", ("ca.crt", authority.Certificate), ("tls.crt", pair.Certificate), ("tls.key", pair.Key));
         return staged;
     }
 
     private static Task<CommandLine> RunAsync(StagedCluster staged, string line) => CommandLine.RunAsync(
-        "kubectl-paxos", new() { ["KUBECONFIG"] = staged.Kubeconfig, ["HOME"] = staged.Folder }, time: null, line.Split(' '));
+        "kubectl-paxos",
+        new() { ["KUBECONFIG"] = staged.Kubeconfig, ["HOME"] = staged.Folder },
+        time: null,
+        [.. line.Split(' ').Select(word => word == "prod" ? staged.Namespace : word)]);
 }

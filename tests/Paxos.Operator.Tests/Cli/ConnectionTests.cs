@@ -3,6 +3,7 @@ using Paxos.Operator.Tests.Planning;
 namespace Paxos.Operator.Tests.Cli;
 
 /// <summary>How the API server, the namespace and the resource are found, and the messages when they are not.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class ConnectionTests
 {
     private static readonly string[] Status = ["operator", "status", "paxos"];
@@ -12,7 +13,7 @@ public sealed class ConnectionTests
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
 
-        var run = await CommandLine.RunAsync(staged, "operator", "status", "paxo", "-n", "prod");
+        var run = await CommandLine.RunAsync(staged, "operator", "status", "paxo", "-n", staged.Namespace);
 
         Assert.Equal(
             (1, "paxosctl: There is no PaxosCluster 'paxo' in namespace 'prod' of http://server (context loopback). Did you mean 'paxos'? "
@@ -34,21 +35,6 @@ public sealed class ConnectionTests
         Assert.Equal((1, $"paxosctl: {expected}\n"), (run.ExitCode, staged.Steady(run.Error)));
     }
 
-    [Fact]
-    public async Task A_server_without_the_definition_is_reported()
-    {
-        await using var staged = await StagedCluster.StartAsync();
-        staged.Server.Writer.Delete(
-            ApiServer.Resources.BuiltIns.CustomResourceDefinition,
-            new ApiServer.Storage.ObjectKey("", "paxosclusters.paxos.dev"),
-            new ApiServer.Writing.DeleteOptions());
-
-        var run = await CommandLine.RunAsync(staged, Status);
-
-        Assert.Equal(1, run.ExitCode);
-        Assert.Contains("has no kind PaxosCluster: the operator's chart", run.Error, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData(401, "does not accept these credentials")]
     [InlineData(403, "does not allow to read the PaxosCluster 'paxos' in namespace 'default'")]
@@ -56,7 +42,7 @@ public sealed class ConnectionTests
     public async Task A_rejection_is_reported_with_server_and_namespace(int code, string message)
     {
         await using var staged = await StagedCluster.StartAsync();
-        staged.Server.Faults.Answer(request => request.Verb == "get", code, int.MaxValue);
+        staged.Proxy.Faults.Answer(request => request.Verb == "get", code, int.MaxValue);
 
         var run = await CommandLine.RunAsync(staged, Status);
 
@@ -68,7 +54,7 @@ public sealed class ConnectionTests
     public async Task An_unreachable_server_is_reported_with_its_own_exit_code()
     {
         await using var staged = await StagedCluster.StartAsync();
-        await staged.Server.StopListeningAsync();
+        staged.Proxy.IsAway = true;
 
         var run = await CommandLine.RunAsync(staged, Status);
 
@@ -81,9 +67,9 @@ public sealed class ConnectionTests
     public async Task What_may_not_be_seen_beside_the_resource_hides_nothing_else()
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
-        staged.Server.Faults.Answer(request => request.Resource is "events" or "deployments.apps", 403, int.MaxValue);
+        staged.Proxy.Faults.Answer(request => request.Resource is "events" or "deployments.apps", 403, int.MaxValue);
 
-        var run = await CommandLine.RunAsync(staged, [.. Status, "-n", "prod"]);
+        var run = await CommandLine.RunAsync(staged, [.. Status, "-n", staged.Namespace]);
 
         Assert.Equal(0, run.ExitCode);
         Assert.Matches("READY +yes", run.Output);
@@ -97,10 +83,10 @@ public sealed class ConnectionTests
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         var second = Path.Combine(staged.Folder, "second");
-        await File.WriteAllTextAsync(second, """
+        await File.WriteAllTextAsync(second, $$"""
             apiVersion: v1
             kind: Config
-            contexts: [{name: production, context: {cluster: loopback, user: test, namespace: prod} }]
+            contexts: [{name: production, context: {cluster: loopback, user: test, namespace: {{staged.Namespace}} } }]
             """);
         var variables = new Dictionary<string, string> { ["KUBECONFIG"] = $"/nowhere/at/all:{staged.Kubeconfig}:{second}" };
 

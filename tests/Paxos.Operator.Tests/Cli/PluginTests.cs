@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Paxos.ApiServer.Tests.Tools;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Cli;
@@ -51,6 +51,7 @@ public sealed class PluginTests
     public async Task It_prints_its_version() => Assert.Equal(0, (await RunAsync("--version")).ExitCode);
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task Real_kubectl_finds_the_program_by_a_link_and_passes_everything_on()
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
@@ -58,8 +59,8 @@ public sealed class PluginTests
         var kubectl = Tool.Find("kubectl", staged.Folder);
 
         var found = await kubectl.RunAsync("plugin", "list");
-        var status = await kubectl.RunAsync("paxos", "status", "paxos", "-n", "prod", "--timeout", "60s");
-        var (code, refused) = await kubectl.TryAsync(null, "paxos", "status", "paxo", "-n", "prod", "--timeout", "60s");
+        var status = await kubectl.RunAsync("paxos", "status", "paxos", "-n", staged.Namespace, "--timeout", "60s");
+        var (code, refused) = await kubectl.TryAsync(null, "paxos", "status", "paxo", "-n", staged.Namespace, "--timeout", "60s");
 
         Assert.Contains("kubectl-paxos", found, StringComparison.Ordinal);
         Assert.Matches("READY +yes", status);

@@ -2,12 +2,13 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Paxos.ApiServer.Writing;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Cli;
 
 /// <summary><c>operator report</c> against an API server.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class ReportVerbTests
 {
     private const string Folder = "bundle/";
@@ -23,10 +24,10 @@ public sealed class ReportVerbTests
         Assert.Equal(0, run.ExitCode);
         Assert.StartsWith("Wrote ", run.Output, StringComparison.Ordinal);
         Assert.Contains("reading pods/paxos-learner-1/node.log", run.Error, StringComparison.Ordinal);
-        Golden.Check("Paxos.Operator.Tests/Cli/report-files.txt", string.Concat(files.Keys.Select(name => $"{Steady(name)}\n")));
+        Golden.Check("Paxos.Operator.Tests/Cli/report-files.txt", string.Concat(files.Keys.Select(name => $"{Steady(staged, name)}\n")));
         Assert.All(files, file => Assert.DoesNotContain("hunter2", file.Value, StringComparison.Ordinal));
         Assert.Contains("promised", files["pods/paxos-acceptor1-0/node.log"], StringComparison.Ordinal);
-        Assert.DoesNotContain(staged.Server.Faults.Requests, request => request.Resource == "secrets" || request.IsWrite);
+        Assert.DoesNotContain(staged.Proxy.Faults.Requests, request => request.Resource == "secrets" || request.IsWrite);
     }
 
     [Theory]
@@ -35,10 +36,10 @@ public sealed class ReportVerbTests
     public async Task A_page_with_TLS_is_read_only_with_its_password_which_stays_out_of_the_bundle(bool mayReadSecrets)
     {
         await using var staged = await RunningAsync();
-        staged.Merge(ApiServer.Resources.BuiltIns.Pod, "paxos-client-1", """{"metadata": {"labels": {"paxos.dev/tls": "moving"}}}""");
-        staged.AddSecret("paxos-web", ("password", "hunter2"));
-        staged.Server.Faults.Answer(request => !mayReadSecrets && request.Resource == "secrets", 403);
-        staged.Server.Texts.Say = (path, _) => path;
+        await staged.Api.MergeAsync(Kind.Pod, "paxos-client-1", """{"metadata": {"labels": {"paxos.dev/tls": "moving"}}}""");
+        await staged.AddSecretAsync("paxos-web", ("password", "hunter2"));
+        staged.Proxy.Faults.Answer(request => !mayReadSecrets && request.Resource == "secrets", 403);
+        staged.Proxy.PodTexts = (path, _) => path;
 
         await RunAsync(staged);
         var files = await ReadAsync(staged);
@@ -54,13 +55,14 @@ public sealed class ReportVerbTests
     public async Task The_manifest_says_what_was_taken_out_what_was_cut_and_what_could_not_be_read()
     {
         await using var staged = await RunningAsync();
-        staged.Server.Faults.Answer(request => request is { Resource: "configmaps" }, 403, int.MaxValue);
+        staged.Proxy.Faults.Answer(request => request is { Resource: "configmaps" }, 403, int.MaxValue);
 
         await RunAsync(staged);
         var manifest = JsonNode.Parse((await ReadAsync(staged))["manifest.json"])!;
 
         Assert.Equal(["a value after a word such as password or token"], Redacted(manifest, "pods/paxos-acceptor1-0/node.log"));
-        Assert.Equal(["spec.template.spec.containers[0].env[1].value"], Redacted(manifest, "operator/default/paxos-operator.yaml"));
+        Assert.Equal(
+            ["spec.template.spec.containers[0].env[1].value"], Redacted(manifest, $"operator/{staged.Namespace}/paxos-operator.yaml"));
         Assert.True((bool)File(manifest, "pods/paxos-client-1/node.log")["cut"]!);
         Assert.Equal(1 << 20, (int)File(manifest, "pods/paxos-client-1/node.log")["bytes"]!);
         var missing = manifest["couldNotBeRead"]!.AsArray().ToDictionary(one => (string)one!["file"]!, one => (string)one!["why"]!);
@@ -86,10 +88,10 @@ public sealed class ReportVerbTests
     public async Task A_pod_that_was_restarted_has_its_previous_log_in_it()
     {
         await using var staged = await RunningAsync();
-        staged.Server.Cluster.Staged.Decide = pod => (string?)pod["metadata"]!["name"] == "paxos-learner-2"
-            ? new ApiServer.Controllers.PodState { WaitingReason = "CrashLoopBackOff", Message = "it crashes", Restarts = 3 }
-            : ApiServer.Controllers.PodState.Ready;
-        await staged.Server.Cluster.RestAsync();
+        staged.Pods.Decide = pod => pod.Name == "paxos-learner-2"
+            ? new ControlPlane.Hosts.PodState { WaitingReason = "CrashLoopBackOff", Message = "it crashes", Restarts = 3 }
+            : ControlPlane.Hosts.PodState.Ready;
+        await staged.Api.UntilAsync(Kind.Pod, "paxos-learner-2", pod => !pod.Is("Ready"));
 
         await RunAsync(staged);
 
@@ -100,9 +102,9 @@ public sealed class ReportVerbTests
     public async Task A_server_that_goes_away_is_not_asked_for_ever()
     {
         await using var staged = await RunningAsync();
-        staged.Server.Texts.Say = (_, _) =>
+        staged.Proxy.PodTexts = (_, _) =>
         {
-            _ = staged.Server.StopListeningAsync();
+            staged.Proxy.IsAway = true;
             return null;
         };
 
@@ -122,7 +124,7 @@ public sealed class ReportVerbTests
     {
         await using var staged = await RunningAsync();
         using var interrupt = new CancellationTokenSource();
-        staged.Server.Texts.Say = (_, _) =>
+        staged.Proxy.PodTexts = (_, _) =>
         {
             interrupt.Cancel();
             return "text";
@@ -141,8 +143,8 @@ public sealed class ReportVerbTests
         await using var staged = await RunningAsync();
 
         var other = await CommandLine.RunAsync(
-            staged, "operator", "report", "other", "-n", "prod", "-o", Path.Combine(staged.Folder, "bundle.tar.gz"));
-        var format = await CommandLine.RunAsync(staged, "operator", "report", "paxos", "-n", "prod", "-o", "json");
+            staged, "operator", "report", "other", "-n", staged.Namespace, "-o", Path.Combine(staged.Folder, "bundle.tar.gz"));
+        var format = await CommandLine.RunAsync(staged, "operator", "report", "paxos", "-n", staged.Namespace, "-o", "json");
 
         Assert.Equal(1, other.ExitCode);
         Assert.Equal(
@@ -155,17 +157,11 @@ public sealed class ReportVerbTests
         var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         await staged.MakeObjectsAsync();
         await staged.InstallOperatorAsync();
-        staged.RecordEvent("Normal", "AllNodesReady", "All 10 nodes are ready.", TimeSpan.FromMinutes(1));
-        foreach (var kind in new[] { "secrets", "configmaps" })
-        {
-            staged.Server.Writer.Create(staged.Server.Writer.Catalog.Find("", "v1", kind)!, StagedCluster.Namespace, new JsonObject
-            {
-                ["metadata"] = new JsonObject { ["name"] = "own", ["labels"] = new JsonObject { ["paxos.dev/cluster"] = "paxos" } },
-                ["data"] = new JsonObject { ["password"] = "hunter2" },
-            }, new WriteOptions());
-        }
-
-        staged.Server.Texts.Say = (path, query) => path switch
+        await staged.RecordEventAsync("Normal", "AllNodesReady", "All 10 nodes are ready.", TimeSpan.FromMinutes(1));
+        const string Own = "metadata: {name: own, labels: {paxos.dev/cluster: paxos}}";
+        await staged.Api.CreateAsync(Kind.Secret, $"{Own}\nstringData: {{password: hunter2}}");
+        await staged.Api.CreateAsync(Kind.ConfigMap, $"{Own}\ndata: {{password: hunter2}}");
+        staged.Proxy.PodTexts = (path, query) => path switch
         {
             "paxos-client-1/log" => $"oldest{new string('x', (1 << 20) - 6)}newest",
             "paxos-client-2:8000/proxy/status.json" => null,
@@ -173,7 +169,7 @@ public sealed class ReportVerbTests
                 query["previous"] == "true" ? "it died\n" : "promised; token: hunter2\n",
             _ => "{}",
         };
-        staged.Server.Faults.ForgetRequests();
+        staged.Proxy.Faults.ForgetRequests();
         return staged;
     }
 
@@ -181,7 +177,7 @@ public sealed class ReportVerbTests
         "paxosctl",
         new() { ["KUBECONFIG"] = staged.Kubeconfig },
         new StagedCluster.StoppedTime(staged.Now),
-        ["operator", "report", "paxos", "-n", "prod", "-o", Path.Combine(staged.Folder, "bundle.tar.gz")],
+        ["operator", "report", "paxos", "-n", staged.Namespace, "-o", Path.Combine(staged.Folder, "bundle.tar.gz")],
         cancellationToken: cancellationToken);
 
     private static async Task<SortedDictionary<string, string>> ReadAsync(StagedCluster staged)
@@ -199,7 +195,8 @@ public sealed class ReportVerbTests
         return files;
     }
 
-    private static string Steady(string name) => Regex.Replace(name, "paxos-operator-[0-9a-z]+-[0-9a-z]+", "paxos-operator-POD");
+    private static string Steady(StagedCluster staged, string name) =>
+        Regex.Replace(staged.Steady(name), "paxos-operator-[0-9a-z]+-[0-9a-z]+", "paxos-operator-POD");
 
     private static JsonNode File(JsonNode manifest, string name) =>
         manifest["files"]!.AsArray().Single(one => (string?)one!["file"] == name)!;

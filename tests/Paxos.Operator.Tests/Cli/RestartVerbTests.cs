@@ -1,11 +1,13 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Cli;
 
 /// <summary><c>operator restart</c> against an API server.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class RestartVerbTests
 {
     [Theory]
@@ -20,10 +22,11 @@ public sealed class RestartVerbTests
 
         Assert.Equal((0, ""), (run.ExitCode, run.Error));
         Assert.Contains(expected, run.Output, StringComparison.Ordinal);
-        var stored = staged.Server.Store.Find(staged.Clusters, staged.Key)!;
+        var stored = await staged.Api.GetAsync(Kind.Cluster, StagedCluster.Name);
 
-        // The server's clock is two hours behind the client's.
-        Assert.Equal(RestartRequests.Format(staged.Now - TimeSpan.FromHours(2)), (string?)stored["metadata"]!["annotations"]![annotation]);
+        // The client's clock shows the world's time, which is long ago.
+        var asked = DateTimeOffset.Parse((string)stored["metadata"]!["annotations"]![annotation]!, CultureInfo.InvariantCulture);
+        Assert.InRange(asked, DateTimeOffset.Parse(staged.CreatedAt, CultureInfo.InvariantCulture), DateTimeOffset.UtcNow);
         Assert.Equal("1", stored["metadata"]!["generation"]!.ToString());
         Assert.Contains(annotation, ApiReader.Read(JsonNode.Parse(stored.ToJsonString())!.AsObject()).Cluster.Metadata.Annotations.Keys);
     }
@@ -55,10 +58,10 @@ public sealed class RestartVerbTests
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
 
         var role = await RunAsync(staged, "--role", "voters");
-        var missing = await CommandLine.RunAsync(staged, "operator", "restart", "paxo", "-n", StagedCluster.Namespace);
-        staged.Server.Faults.Answer(request => request.Verb == "patch", 403);
+        var missing = await CommandLine.RunAsync(staged, "operator", "restart", "paxo", "-n", staged.Namespace);
+        staged.Proxy.Faults.Answer(request => request.Verb == "patch", 403);
         var forbidden = await RunAsync(staged);
-        await staged.Server.StopListeningAsync();
+        staged.Proxy.IsAway = true;
         var away = await RunAsync(staged);
 
         Assert.Equal((2, 1, 1, 3), (role.ExitCode, missing.ExitCode, forbidden.ExitCode, away.ExitCode));
@@ -68,5 +71,5 @@ public sealed class RestartVerbTests
     }
 
     private static Task<CommandLine> RunAsync(StagedCluster staged, params string[] more) =>
-        CommandLine.RunAsync(staged, ["operator", "restart", "paxos", "-n", StagedCluster.Namespace, .. more]);
+        CommandLine.RunAsync(staged, ["operator", "restart", "paxos", "-n", staged.Namespace, .. more]);
 }

@@ -1,13 +1,14 @@
+using System.Globalization;
 using System.Reflection;
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
-using Paxos.ApiServer;
-using Paxos.ApiServer.Resources;
-using Paxos.ApiServer.Storage;
-using Paxos.ApiServer.Writing;
-using Paxos.Operator.Api.Definition;
+using Paxos.ControlPlane;
+using Paxos.ControlPlane.Client;
+using Paxos.ControlPlane.Faults;
+using Paxos.ControlPlane.Hosts;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
@@ -16,49 +17,49 @@ using Paxos.Operator.Tests.Planning;
 namespace Paxos.Operator.Tests.Cli;
 
 /// <summary>
-/// An API server that has a cluster as a world of the planner's tests left it: the resource, the status that the planner finds, objects, an
-/// operator. Its clock stands still.
+/// A namespace that has a cluster as a world of the planner's tests left it: the resource, the status that the planner finds, objects, an
+/// operator. paxosctl reaches it through a proxy, and its clock stands still at the world's time.
 /// </summary>
 internal sealed class StagedCluster : IAsyncDisposable
 {
+    public const string Name = "paxos";
+
+    private Kubelet? kubelet;
+
+    private StagedCluster(ApiClient api, FaultProxy proxy, DateTimeOffset now) => (Api, Proxy, Now) = (api, proxy, now);
+
+    /// <summary>The test's own way to the namespace, past the proxy.</summary>
+    public ApiClient Api { get; }
+
+    public FaultProxy Proxy { get; }
+
+    public StagedPods Pods { get; } = new();
+
     /// <summary>Where the resource is.</summary>
-    public const string Namespace = "prod";
-
-    private const string Apply = "application/apply-patch+yaml";
-
-    private readonly string home = Directory.CreateTempSubdirectory("paxos-status-").FullName;
-
-    private StagedCluster(LoopbackApiServer server, DateTimeOffset now) => (Server, Now) = (server, now);
-
-    /// <summary>The server.</summary>
-    public LoopbackApiServer Server { get; }
+    public string Namespace => Api.Namespace;
 
     /// <summary>The time on the clock of paxosctl.</summary>
     public DateTimeOffset Now { get; }
 
-    /// <summary>A kubeconfig that names the server.</summary>
-    public string Kubeconfig => Path.Combine(home, "kubeconfig");
+    /// <summary>When the resource was created, by the server's clock.</summary>
+    public string CreatedAt { get; private set; } = "never";
 
-    /// <summary>A folder that goes with the server.</summary>
-    public string Folder => home;
+    /// <summary>A kubeconfig that names the proxy.</summary>
+    public string Kubeconfig => Path.Combine(Folder, "kubeconfig");
 
-    /// <summary>The kind.</summary>
-    public ResourceType Clusters => Server.Writer.Catalog.Find("paxos.dev", "v1alpha1", "paxosclusters")!;
+    /// <summary>A folder that goes with it.</summary>
+    public string Folder { get; } = Directory.CreateTempSubdirectory("paxos-status-").FullName;
 
-    /// <summary>Starts a server with the definition and the namespace, and nothing else.</summary>
-    public static async Task<StagedCluster> StartAsync(DateTimeOffset? now = null)
+    /// <summary>An empty namespace.</summary>
+    public static async Task<StagedCluster> StartAsync(DateTimeOffset now = default)
     {
-        var moment = now ?? new DateTimeOffset(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
-        var server = await LoopbackApiServer.StartAsync(new ServerSettings { Time = new StoppedTime(moment - TimeSpan.FromHours(2)) });
-        var staged = new StagedCluster(server, moment);
-        server.Writer.Create(BuiltIns.CustomResourceDefinition, "", ClusterDefinition.ToJson(), new WriteOptions());
-        var @namespace = new JsonObject { ["metadata"] = new JsonObject { ["name"] = Namespace } };
-        server.Writer.Create(BuiltIns.Namespace, "", @namespace, new WriteOptions());
-        await server.WriteKubeconfigAsync(staged.Kubeconfig);
+        var kubernetes = await SharedKubernetes.GetAsync();
+        var staged = new StagedCluster(await kubernetes.CreateNamespaceAsync(), await FaultProxy.StartAsync(kubernetes), now);
+        await staged.Proxy.WriteKubeconfigAsync(staged.Kubeconfig);
         return staged;
     }
 
-    /// <summary>A server with what a world has.</summary>
+    /// <summary>A namespace with what a world has.</summary>
     /// <param name="world">The world.</param>
     /// <param name="hasStatus">Whether an operator has ever looked.</param>
     /// <param name="status">What an operator has said; null for what the planner finds.</param>
@@ -66,133 +67,108 @@ internal sealed class StagedCluster : IAsyncDisposable
     {
         var staged = await StartAsync(world.Now);
         var body = ClusterWriter.ToJson(world.Cluster);
-        var made = staged.Server.Writer.Patch(staged.Clusters, staged.Key, Apply, body, new WriteOptions { Manager = "person" });
+        body["metadata"]!["namespace"] = staged.Namespace;
+        var made = await staged.Api.ApplyAsync(Kind.Cluster, Name, body.ToJsonString());
+        staged.CreatedAt = (string)made["metadata"]!["creationTimestamp"]!;
         if (hasStatus)
         {
             var said = StatusJson.Write(OfGeneration(status ?? world.Status(), (int)made["metadata"]!["generation"]!));
-            staged.Server.Writer.Patch(
-                staged.Clusters,
-                staged.Key,
-                Apply,
-                new JsonObject
-                {
-                    ["apiVersion"] = "paxos.dev/v1alpha1",
-                    ["kind"] = "PaxosCluster",
-                    ["metadata"] = new JsonObject { ["name"] = staged.Key.Name, ["namespace"] = Namespace },
-                    ["status"] = said,
-                },
-                new WriteOptions { Manager = "paxos-operator", Subresource = "status" });
+            await staged.Api.MergeAsync(Kind.Cluster, $"{Name}/status", new JsonObject { ["status"] = said }.ToJsonString());
         }
 
         return staged;
     }
 
-    /// <summary>Makes the objects that an operator would have made; their pods follow.</summary>
+    /// <summary>Makes the objects that an operator would have made, and waits for their pods.</summary>
     public async Task MakeObjectsAsync()
     {
-        var resource = JsonNode.Parse(Server.Store.Find(Clusters, Key)!.ToJsonString())!.AsObject();
-        foreach (var made in DesiredObjects.Build(ApiReader.Read(resource).Cluster))
+        kubelet ??= await Kubelet.StartAsync(Api, Pods, hosts: 3);
+        var objects = DesiredObjects.Build(ApiReader.Read(await Api.GetAsync(Kind.Cluster, Name)).Cluster);
+        foreach (var made in objects)
         {
-            var entity = made.GetType().GetCustomAttribute<KubernetesEntityAttribute>()!;
-            Server.Writer.Create(
-                Server.Writer.Catalog.Find(entity.Group, entity.ApiVersion, entity.PluralName)!,
-                Namespace,
-                JsonNode.Parse(KubernetesJson.Serialize(made))!.AsObject(),
-                new WriteOptions { Manager = "paxos-operator" });
+            var plural = made.GetType().GetCustomAttribute<KubernetesEntityAttribute>()!.PluralName;
+            await Api.CreateAsync(new Kind(made.ApiVersion, plural), KubernetesJson.Serialize(made));
         }
 
-        await Server.Cluster.RestAsync();
+        var wanted = objects.OfType<V1StatefulSet>().Sum(set => set.Spec.Replicas);
+        await Api.UntilAsync(Kind.Pod, pods => pods.Count(pod => pod.Is("Ready")) == wanted);
     }
 
-    /// <summary>Installs an operator, with so many pods.</summary>
-    public async Task InstallOperatorAsync(int replicas = 1, string watchedNamespace = "")
+    /// <summary>Installs an operator, with so many pods, of this namespace or another.</summary>
+    public async Task InstallOperatorAsync(int replicas = 1, string? watchedNamespace = null)
     {
-        var labels = new JsonObject { ["app.kubernetes.io/name"] = "paxos-operator" };
-        Server.Writer.Create(BuiltIns.Deployment, "default", new JsonObject
-        {
-            ["metadata"] = new JsonObject { ["name"] = "paxos-operator", ["labels"] = labels },
-            ["spec"] = new JsonObject
-            {
-                ["replicas"] = replicas,
-                ["selector"] = new JsonObject { ["matchLabels"] = labels.DeepClone() },
-                ["template"] = new JsonObject
-                {
-                    ["metadata"] = new JsonObject { ["labels"] = labels.DeepClone() },
-                    ["spec"] = new JsonObject
-                    {
-                        ["containers"] = new JsonArray(new JsonObject
-                        {
-                            ["name"] = "operator",
-                            ["image"] = "example.com/paxos-operator:0.1.0",
-                            ["env"] = new JsonArray(
-                                new JsonObject { ["name"] = "WATCH_NAMESPACE", ["value"] = watchedNamespace },
-                                new JsonObject { ["name"] = "REGISTRY_TOKEN", ["value"] = "hunter2" }),
-                        }),
-                    },
-                },
-            },
-        }, new WriteOptions());
-        await Server.Cluster.RestAsync();
+        kubelet ??= await Kubelet.StartAsync(Api, Pods, hosts: 1);
+        await Api.CreateAsync(Kind.Deployment, $$"""
+            metadata: {name: paxos-operator, labels: {app.kubernetes.io/name: paxos-operator} }
+            spec:
+              replicas: {{replicas}}
+              selector: {matchLabels: {app.kubernetes.io/name: paxos-operator} }
+              template:
+                metadata: {labels: {app.kubernetes.io/name: paxos-operator} }
+                spec:
+                  securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault} }
+                  containers:
+                  - name: operator
+                    image: example.com/paxos-operator:0.1.0
+                    securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]} }
+                    env: [{name: WATCH_NAMESPACE, value: "{{watchedNamespace ?? Namespace}}"}, {name: REGISTRY_TOKEN, value: hunter2}]
+            """);
+        await Api.UntilAsync(Kind.Deployment, "paxos-operator", one => ((int?)one["status"]!["readyReplicas"] ?? 0) == replicas);
     }
 
-    public void Merge(ResourceType type, string name, string patch) => Server.Writer.Patch(
-        type, new(Namespace, name), "application/merge-patch+json", JsonNode.Parse(patch)!.AsObject(), new WriteOptions());
-
-    public void AddSecret(string name, params (string Key, string Text)[] values) =>
-        Server.Writer.Create(Server.Writer.Catalog.Find("", "v1", "secrets")!, Namespace, new JsonObject
-        {
-            ["metadata"] = new JsonObject { ["name"] = name },
-            ["data"] = new JsonObject(values.Select(
-                value => KeyValuePair.Create(value.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(value.Text))))),
-        }, new WriteOptions());
+    public Task AddSecretAsync(string name, params (string Key, string Text)[] values) => Api.CreateAsync(Kind.Secret, new JsonObject
+    {
+        ["metadata"] = new JsonObject { ["name"] = name },
+        ["data"] = new JsonObject(values.Select(
+            value => KeyValuePair.Create(value.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(value.Text))))),
+    }.ToJsonString());
 
     /// <summary>Writes an event about the resource, so long ago.</summary>
-    public void RecordEvent(string type, string reason, string message, TimeSpan ago, int count = 1)
+    public async Task RecordEventAsync(string type, string reason, string message, TimeSpan ago, int count = 1)
     {
-        var uid = (string?)Server.Store.Find(Clusters, Key)!["metadata"]!["uid"];
-        var time = (Now - ago).ToString("yyyy-MM-ddTHH:mm:ssZ", System.Globalization.CultureInfo.InvariantCulture);
-        Server.Writer.Create(Server.Writer.Catalog.Find("", "v1", "events")!, Namespace, new JsonObject
+        var uid = (await Api.GetAsync(Kind.Cluster, Name)).Uid;
+        await Api.CreateAsync(Kind.Event, new JsonObject
         {
             ["metadata"] = new JsonObject { ["generateName"] = "event-" },
-            ["involvedObject"] = new JsonObject { ["kind"] = "PaxosCluster", ["name"] = Key.Name, ["uid"] = uid },
+            ["involvedObject"] = new JsonObject { ["kind"] = "PaxosCluster", ["namespace"] = Namespace, ["name"] = Name, ["uid"] = uid },
             ["type"] = type,
             ["reason"] = reason,
             ["message"] = message,
             ["count"] = count,
-            ["lastTimestamp"] = time,
-        }, new WriteOptions());
+            ["lastTimestamp"] = (Now - ago).ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
+        }.ToJsonString());
     }
 
-    /// <summary>Ends when somebody has asked so often for the resource's events, which is the last that a look asks for.</summary>
+    /// <summary>Ends when the server has answered so often for the resource's events, which is the last that a look asks for.</summary>
     public Task LooksAsync(int times)
     {
         var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        Server.Faults.Answer(
-            request =>
+        Proxy.Faults.Noted += request =>
+        {
+            if (request is { Verb: "list", Resource: "events" } && Interlocked.Decrement(ref times) == 0)
             {
-                if (request is { Verb: "list", Resource: "events" } && Interlocked.Decrement(ref times) == 0)
-                {
-                    looked.TrySetResult();
-                }
-
-                return false;
-            },
-            500);
-        return looked.Task.WaitAsync(TimeSpan.FromSeconds(60));
+                looked.TrySetResult();
+            }
+        };
+        return looked.Task.WaitAsync(ApiClient.WaitMax);
     }
 
-    /// <summary>The resource's key.</summary>
-    public ObjectKey Key { get; } = new(Namespace, "paxos");
-
-    /// <summary>A text without what differs from run to run.</summary>
-    public string Steady(string text) => text.Replace(Server.Address.ToString().TrimEnd('/'), "http://server", StringComparison.Ordinal)
-        .Replace(home, "HOME", StringComparison.Ordinal);
+    /// <summary>A text without what differs from run to run. The namespace is called prod in it.</summary>
+    public string Steady(string text) => Regex.Replace(text, "^(AGE +).*$", "$1SOME", RegexOptions.Multiline)
+        .Replace(Proxy.Address.ToString().TrimEnd('/'), "http://server", StringComparison.Ordinal)
+        .Replace(Folder, "HOME", StringComparison.Ordinal)
+        .Replace(Namespace, "prod", StringComparison.Ordinal)
+        .Replace($"\"createdAt\": \"{CreatedAt}\"", "\"createdAt\": \"CREATED\"", StringComparison.Ordinal);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await Server.DisposeAsync();
-        Directory.Delete(home, recursive: true);
+        await Proxy.DisposeAsync();
+        Directory.Delete(Folder, recursive: true);
+        if (kubelet is not null)
+        {
+            await kubelet.DisposeAsync();
+        }
     }
 
     private static ClusterStatus OfGeneration(ClusterStatus status, long generation) => status with

@@ -1,6 +1,9 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Reporting;
 using Paxos.Operator.Tests.Planning;
@@ -8,16 +11,15 @@ using Paxos.Operator.Tests.Planning;
 namespace Paxos.Operator.Tests.Cli;
 
 /// <summary><c>operator status</c> against an API server, in the states that people meet; Cli/Status has what is printed.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class StatusVerbTests
 {
-    private static readonly string[] Verb = ["operator", "status", "paxos", "-n", StagedCluster.Namespace];
-
     [Fact]
-    public async Task A_healthy_cluster() => await CheckAsync("healthy", SimulatedClusters.Settled(), staged =>
+    public async Task A_healthy_cluster() => await CheckAsync("healthy", SimulatedClusters.Settled(), async staged =>
     {
-        staged.RecordEvent("Normal", "AllNodesReady", "All 10 nodes are ready, and proposer1 leads.", TimeSpan.FromMinutes(5));
-        staged.RecordEvent("Normal", "LeaderChanged", "proposer1 leads at ballot 0.7.1.", TimeSpan.FromHours(1), 3);
-        staged.RecordEvent("Normal", "LeaderChanged", "proposer1 leads at ballot 0.7.1.", TimeSpan.FromMinutes(30), 2);
+        await staged.RecordEventAsync("Normal", "AllNodesReady", "All 10 nodes are ready, and proposer1 leads.", TimeSpan.FromMinutes(5));
+        await staged.RecordEventAsync("Normal", "LeaderChanged", "proposer1 leads at ballot 0.7.1.", TimeSpan.FromHours(1), 3);
+        await staged.RecordEventAsync("Normal", "LeaderChanged", "proposer1 leads at ballot 0.7.1.", TimeSpan.FromMinutes(30), 2);
     });
 
     [Fact]
@@ -90,7 +92,10 @@ public sealed class StatusVerbTests
     {
         var world = SimulatedClusters.Settled();
         world.Cluster = world.Cluster with { Status = world.Status() };
-        world.Edit(spec => spec with { Acceptors = spec.Acceptors with { Replicas = 4 } });
+
+        // Against a rule that the API server does not know.
+        var variables = new PodPart("""[{"name": "POD_NAME", "value": "mine"}]""");
+        world.Edit(spec => spec with { PodTemplate = spec.PodTemplate with { Env = variables } });
         var errors = ClusterRules.Check(world.Cluster).Where(finding => finding.Severity == Severity.Error).ToList();
 
         await CheckAsync("spec-refused", world, status: StatusReport.BuildRejected(world.Cluster, errors, world.Now));
@@ -125,6 +130,17 @@ public sealed class StatusVerbTests
     }
 
     [Fact]
+    public async Task The_age_counts_from_the_creation_of_the_resource()
+    {
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
+        var later = new StagedCluster.StoppedTime(DateTimeOffset.Parse(staged.CreatedAt, CultureInfo.InvariantCulture).AddHours(2));
+
+        var run = await CommandLine.RunAsync("paxosctl", new() { ["KUBECONFIG"] = staged.Kubeconfig }, later, Verb(staged));
+
+        Assert.Matches("\nAGE +2h0m\n", run.Output);
+    }
+
+    [Fact]
     public async Task Advice_is_not_called_broken()
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
@@ -141,15 +157,13 @@ public sealed class StatusVerbTests
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         await staged.InstallOperatorAsync();
-        staged.Server.Writer.Patch(
-            staged.Clusters, staged.Key, "application/merge-patch+json",
-            JsonNode.Parse("""{"spec": {"version": "0.3.0"}}""")!, new ApiServer.Writing.WriteOptions());
+        await staged.Api.MergeAsync(Kind.Cluster, StagedCluster.Name, """{"spec": {"version": "0.3.0"}}""");
 
         var text = await TextAsync(staged);
-        var document = JsonNode.Parse((await CommandLine.RunAsync(staged, [.. Verb, "-o", "json"])).Output)!;
+        var document = JsonNode.Parse((await CommandLine.RunAsync(staged, [.. Verb(staged), "-o", "json"])).Output)!;
 
         Assert.Matches("READY +unknown: the operator has seen generation 1 of 2", text);
-        Assert.Contains("kubectl logs -n default deploy/paxos-operator", text, StringComparison.Ordinal);
+        Assert.Contains("kubectl logs -n prod deploy/paxos-operator", text, StringComparison.Ordinal);
         Assert.False((bool)document["ready"]!);
     }
 
@@ -159,7 +173,7 @@ public sealed class StatusVerbTests
         var world = SimulatedClusters.Empty();
         await using var staged = await StagedCluster.CreateAsync(world);
         await staged.InstallOperatorAsync();
-        staged.RecordEvent("Warning", "ActionFailed", "ObjectMissing: exceeded quota", TimeSpan.Zero, 7);
+        await staged.RecordEventAsync("Warning", "ActionFailed", "ObjectMissing: exceeded quota", TimeSpan.Zero, 7);
 
         Assert.Contains("ActionFailed: ObjectMissing: exceeded quota. Remove the obstacle, such as a quota",
             await TextAsync(staged), StringComparison.Ordinal);
@@ -180,7 +194,7 @@ public sealed class StatusVerbTests
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         for (var i = 1; i <= 12; i++)
         {
-            staged.RecordEvent("Normal", $"Reason{i}", i == 12 ? "\u001b[2Jgone" : "text", TimeSpan.FromMinutes(20 - i));
+            await staged.RecordEventAsync("Normal", $"Reason{i}", i == 12 ? "\u001b[2Jgone" : "text", TimeSpan.FromMinutes(20 - i));
         }
 
         var text = await TextAsync(staged);
@@ -197,7 +211,7 @@ public sealed class StatusVerbTests
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "cli.md"));
 
-        var document = JsonNode.Parse((await CommandLine.RunAsync(staged, [.. Verb, "-o", "json"])).Output)!.AsObject();
+        var document = JsonNode.Parse((await CommandLine.RunAsync(staged, [.. Verb(staged), "-o", "json"])).Output)!.AsObject();
 
         Assert.All(document, field => Assert.Contains($"`{field.Key}`", page, StringComparison.Ordinal));
     }
@@ -211,11 +225,12 @@ public sealed class StatusVerbTests
         var changed = new FlushSignalWriter("Somebody");
         var looks = staged.LooksAsync(2);
         var running = CommandLine.RunAsync(
-            "paxosctl", new() { ["KUBECONFIG"] = staged.Kubeconfig }, time, [.. Verb, "-w", "-o", "json"], changed, interrupt.Token);
+            "paxosctl", new() { ["KUBECONFIG"] = staged.Kubeconfig }, time, [.. Verb(staged), "-w", "-o", "json"], changed,
+            interrupt.Token);
 
         await time.TickAsync();
         await looks;
-        staged.RecordEvent("Normal", "Somebody", "something", TimeSpan.Zero);
+        await staged.RecordEventAsync("Normal", "Somebody", "something", TimeSpan.Zero);
         await time.TickAsync();
         await changed.Flushed;
         await interrupt.CancelAsync();
@@ -225,6 +240,8 @@ public sealed class StatusVerbTests
         Assert.Equal(2, run.Output.TrimEnd('\n').Split('\n').Length);
     }
 
+    private static string[] Verb(StagedCluster staged) => ["operator", "status", StagedCluster.Name, "-n", staged.Namespace];
+
     private static async Task<string> FirstAsync(SimulatedCluster world, int operators)
     {
         await using var staged = await StagedCluster.CreateAsync(world);
@@ -233,20 +250,20 @@ public sealed class StatusVerbTests
     }
 
     private static async Task CheckAsync(
-        string name, SimulatedCluster world, Action<StagedCluster>? more = null, int operators = 1, ClusterStatus? status = null)
+        string name, SimulatedCluster world, Func<StagedCluster, Task>? more = null, int operators = 1, ClusterStatus? status = null)
     {
         await using var staged = await StagedCluster.CreateAsync(world, status: status);
         await staged.InstallOperatorAsync(operators);
-        more?.Invoke(staged);
+        await (more?.Invoke(staged) ?? Task.CompletedTask);
 
         Golden.Check($"Paxos.Operator.Tests/Cli/Status/{name}.txt", await TextAsync(staged));
-        var json = await CommandLine.RunAsync(staged, [.. Verb, "-o", "json"]);
+        var json = await CommandLine.RunAsync(staged, [.. Verb(staged), "-o", "json"]);
         Golden.Check($"Paxos.Operator.Tests/Cli/Status/{name}.json", staged.Steady(json.Output));
     }
 
     private static async Task<string> TextAsync(StagedCluster staged)
     {
-        var run = await CommandLine.RunAsync(staged, Verb);
+        var run = await CommandLine.RunAsync(staged, Verb(staged));
         Assert.Equal((0, ""), (run.ExitCode, run.Error));
         return staged.Steady(run.Output);
     }

@@ -17,6 +17,7 @@ public sealed class ChartEnvironmentTests : IDisposable
     public void Dispose() => chart.Dispose();
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task Every_variable_of_the_deployment_means_to_the_program_what_the_values_say()
     {
         var environment = Environment(await DeploymentAsync(
@@ -34,6 +35,7 @@ public sealed class ChartEnvironmentTests : IDisposable
     }
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task Default_values_are_the_programs_defaults()
     {
         var given = Read(Environment(await DeploymentAsync()), out _);
@@ -46,6 +48,7 @@ public sealed class ChartEnvironmentTests : IDisposable
     }
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task Every_option_is_reachable_from_the_chart_or_is_none_of_a_pods()
     {
         var environment = Environment(await DeploymentAsync("--set", "watchNamespace=prod"));
@@ -80,6 +83,7 @@ public sealed class ChartEnvironmentTests : IDisposable
         Assert.Equal([message], Errors(new() { [variable] = value }));
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task The_pods_port_and_probes_are_where_the_program_serves()
     {
         var container = (await DeploymentAsync())["spec"]!["template"]!["spec"]!["containers"]![0]!;
@@ -91,6 +95,7 @@ public sealed class ChartEnvironmentTests : IDisposable
     }
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task Both_pods_keep_the_restricted_policy_and_the_check_is_not_behind_the_service()
     {
         var objects = await chart.ObjectsAsync();

@@ -62,6 +62,7 @@ public sealed class ChartTests
     }
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task Rights_on_Secrets_can_be_left_out_and_a_cluster_with_TLS_has_a_monitor_beside_its_Secrets()
     {
         using var chart = new HelmChart();

@@ -23,6 +23,7 @@ public sealed class ChartValueTests : IDisposable
     [InlineData("podLabels={\"a\": 1}", "'/podLabels/a': got number, want string")]
     [InlineData("replica=1", "at '': additional properties 'replica' not allowed")]
     [InlineData("image.registry=\"a\"", "at '/image': additional properties 'registry' not allowed")]
+    [Trait("Area", "kubernetes")]
     public async Task An_invalid_value_is_rejected_with_its_place_and_the_rule(string value, string message)
     {
         var (code, text) = await chart.TryAsync("--set-json", value);
@@ -43,6 +44,7 @@ public sealed class ChartValueTests : IDisposable
     }
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task Every_value_of_another_type_is_rejected()
     {
         var values = Leaves(YamlJson.Read(HelmChart.Read("values.yaml")).Single(), "").ToList();

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Paxos.ApiServer.Tests.Tools;
+using Paxos.ControlPlane.Client;
 
 namespace Paxos.Operator.Tests.Packaging;
 

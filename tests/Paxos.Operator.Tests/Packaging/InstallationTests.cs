@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Paxos.ControlPlane.Client;
 using Paxos.Node.Logging;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Monitoring.Pages;
@@ -7,13 +8,15 @@ using Paxos.Node.Tests.Monitoring.Pages;
 namespace Paxos.Operator.Tests.Packaging;
 
 /// <summary>Chart and manifests, installed by real helm and kubectl.</summary>
-public sealed partial class InstallationTests : IAsyncLifetime
+[Trait("Area", "kubernetes")]
+[Collection(nameof(WholeKubernetes))]
+public sealed partial class InstallationTests(WholeKubernetes whole) : IAsyncLifetime
 {
     private static readonly string Manifests = Path.Combine(Repository.Root, "manifests");
 
     private InstalledOperator installation = null!;
 
-    public async Task InitializeAsync() => installation = await InstalledOperator.StartServerAsync();
+    public async Task InitializeAsync() => installation = await InstalledOperator.CreateAsync(whole);
 
     public Task DisposeAsync() => installation.DisposeAsync().AsTask();
 
@@ -21,10 +24,10 @@ public sealed partial class InstallationTests : IAsyncLifetime
     public async Task The_chart_is_installed_and_tested_its_notes_lead_on_and_the_definition_outlives_it()
     {
         var notes = await installation.Helm.RunAsync(
-            "install", "px", HelmChart.Folder, "--namespace", "apart", "--create-namespace", "--wait", "--timeout", "30s");
-        await installation.StartOperatorAsync();
+            "install", "px", HelmChart.Folder, "--namespace", "apart", "--create-namespace", "--wait");
+        await installation.StartOperatorAsync("apart");
 
-        Assert.Matches("Phase: +Succeeded", await installation.Helm.RunAsync("test", "px", "--namespace", "apart", "--timeout", "40s"));
+        Assert.Matches("Phase: +Succeeded", await installation.Helm.RunAsync("test", "px", "--namespace", "apart"));
         foreach (Match command in Command().Matches(notes))
         {
             var tool = command.Groups["tool"].Value == "helm" ? installation.Helm : installation.Kubectl;
@@ -33,19 +36,29 @@ public sealed partial class InstallationTests : IAsyncLifetime
         }
 
         Assert.Equal(6, Command().Count(notes));
-        await installation.Helm.RunAsync("uninstall", "px", "--namespace", "apart", "--wait", "--timeout", "30s");
+        await installation.Helm.RunAsync("uninstall", "px", "--namespace", "apart", "--wait");
         Assert.Contains("minimal", await installation.Kubectl.RunAsync("get", "pxc"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Before_the_installation_paxosctl_says_that_the_definition_is_missing()
+    {
+        var run = await Cli.CommandLine.RunAsync(
+            "operator", "status", "paxos", "--kubeconfig", Path.Combine(installation.Home, "kubeconfig"));
+
+        Assert.Equal(1, run.ExitCode);
+        Assert.Contains("has no kind PaxosCluster: the operator's chart", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Without_keep_the_definition_goes_with_the_chart()
     {
-        await installation.Helm.RunAsync("install", "px", HelmChart.Folder, "--set", "crds.keep=false", "--timeout", "30s");
+        await installation.Helm.RunAsync("install", "px", HelmChart.Folder, "--set", "crds.keep=false");
         Assert.NotEmpty(await installation.Kubectl.RunAsync("get", "crd", "-o", "name"));
 
-        await installation.Helm.RunAsync("uninstall", "px", "--wait", "--timeout", "30s");
+        await installation.Helm.RunAsync("uninstall", "px", "--wait");
 
-        Assert.Empty(await installation.Kubectl.RunAsync("get", "crd", "-o", "name"));
+        Assert.Empty(await whole.Kubernetes.Api.ListAsync(Kind.Definition));
     }
 
     [Theory]
@@ -63,19 +76,20 @@ public sealed partial class InstallationTests : IAsyncLifetime
             .Where(line => !line.StartsWith("Warning:", StringComparison.Ordinal));
         Assert.All(lines, line => Assert.EndsWith(" unchanged", line, StringComparison.Ordinal));
         await installation.Kubectl.RunAsync(
-            "--namespace", HelmChart.Namespace, "rollout", "status", "deployment/paxos-operator", "--timeout=20s");
+            "--namespace", HelmChart.Namespace, "rollout", "status", "deployment/paxos-operator");
         Assert.Empty(await installation.Kubectl.RunAsync("get", "deploy", "-o", "name"));
     }
 
     [Fact]
     public async Task What_is_drawn_and_alerted_on_is_exported()
     {
-        await installation.Helm.RunAsync("install", "px", HelmChart.Folder, "--timeout", "30s");
-        await installation.StartOperatorAsync();
+        var api = await whole.Kubernetes.CreateNamespaceAsync();
+        await installation.Helm.RunAsync("install", "px", HelmChart.Folder, "--namespace", api.Namespace);
+        await installation.StartOperatorAsync(api.Namespace);
         foreach (var (sample, name) in new[] { ("minimal.yaml", "minimal"), ("documented.yaml", "paxos") })
         {
-            await installation.Kubectl.RunAsync("apply", "-f", Path.Combine(Manifests, "samples", sample));
-            await installation.KeptAsync(name);
+            await installation.Kubectl.RunAsync("apply", "-n", api.Namespace, "-f", Path.Combine(Manifests, "samples", sample));
+            await api.UntilAsync(Kind.Cluster, name, cluster => (int?)cluster["status"]?["observedGeneration"] > 0);
         }
 
         using var logs = new LogRing(new LogRingOptions(), TimeProvider.System);

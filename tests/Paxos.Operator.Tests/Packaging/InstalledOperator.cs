@@ -2,9 +2,9 @@ using System.Text.Json.Nodes;
 using k8s;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Paxos.ApiServer;
-using Paxos.ApiServer.Resources;
-using Paxos.ApiServer.Tests.Tools;
+using Paxos.ControlPlane;
+using Paxos.ControlPlane.Client;
+using Paxos.ControlPlane.Faults;
 using Paxos.Operator.Clusters;
 using Paxos.Operator.Runtime;
 using Paxos.Operator.Runtime.Client;
@@ -12,60 +12,44 @@ using Paxos.Operator.Runtime.Hosting;
 
 namespace Paxos.Operator.Tests.Packaging;
 
-/// <summary>An API server with real helm and kubectl, and an operator in this process, which stands for the deployment's pod.</summary>
+/// <summary>One test's helm and kubectl, and an operator in this process, which stands for the deployment's pod.</summary>
 internal sealed class InstalledOperator : IAsyncDisposable
 {
-    private readonly string home;
+    private readonly LocalKubernetes kubernetes;
+    private FaultProxy? proxy;
     private IHost? host;
 
-    private InstalledOperator(string home) => this.home = home;
+    private InstalledOperator(LocalKubernetes kubernetes) => this.kubernetes = kubernetes;
 
-    /// <summary>The server.</summary>
-    public LoopbackApiServer Server { get; private set; } = null!;
+    /// <summary>The folder with the kubeconfig.</summary>
+    public string Home { get; } = Directory.CreateTempSubdirectory("paxos-installed-").FullName;
 
-    /// <summary>helm.</summary>
-    public Tool Helm { get; private set; } = null!;
+    public Tool Helm => Tool.Find("helm", Home);
 
-    /// <summary>kubectl.</summary>
-    public Tool Kubectl { get; private set; } = null!;
+    public Tool Kubectl => Tool.Find("kubectl", Home);
 
-    /// <summary>Starts the server; nothing is installed and no operator runs.</summary>
-    public static async Task<InstalledOperator> StartServerAsync()
+    /// <summary>Nothing is installed yet, and no operator runs.</summary>
+    public static async Task<InstalledOperator> CreateAsync(WholeKubernetes whole)
     {
-        var made = new InstalledOperator(Directory.CreateTempSubdirectory("paxos-installed-").FullName);
-        made.Server = await LoopbackApiServer.StartAsync(new ServerSettings { Pods = new OperatorPods(made.CheckAsync) });
-        await made.Server.WriteKubeconfigAsync(Path.Combine(made.home, "kubeconfig"));
-        (made.Helm, made.Kubectl) = (Tool.Find("helm", made.home), Tool.Find("kubectl", made.home));
+        var made = new InstalledOperator(whole.Kubernetes);
+        whole.Pods.RunCommand = made.CheckAsync;
+        await whole.Kubernetes.WriteKubeconfigAsync(Path.Combine(made.Home, "kubeconfig"));
         return made;
     }
 
     /// <summary>
-    /// Starts the operator. It keeps one cluster after the other: what it says of the second one comes after it is done with the first.
+    /// Starts the operator with the account of the release px. It keeps one cluster after the other: what it says of the second one comes
+    /// after it is done with the first.
     /// </summary>
-    public async Task StartOperatorAsync()
+    public async Task StartOperatorAsync(string @namespace)
     {
+        proxy = await FaultProxy.StartAsync(kubernetes, await kubernetes.TokenAsync(@namespace, "px-paxos-operator"));
         var builder = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Services.AddClusters(
-            new KubernetesClientConfiguration { Host = Server.Address.ToString() },
+            new KubernetesClientConfiguration { Host = proxy.Address.ToString() },
             new OperatorSettings { HealthPort = 0, LeaderElection = false, MaxParallelReconciliations = 1 });
         host = builder.Build();
         await host.StartAsync();
-    }
-
-    /// <summary>Ends when the operator has said something of a cluster.</summary>
-    public async Task KeptAsync(string name)
-    {
-        var type = Server.Writer.Catalog.Find("paxos.dev", "v1alpha1", "paxosclusters")!;
-        while (true)
-        {
-            var change = Server.Store.NextChange;
-            if ((int?)Server.Store.Find(type, new("default", name))?["status"]?["observedGeneration"] > 0)
-            {
-                return;
-            }
-
-            await change.WaitAsync(TimeSpan.FromSeconds(30));
-        }
     }
 
     /// <summary>What the operator serves at <c>/metrics</c>.</summary>
@@ -75,17 +59,20 @@ internal sealed class InstalledOperator : IAsyncDisposable
         return await web.GetStringAsync(new Uri(host!.Services.GetRequiredService<HealthServer>().Address!, "/metrics"));
     }
 
-    /// <inheritdoc/>
+    /// <summary>Removes every installation. Namespaces stay, because their deletion takes many seconds.</summary>
     public async ValueTask DisposeAsync()
     {
         if (host is not null)
         {
             await host.StopAsync();
             await ((IAsyncDisposable)host).DisposeAsync();
+            await proxy!.DisposeAsync();
         }
 
-        await Server.DisposeAsync();
-        Directory.Delete(home, recursive: true);
+        const string Kinds = "deployments,services,serviceaccounts,roles,rolebindings,clusterroles,clusterrolebindings";
+        await Kubectl.RunAsync("delete", Kinds, "--all-namespaces", "-l", "app.kubernetes.io/name=paxos-operator", "--wait=false");
+        await Kubectl.RunAsync("delete", "crd", "--all");
+        Directory.Delete(Home, recursive: true);
     }
 
     // The command of a pod that is to end: its own arguments and environment, and the service that it names leads to the operator here.
@@ -101,16 +88,16 @@ internal sealed class InstalledOperator : IAsyncDisposable
                 using var web = new HttpClient();
                 var check = new InstallationCheck(
                     host!.Services.GetRequiredService<KubernetesClient>(), web, options.Settings, TimeProvider.System);
-                return await check.RunAsync(
-                    Behind(address, (string)pod["metadata"]!["namespace"]!), TextWriter.Null, cancellationToken) ? 0 : 1;
+                var behind = await BehindAsync(address, kubernetes.Api.In(pod.Namespace));
+                return await check.RunAsync(behind, TextWriter.Null, cancellationToken) ? 0 : 1;
             });
         return await command.Parse([.. container["args"]!.AsArray().Select(argument => (string)argument!)]).InvokeAsync();
     }
 
-    private Uri Behind(Uri address, string @namespace)
+    private async Task<Uri> BehindAsync(Uri address, ApiClient api)
     {
-        var service = Server.Store.Find(Server.Writer.Catalog.Find("", "v1", "services")!, new(@namespace, address.Host))!["spec"]!;
-        var pod = Server.Store.List(BuiltIns.Pod, @namespace).Objects.Single(candidate => service["selector"]!.AsObject()
+        var service = (await api.GetAsync(Kind.Service, address.Host))["spec"]!;
+        var pod = (await api.ListAsync(Kind.Pod)).Single(candidate => service["selector"]!.AsObject()
             .All(label => (string?)candidate["metadata"]!["labels"]![label.Key] == (string?)label.Value));
         var port = service["ports"]!.AsArray().Single(one => (int)one!["port"]! == address.Port)!;
         Assert.Contains(

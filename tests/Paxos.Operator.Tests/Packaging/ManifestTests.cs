@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 namespace Paxos.Operator.Tests.Packaging;
 
 /// <summary>install.yaml and the kustomizations are what the chart renders, and nothing is written twice by hand.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class ManifestTests : IDisposable
 {
     private const string Made = "# Made of charts/paxos-operator; do not edit. UPDATE_GOLDEN=1 makes it anew.\n";

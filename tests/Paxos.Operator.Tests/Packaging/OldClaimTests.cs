@@ -1,28 +1,25 @@
-using System.Text.Json.Nodes;
-using Paxos.ApiServer.Resources;
+using Paxos.ControlPlane.Client;
 
 namespace Paxos.Operator.Tests.Packaging;
 
 /// <summary>Claims of a cluster that version 0.1.0 of the operator made.</summary>
-public sealed class OldClaimTests : IAsyncLifetime
+[Trait("Area", "kubernetes")]
+[Collection(nameof(WholeKubernetes))]
+public sealed class OldClaimTests(WholeKubernetes whole) : IAsyncLifetime
 {
     private const string Claim = "minimal-acceptor1-g1";
 
-    private readonly string file = Path.GetTempFileName();
     private InstalledOperator installation = null!;
 
-    public async Task InitializeAsync() => installation = await InstalledOperator.StartServerAsync();
+    public async Task InitializeAsync() => installation = await InstalledOperator.CreateAsync(whole);
 
-    public async Task DisposeAsync()
-    {
-        await installation.DisposeAsync();
-        File.Delete(file);
-    }
+    public Task DisposeAsync() => installation.DisposeAsync().AsTask();
 
     [Fact]
     public async Task They_are_found_keep_their_disk_and_lose_the_labels_by_which_others_take_them_for_theirs()
     {
-        await File.WriteAllTextAsync(file, $$"""
+        var api = await whole.Kubernetes.CreateNamespaceAsync();
+        const string Old = $$"""
             apiVersion: v1
             kind: PersistentVolumeClaim
             metadata:
@@ -39,33 +36,17 @@ public sealed class OldClaimTests : IAsyncLifetime
             spec:
               accessModes: [ReadWriteOnce]
               resources: {requests: {storage: 1Gi} }
-            """);
-        await installation.Helm.RunAsync("install", "px", HelmChart.Folder, "--timeout", "30s");
-        await installation.Kubectl.RunAsync("apply", "--server-side", "--field-manager=paxos-operator", "-f", file);
-        var before = Find();
-        await installation.StartOperatorAsync();
+            """;
+        await installation.Helm.RunAsync("install", "px", HelmChart.Folder, "--namespace", api.Namespace);
+        var before = await api.ApplyAsync(Kind.Claim, Claim, Old, manager: "paxos-operator");
+        await installation.StartOperatorAsync(api.Namespace);
 
-        await installation.Kubectl.RunAsync("apply", "-f", Path.Combine(Repository.Root, "manifests", "samples", "minimal.yaml"));
+        await installation.Kubectl.RunAsync(
+            "apply", "-n", api.Namespace, "-f", Path.Combine(Repository.Root, "manifests", "samples", "minimal.yaml"));
 
-        var after = await WithoutAsync("app.kubernetes.io/instance");
+        var after = await api.UntilAsync(Kind.Claim, Claim, claim => claim["metadata"]!["labels"]!["app.kubernetes.io/instance"] is null);
         Assert.Equal((string?)before["metadata"]!["uid"], (string?)after["metadata"]!["uid"]);
         Assert.All(after["metadata"]!["labels"]!.AsObject(), label => Assert.StartsWith("paxos.dev/", label.Key, StringComparison.Ordinal));
         Assert.Equal("Prune=false,Delete=false", (string?)after["metadata"]!["annotations"]!["argocd.argoproj.io/sync-options"]);
-    }
-
-    private JsonObject Find() => installation.Server.Store.Find(BuiltIns.PersistentVolumeClaim, new("default", Claim))!;
-
-    private async Task<JsonObject> WithoutAsync(string label)
-    {
-        while (true)
-        {
-            var change = installation.Server.Store.NextChange;
-            if (Find() is var claim && claim["metadata"]!["labels"]![label] is null)
-            {
-                return claim;
-            }
-
-            await change.WaitAsync(TimeSpan.FromSeconds(60));
-        }
     }
 }

@@ -1,18 +1,20 @@
 using System.Text.Json.Nodes;
-using Paxos.ApiServer.Controllers;
+using Paxos.ControlPlane.Hosts;
 
 namespace Paxos.Operator.Tests.Packaging;
 
 /// <summary>
 /// Pods that say that they run, but for those that are to end: their command is run in this process, with their arguments and environment.
 /// </summary>
-/// <param name="run">Runs a pod's command; its exit code.</param>
-internal sealed class OperatorPods(Func<JsonObject, Task<int>> run) : IPodRunner
+internal sealed class OperatorPods : IPodRunner
 {
     private readonly Dictionary<string, Task<int>> ending = [];
 
     /// <inheritdoc/>
     public event Action? Changed;
+
+    /// <summary>Runs a pod's command, and returns its exit code.</summary>
+    public Func<JsonObject, Task<int>>? RunCommand { get; set; }
 
     /// <inheritdoc/>
     public PodState Run(JsonObject pod)
@@ -25,7 +27,7 @@ internal sealed class OperatorPods(Func<JsonObject, Task<int>> run) : IPodRunner
         var uid = (string)pod["metadata"]!["uid"]!;
         if (!ending.TryGetValue(uid, out var command))
         {
-            command = Task.Run(() => run(pod));
+            command = Task.Run(() => RunCommand!(pod));
             ending[uid] = command;
             _ = command.ContinueWith(_ => Changed?.Invoke(), TaskScheduler.Default);
         }

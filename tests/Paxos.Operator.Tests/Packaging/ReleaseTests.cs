@@ -3,12 +3,14 @@ using System.Text.Json.Nodes;
 namespace Paxos.Operator.Tests.Packaging;
 
 /// <summary>The chart beside others: as a part of another chart, and installed more than once.</summary>
-public sealed class ReleaseTests : IAsyncLifetime
+[Trait("Area", "kubernetes")]
+[Collection(nameof(WholeKubernetes))]
+public sealed class ReleaseTests(WholeKubernetes whole) : IAsyncLifetime
 {
     private readonly string folder = Directory.CreateTempSubdirectory("paxos-parent-").FullName;
     private InstalledOperator installation = null!;
 
-    public async Task InitializeAsync() => installation = await InstalledOperator.StartServerAsync();
+    public async Task InitializeAsync() => installation = await InstalledOperator.CreateAsync(whole);
 
     public async Task DisposeAsync()
     {
@@ -46,7 +48,7 @@ public sealed class ReleaseTests : IAsyncLifetime
         foreach (var (name, @namespace) in new[] { ("px", "one"), ("px", "two"), ("py", "two") })
         {
             var notes = await installation.Helm.RunAsync(
-                "install", name, HelmChart.Folder, "--namespace", @namespace, "--create-namespace", "--wait", "--timeout", "60s");
+                "install", name, HelmChart.Folder, "--namespace", @namespace, "--create-namespace", "--wait");
 
             Assert.Equal(@namespace != "one", notes.Contains(
                 "The definition of PaxosCluster belongs to the release px of the namespace one", StringComparison.Ordinal));
@@ -65,8 +67,8 @@ public sealed class ReleaseTests : IAsyncLifetime
         }
 
         // The first one is upgraded with its definition, and the others go without taking it with them.
-        await installation.Helm.RunAsync("upgrade", "px", HelmChart.Folder, "--namespace", "one", "--timeout", "60s");
-        await installation.Helm.RunAsync("uninstall", "py", "--namespace", "two", "--wait", "--timeout", "60s");
+        await installation.Helm.RunAsync("upgrade", "px", HelmChart.Folder, "--namespace", "one");
+        await installation.Helm.RunAsync("uninstall", "py", "--namespace", "two", "--wait");
         Assert.NotEmpty(await installation.Kubectl.RunAsync("get", "crd", "-o", "name"));
     }
 

@@ -1,10 +1,8 @@
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
-using Paxos.ApiServer.Fields;
-using Paxos.ApiServer.Resources;
-using Paxos.ApiServer.Storage;
 using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Tests.Planning.Fields;
 
 namespace Paxos.Operator.Tests.Planning;
 
@@ -13,15 +11,13 @@ internal static class OwnedObject
 {
     private const string Time = "2026-01-02T03:04:05Z";
 
-    private static readonly ResourceCatalog Catalog = new(new ObjectStore());
-
     /// <summary>An object after the operator has applied it.</summary>
     public static IKubernetesObject<V1ObjectMeta> Applied(
         IKubernetesObject<V1ObjectMeta> wanted, IKubernetesObject<V1ObjectMeta>? present)
     {
         var manager = new Manager(ObjectMetadata.FieldManager, "Apply", "");
         var live = present is null ? null : ObjectJson.Serialize(present);
-        return Read(wanted, ServerSideApply.Apply(TypeOf(wanted), live, ObjectJson.Serialize(wanted), manager, force: true, Time));
+        return Read(wanted, ServerSideApply.Apply(live, ObjectJson.Serialize(wanted), manager, Time));
     }
 
     /// <summary>Returns the object after a change by another manager.</summary>
@@ -35,13 +31,11 @@ internal static class OwnedObject
         change(after);
         if (who is not null)
         {
-            ServerSideApply.Track(TypeOf(present), before, after, new Manager(who, "Update", ""), Time);
+            ServerSideApply.Track(before, after, new Manager(who, "Update", ""), Time);
         }
 
         return Read(present, after);
     }
-
-    private static ResourceType TypeOf(IKubernetesObject<V1ObjectMeta> one) => Catalog.FindKind(one.ApiVersion, one.Kind)!;
 
     private static IKubernetesObject<V1ObjectMeta> Read(IKubernetesObject<V1ObjectMeta> like, JsonObject value)
     {

@@ -1,0 +1,71 @@
+using Paxos.ControlPlane.Client;
+
+namespace Paxos.Operator.Tests.Packaging;
+
+/// <summary>What the API server allows by the chart's roles. That they suffice shows wherever an operator runs with them.</summary>
+[Trait("Area", "kubernetes")]
+[Collection(nameof(WholeKubernetes))]
+public sealed class RoleTests(WholeKubernetes whole) : IAsyncLifetime
+{
+    private const string Account = "px-paxos-operator";
+
+    private InstalledOperator installation = null!;
+
+    public async Task InitializeAsync() => installation = await InstalledOperator.CreateAsync(whole);
+
+    public Task DisposeAsync() => installation.DisposeAsync().AsTask();
+
+    [Fact]
+    public async Task The_operator_may_not_delete_data_enter_pods_list_Secrets_or_leave_its_namespace()
+    {
+        var (own, other) = (await whole.Kubernetes.CreateNamespaceAsync(), await whole.Kubernetes.CreateNamespaceAsync());
+        await installation.Helm.RunAsync(
+            "install", "px", HelmChart.Folder, "--namespace", own.Namespace, "--set", $"watchNamespace={own.Namespace},replicas=0");
+        string[] asked =
+        [
+            "delete pods", "patch persistentvolumeclaims", "get secrets", $"update leases/{Account}",
+            "delete persistentvolumeclaims", "create pods", "create pods --subresource=exec", "get pods --subresource=log", "list secrets",
+            "update leases/another", "delete paxosclusters", "patch paxosclusters",
+        ];
+        var user = $"system:serviceaccount:{own.Namespace}:{Account}";
+
+        Assert.Equal(asked[..4], await AllowedAsync(user, own, asked));
+        Assert.Empty(await AllowedAsync(user, other, asked[..4]));
+    }
+
+    [Fact]
+    public async Task Viewers_may_read_clusters_and_editors_may_change_them_but_not_their_status()
+    {
+        var api = await whole.Kubernetes.CreateNamespaceAsync();
+        await installation.Helm.RunAsync("install", "px", HelmChart.Folder, "--namespace", api.Namespace, "--set", "replicas=0");
+        var roles = new Kind("rbac.authorization.k8s.io/v1", "clusterroles", IsNamespaced: false);
+        foreach (var (role, resource) in new[] { ("view", "paxosclusters"), ("edit", "paxosclusters/scale") })
+        {
+            await api.UntilAsync(roles, role, one => one["rules"]?.ToJsonString().Contains(resource, StringComparison.Ordinal) == true);
+            await installation.Kubectl.RunAsync("-n", api.Namespace, "create", "rolebinding", role, "--clusterrole", role, "--user", role);
+        }
+
+        string[] asked =
+        [
+            "list paxosclusters", "create paxosclusters", "delete paxosclusters", "patch paxosclusters --subresource=scale",
+            "patch paxosclusters --subresource=status",
+        ];
+
+        Assert.Equal(asked[..1], await AllowedAsync("view", api, asked));
+        Assert.Equal(asked[..4], await AllowedAsync("edit", api, asked));
+    }
+
+    private async Task<List<string>> AllowedAsync(string user, ApiClient where, string[] requests)
+    {
+        var allowed = new List<string>();
+        foreach (var request in requests)
+        {
+            var (_, text) = await installation.Kubectl.TryAsync(
+                null, ["auth", "can-i", "--as", user, "-n", where.Namespace, .. request.Split(' ')]);
+            Assert.Matches("^(yes|no)\n$", text);
+            allowed.AddRange(text == "yes\n" ? [request] : []);
+        }
+
+        return allowed;
+    }
+}
