@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using Microsoft.Extensions.DependencyInjection;
-using Paxos.ApiServer;
-using Paxos.ApiServer.Writing;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.Runtime.Client;
 using Paxos.Operator.Runtime.Controllers;
 using Paxos.Operator.Runtime.Hosting;
@@ -11,21 +10,21 @@ using Paxos.Operator.Runtime.Watching;
 namespace Paxos.Operator.Runtime.Tests;
 
 /// <summary>When a controller is called, and how often.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class ControllerRunnerTests : IAsyncLifetime
 {
     private static readonly TimeSpan FullPass = TimeSpan.FromDays(1.2);
 
     private readonly ManualTime _time = new();
     private readonly ProbeScript _script = new();
-    private LoopbackApiServer _server = null!;
+    private WidgetNamespace _space = null!;
     private TestOperator _operator = null!;
 
     private KubernetesClient Client => _operator.Services.GetRequiredService<KubernetesClient>();
 
     public async Task InitializeAsync()
     {
-        _server = await LoopbackApiServer.StartAsync();
-        Widget.Define(_server);
+        _space = await WidgetNamespace.CreateAsync();
 
         // What a test waits for is far shorter than a full pass, and that is far shorter than what should not happen.
         var settings = TestOperator.Settings with
@@ -37,7 +36,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             ReconciliationTimeout = TimeSpan.FromDays(20),
         };
         _operator = await TestOperator.StartAsync(
-            _server, settings, _time, services => services.AddWatch<Widget, V1ConfigMap>(OwnersOf, "kept=yes"), _script);
+            _space, settings, _time, services => services.AddWatch<Widget, V1ConfigMap>(OwnersOf, "kept=yes"), _script);
         await _operator.Services.GetRequiredService<Reflector<Widget>>().Listed.WaitAsync(TestOperator.WaitMax);
         await _operator.Services.GetRequiredService<Reflector<V1ConfigMap>>().Listed.WaitAsync(TestOperator.WaitMax);
     }
@@ -45,7 +44,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
     public async Task DisposeAsync()
     {
         await _operator.DisposeAsync();
-        await _server.DisposeAsync();
+        await _space.DisposeAsync();
     }
 
     [Fact]
@@ -63,8 +62,8 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
 
             return Success(call);
         };
-        Widget.Put(_server, "broken", 1);
-        Widget.Put(_server, "whole", 1);
+        await _space.PutAsync("broken", 1);
+        await _space.PutAsync("whole", 1);
         await _script.NextAsync(call => call.Name == "whole");
 
         for (var tries = 1; tries <= Failures; tries++)
@@ -89,10 +88,10 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             await released.Task;
             return await Success(call);
         };
-        Widget.Put(_server, "one", 1);
+        await _space.PutAsync("one", 1);
         await entered.Task.WaitAsync(TestOperator.WaitMax);
 
-        Widget.Put(_server, "one", 2);
+        await _space.PutAsync("one", 2);
         await UntilCachedAsync(widget => (int?)widget.Spec?["size"] == 2);
         released.SetResult();
 
@@ -117,8 +116,8 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             return await Success(call);
         };
 
-        Widget.Put(_server, "one", 1);
-        Widget.Put(_server, "two", 1);
+        await _space.PutAsync("one", 1);
+        await _space.PutAsync("two", 1);
 
         await both.Task.WaitAsync(TestOperator.WaitMax);
         Assert.Equal((2, 0), (_script.MostAtOnce, _script.Overlaps));
@@ -132,7 +131,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             await Client.UpdateStatusAsync(call.Entity, call.Entity.Status, new JsonObject { ["seen"] = call.Size }, cancellationToken);
             return await Success(call);
         };
-        Widget.Put(_server, "one", 1);
+        await _space.PutAsync("one", 1);
         await _script.NextAsync();
         await UntilCachedAsync(widget => (int?)widget.Status?["seen"] == 1);
 
@@ -143,7 +142,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         await _time.ToNextTimerAsync(FullPass);
         await _script.NextAsync();
 
-        Assert.Single(_server.Faults.Requests, request => request.IsWrite);
+        Assert.Single(_space.Faults.Requests, request => request.IsWrite);
     }
 
     [Fact]
@@ -154,27 +153,21 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             await Client.ApplyAsync(OwnedBy(call.Entity), cancellationToken);
             return await Success(call);
         };
-        Widget.Put(_server, "one", 1);
+        await _space.PutAsync("one", 1);
         await _script.NextAsync();
         await _script.NextAsync();
 
-        var configMaps = _server.Writer.Catalog.Find("", "v1", "configmaps")!;
-        var key = new ApiServer.Storage.ObjectKey("default", "one-config");
-        var deleted = _server.Writer.Delete(configMaps, key, new DeleteOptions()).Object;
+        var deleted = await _space.Api.GetAsync(Kind.ConfigMap, "one-config");
+        await _space.Api.DeleteAsync(Kind.ConfigMap, "one-config");
 
-        var made = _server.Store.NextChange;
-        while (Uid(_server.Store.Find(configMaps, key)) is not { } uid || uid == Uid(deleted))
-        {
-            await made.WaitAsync(TestOperator.WaitMax);
-            made = _server.Store.NextChange;
-        }
+        await _space.Api.UntilAsync(Kind.ConfigMap, "one-config", made => made.Uid != deleted.Uid);
     }
 
     [Fact]
     public async Task A_requested_call_comes_after_its_delay()
     {
         _script.Act = (call, _) => Task.FromResult(ReconciliationResult.Success(TimeSpan.FromSeconds(10)));
-        Widget.Put(_server, "one", 1);
+        await _space.PutAsync("one", 1);
         await _script.NextAsync();
         var started = _time.GetUtcNow();
 
@@ -200,7 +193,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
 
             return await Success(call);
         };
-        Widget.Put(_server, "one", 1);
+        await _space.PutAsync("one", 1);
         await _script.NextAsync();
 
         _time.Advance(TimeSpan.FromDays(20));
@@ -210,7 +203,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
     [Fact]
     public async Task A_deletion_is_reported_until_the_controller_succeeds()
     {
-        Widget.Put(_server, "one", 1);
+        await _space.PutAsync("one", 1);
         await _script.NextAsync();
         var isRefused = false;
         _script.Act = (call, _) =>
@@ -224,7 +217,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             return Task.FromResult(ReconciliationResult.Failure("not yet"));
         };
 
-        Widget.Delete(_server, "one");
+        await _space.DeleteAsync("one");
 
         Assert.True((await _script.NextAsync()).IsDeleted);
         var again = _script.NextAsync();
@@ -242,7 +235,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         };
         for (var i = 0; i < 100; i++)
         {
-            Widget.Put(_server, $"w{i}", 1);
+            await _space.PutAsync($"w{i}", 1);
             await _script.NextAsync();
         }
 
@@ -257,10 +250,8 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         }
 
         // The first status of each, and nothing since.
-        Assert.Equal(100, _server.Faults.Requests.Count(request => request.IsWrite));
+        Assert.Equal(100, _space.Faults.Requests.Count(request => request.IsWrite));
     }
-
-    private static string? Uid(JsonObject? value) => (string?)value?["metadata"]!["uid"];
 
     private static Task<ReconciliationResult> Success(ProbeCall call) =>
         Task.FromResult(ReconciliationResult.Success());

@@ -1,31 +1,32 @@
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
-using Paxos.ApiServer;
 using Paxos.Operator.Runtime.Hosting;
 
 namespace Paxos.Operator.Runtime.Tests;
 
+[Trait("Area", "kubernetes")]
 public sealed class HealthServerTests
 {
     [Fact]
     public async Task Alive_is_who_has_listed_within_ten_minutes_ready_who_has_listed_at_all()
     {
         var time = new ManualTime();
-        await using var server = await LoopbackApiServer.StartAsync();
+        await using var space = await WidgetNamespace.CreateAsync();
+        space.Faults.Answer(_ => true, code: 404, times: int.MaxValue);
         var settings = TestOperator.Settings with { HealthPort = 0, RequestTimeout = TimeSpan.FromDays(1) };
-        await using var instance = await TestOperator.StartAsync(server, settings, time);
+        await using var instance = await TestOperator.StartAsync(space, settings, time);
         using var client = new HttpClient { BaseAddress = instance.Services.GetRequiredService<HealthServer>().Address };
 
-        // The kind is not known to the server yet.
+        // As a server answers that does not know the kind yet.
         Assert.Equal((HttpStatusCode.ServiceUnavailable, "widgets.test.dev was not listed yet\n"), await Get(client, "readyz"));
         Assert.Equal(HttpStatusCode.OK, (await Get(client, "livez")).Code);
 
-        Widget.Define(server);
-        Widget.Put(server, "one", 1);
+        space.Faults.Clear();
+        await space.PutAsync("one", 1);
         await time.RunUntilAsync(instance.Script.NextAsync(), TimeSpan.FromSeconds(30));
         Assert.Equal((HttpStatusCode.OK, "ok\n"), await Get(client, "readyz"));
 
-        await server.StopListeningAsync();
+        space.Proxy.IsAway = true;
         var end = time.GetUtcNow() + TimeSpan.FromMinutes(10.1);
         while (time.GetUtcNow() < end)
         {
@@ -41,10 +42,9 @@ public sealed class HealthServerTests
     [Fact]
     public async Task Metrics_are_in_the_form_that_Prometheus_reads()
     {
-        await using var server = await LoopbackApiServer.StartAsync();
-        Widget.Define(server);
-        Widget.Put(server, "one", 1);
-        await using var instance = await TestOperator.StartAsync(server, TestOperator.Settings with { HealthPort = 0 });
+        await using var space = await WidgetNamespace.CreateAsync();
+        await space.PutAsync("one", 1);
+        await using var instance = await TestOperator.StartAsync(space, TestOperator.Settings with { HealthPort = 0 });
         await instance.Script.NextAsync();
         using var client = new HttpClient { BaseAddress = instance.Services.GetRequiredService<HealthServer>().Address };
 

@@ -1,26 +1,25 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
-using Paxos.ApiServer;
 
 namespace Paxos.Operator.Runtime.Tests;
 
+[Trait("Area", "kubernetes")]
 public sealed class LoggingTests
 {
     [Fact]
     public async Task A_line_about_a_call_has_the_resource_its_generation_and_the_id_of_the_call()
     {
         using var logs = new ScopedLogs();
-        await using var server = await LoopbackApiServer.StartAsync();
-        Widget.Define(server);
-        Widget.Put(server, "one", 1);
-        Widget.Put(server, "one", 2);
+        await using var space = await WidgetNamespace.CreateAsync();
+        await space.PutAsync("one", 1);
+        await space.PutAsync("one", 2);
         var script = new ProbeScript { Act = (_, _) => throw new InvalidOperationException("planned") };
-        await using var instance = await TestOperator.StartAsync(server, script: script, logs: logs);
+        await using var instance = await TestOperator.StartAsync(space, script: script, logs: logs);
 
-        var first = await logs.NextAsync("default/one is tried again: planned");
-        var second = await logs.NextAsync("default/one is tried again: planned");
+        var first = await logs.NextAsync($"{space.Name}/one is tried again: planned");
+        var second = await logs.NextAsync($"{space.Name}/one is tried again: planned");
 
-        Assert.Equal(("default/one", "2"), (first["Cluster"], first["Generation"]));
+        Assert.Equal(($"{space.Name}/one", "2"), (first["Cluster"], first["Generation"]));
         Assert.NotEqual(first["ReconcileId"], second["ReconcileId"]);
     }
 

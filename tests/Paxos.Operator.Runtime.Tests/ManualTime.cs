@@ -53,13 +53,17 @@ internal sealed class ManualTime : TimeProvider
     public Task ToNextTimerAsync(TimeSpan within) => StepAsync(within, new TaskCompletionSource().Task);
 
     /// <summary>Moves the clock from timer to timer until a task has ended, or until the test's timeout.</summary>
-    public async Task RunUntilAsync(Task task, TimeSpan within)
+    /// <param name="task">What is waited for.</param>
+    /// <param name="within">The clock waits for a timer that is due within this time.</param>
+    /// <param name="pace">The real time between two moves, where others need the processor to get the task done.</param>
+    public async Task RunUntilAsync(Task task, TimeSpan within, TimeSpan pace = default)
     {
         using var limit = new CancellationTokenSource(TestOperator.WaitMax);
         while (!task.IsCompleted)
         {
             Assert.False(limit.IsCancellationRequested, $"What was waited for had not come by {GetUtcNow():u} of the test's clock.");
             await StepAsync(within, task);
+            await Task.WhenAny(task, Task.Delay(pace));
         }
 
         await task;

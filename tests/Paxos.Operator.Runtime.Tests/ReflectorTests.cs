@@ -1,51 +1,50 @@
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
-using Paxos.ApiServer;
 using Paxos.Operator.Runtime.Watching;
 
 namespace Paxos.Operator.Runtime.Tests;
 
 /// <summary>Whatever becomes of a watch, every change reaches the controller.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class ReflectorTests : IAsyncLifetime
 {
     // Longer than any wait after a failure, shorter than what else waits.
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(31);
 
     private readonly ManualTime _time = new();
-    private LoopbackApiServer _server = null!;
+    private WidgetNamespace _space = null!;
     private TestOperator _operator = null!;
 
     public async Task InitializeAsync()
     {
-        _server = await LoopbackApiServer.StartAsync();
-        Widget.Define(_server);
+        _space = await WidgetNamespace.CreateAsync();
         var settings = TestOperator.Settings with { RequestTimeout = TimeSpan.FromDays(1), ResyncInterval = TimeSpan.FromDays(1) };
-        _operator = await TestOperator.StartAsync(_server, settings, _time);
+        _operator = await TestOperator.StartAsync(_space, settings, _time);
         await _operator.Services.GetRequiredService<Reflector<Widget>>().Listed.WaitAsync(TestOperator.WaitMax);
-        Widget.Put(_server, "first", 1);
+        await _space.PutAsync("first", 1);
         await _operator.Script.NextAsync();
     }
 
     public async Task DisposeAsync()
     {
         await _operator.DisposeAsync();
-        await _server.DisposeAsync();
+        await _space.DisposeAsync();
     }
 
     [Fact]
     public async Task A_change_is_reported_by_the_watch()
     {
-        Widget.Put(_server, "first", 2);
+        await _space.PutAsync("first", 2);
 
         Assert.Equal(2, (await _operator.Script.NextAsync()).Size);
-        Assert.DoesNotContain(_server.Faults.Requests, request => request.Verb == "watch");
+        Assert.Equal(["list", "watch"], _space.Faults.Requests.Select(request => request.Verb));
     }
 
     [Fact]
     public async Task Changes_while_a_watch_is_closed_are_reported()
     {
-        _server.Faults.CloseWatches();
-        Widget.Put(_server, "second", 1);
+        _space.Faults.CloseWatches();
+        await _space.PutAsync("second", 1);
 
         await _time.RunUntilAsync(Calls("second", isDeleted: false), Soon);
     }
@@ -53,8 +52,8 @@ public sealed class ReflectorTests : IAsyncLifetime
     [Fact]
     public async Task A_deletion_that_no_watch_reported_is_reported_with_the_last_state()
     {
-        _server.Faults.CloseWatches();
-        Widget.Delete(_server, "first");
+        _space.Faults.CloseWatches();
+        await _space.DeleteAsync("first");
 
         var call = _operator.Script.NextAsync(call => call.IsDeleted);
         await _time.RunUntilAsync(call, Soon);
@@ -65,13 +64,13 @@ public sealed class ReflectorTests : IAsyncLifetime
     [Fact]
     public async Task A_version_that_is_too_old_leads_to_a_list()
     {
-        _server.Faults.Answer(request => request is { Verb: "watch", Resource: "widgets.test.dev" }, code: 410);
-        _server.Faults.CloseWatches();
-        Widget.Put(_server, "second", 1);
+        _space.Faults.Answer(request => request is { Verb: "watch", Resource: "widgets.test.dev" }, code: 410);
+        _space.Faults.CloseWatches();
+        await _space.PutAsync("second", 1);
         await _time.RunUntilAsync(Calls("second", isDeleted: false), Soon);
 
         // By the list before the watch that was refused. The watch after it has to report the next one.
-        Widget.Put(_server, "third", 1);
+        await _space.PutAsync("third", 1);
         await _time.RunUntilAsync(Calls("third", isDeleted: false), Soon);
 
         var metrics = _operator.Services.GetRequiredService<OperatorMetrics>();
@@ -81,8 +80,8 @@ public sealed class ReflectorTests : IAsyncLifetime
     [Fact]
     public async Task A_watch_that_ends_within_a_line_is_followed_by_a_list()
     {
-        _server.Faults.CutNextLine();
-        Widget.Put(_server, "second", 1);
+        _space.Faults.CutNextLine();
+        await _space.PutAsync("second", 1);
 
         await _time.RunUntilAsync(Calls("second", isDeleted: false), Soon);
     }
@@ -90,8 +89,8 @@ public sealed class ReflectorTests : IAsyncLifetime
     [Fact]
     public async Task A_watch_that_dies_without_a_word_is_noticed()
     {
-        _server.Faults.AreWatchesSilent = true;
-        Widget.Put(_server, "second", 1);
+        _space.Faults.AreWatchesSilent = true;
+        await _space.PutAsync("second", 1);
         var reported = Calls("second", isDeleted: false);
 
         _time.Advance(TimeSpan.FromSeconds(329));
@@ -105,9 +104,9 @@ public sealed class ReflectorTests : IAsyncLifetime
     public async Task A_server_that_is_away_for_a_minute_is_asked_ever_more_rarely_and_everything_is_reported_afterwards()
     {
         var metrics = _operator.Services.GetRequiredService<OperatorMetrics>();
-        await _server.StopListeningAsync();
-        Widget.Put(_server, "second", 1);
-        Widget.Delete(_server, "first");
+        _space.Proxy.IsAway = true;
+        await _space.PutAsync("second", 1);
+        await _space.DeleteAsync("first");
         var back = _time.GetUtcNow() + TimeSpan.FromMinutes(1);
         while (_time.GetUtcNow() < back)
         {
@@ -115,7 +114,7 @@ public sealed class ReflectorTests : IAsyncLifetime
         }
 
         var tries = CountRestarts(metrics, "failed");
-        await _server.ListenAsync();
+        _space.Proxy.IsAway = false;
 
         Assert.InRange(tries, 4, 10);
         var reported = new[] { await Next(), await Next() };
@@ -126,22 +125,22 @@ public sealed class ReflectorTests : IAsyncLifetime
     [Fact]
     public async Task A_server_that_answers_errors_and_asks_to_wait_is_asked_until_it_answers()
     {
-        _server.Faults.Answer(request => request.Verb == "list", code: 429, times: 3);
-        _server.Faults.Answer(request => request.Verb == "list", code: 500, times: 3);
-        _server.Faults.CloseWatches();
-        Widget.Put(_server, "second", 1);
+        _space.Faults.Answer(request => request.Verb == "list", code: 429, times: 3);
+        _space.Faults.Answer(request => request.Verb == "list", code: 500, times: 3);
+        _space.Faults.CloseWatches();
+        await _space.PutAsync("second", 1);
 
         await _time.RunUntilAsync(Calls("second", isDeleted: false), Soon);
 
-        Assert.Equal(6, _server.Faults.Requests.Count(request => request is { Verb: "list", Code: >= 400 }));
+        Assert.Equal(6, _space.Faults.Requests.Count(request => request is { Verb: "list", Code: >= 400 }));
     }
 
     [Fact]
-    public void The_cache_has_no_managed_fields()
+    public async Task The_cache_has_no_managed_fields()
     {
         var cache = _operator.Services.GetRequiredService<EntityStore<Widget>>();
 
-        Assert.NotNull(Widget.Find(_server, "first")!["metadata"]!["managedFields"]);
+        Assert.NotNull((await _space.GetAsync("first"))["metadata"]!["managedFields"]);
         Assert.Null(Assert.Single(cache.All).Metadata.ManagedFields);
     }
 

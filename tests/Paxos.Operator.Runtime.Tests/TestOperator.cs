@@ -2,7 +2,6 @@ using k8s;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Paxos.ApiServer;
 using Paxos.Operator.Runtime.Hosting;
 
 namespace Paxos.Operator.Runtime.Tests;
@@ -11,7 +10,7 @@ namespace Paxos.Operator.Runtime.Tests;
 internal sealed class TestOperator : IAsyncDisposable
 {
     /// <summary>How long a test waits for what must come, on a busy machine, too; only a failing test takes that long.</summary>
-    public static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(3);
 
     private readonly IHost _host;
 
@@ -34,9 +33,9 @@ internal sealed class TestOperator : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts one.</summary>
+    /// <summary>Starts one that watches the namespace of a test, beside those of its settings.</summary>
     public static async Task<TestOperator> StartAsync(
-        LoopbackApiServer server,
+        WidgetNamespace space,
         OperatorSettings? settings = null,
         TimeProvider? time = null,
         Action<IServiceCollection>? watches = null,
@@ -52,8 +51,10 @@ internal sealed class TestOperator : IAsyncDisposable
 
         builder.Services.AddSingleton(time ?? TimeProvider.System);
         builder.Services.AddSingleton(script ?? new ProbeScript());
+        settings ??= Settings;
         builder.Services.AddKubernetesOperator(
-            new KubernetesClientConfiguration { Host = server.Address.ToString() }, settings ?? Settings);
+            new KubernetesClientConfiguration { Host = space.Proxy.Address.ToString() },
+            settings with { Namespace = space.Name, WatchedNamespaces = [space.Name, .. settings.WatchedNamespaces] });
         builder.Services.AddController<ProbeController, Widget>();
         watches?.Invoke(builder.Services);
         var host = builder.Build();

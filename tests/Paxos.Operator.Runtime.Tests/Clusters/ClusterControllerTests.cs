@@ -1,15 +1,13 @@
 using System.Text.Json.Nodes;
-using Paxos.ApiServer.Resources;
+using Paxos.ControlPlane.Client;
 using Xunit.Abstractions;
 
 namespace Paxos.Operator.Runtime.Tests.Clusters;
 
 /// <summary>A whole operator against the API server: day one, a roll, what people break, and crashes after every write.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class ClusterControllerTests(ITestOutputHelper output)
 {
-    private const string Sample = "documented.yaml";
-    private const string Name = "paxos";
-
     private const int CrashStep = 20;
 
     /// <summary>
@@ -23,20 +21,19 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     public async Task An_applied_resource_becomes_ready_and_then_nothing_is_written_any_more()
     {
         await using var simulation = await SimulatedKubernetes.StartAsync();
-        simulation.Apply(Sample);
+        await simulation.ApplyAsync();
         await simulation.StartOperatorAsync();
 
-        await simulation.UntilAsync(Name, IsReady);
-        var status = simulation.Find(Name)!["status"]!;
+        var status = (await simulation.UntilAsync(IsReady))["status"]!;
         Assert.Equal("proposer1", (string?)status["leader"]!["name"]);
         Assert.Equal("3/3", (string?)status["acceptors"]!["summary"]);
         Assert.Equal(10, ((JsonArray)status["members"]!).Count);
         Assert.Equal("1", status["observedGeneration"]!.ToString());
 
         await simulation.PassesAsync(2);
-        simulation.Server.Faults.ForgetRequests();
+        simulation.Faults.ForgetRequests();
         await simulation.PassesAsync(10);
-        Assert.DoesNotContain(simulation.Server.Faults.Requests, request => request.IsWrite);
+        Assert.DoesNotContain(simulation.Faults.Requests, request => request.IsWrite);
     }
 
     [Fact]
@@ -44,15 +41,15 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     {
         await using var simulation = await ReadyAsync();
 
-        simulation.Apply(Sample, spec => spec with { Version = "0.2.0" });
-        await simulation.UntilAsync(Name, IsReady);
+        await simulation.ApplyAsync("0.2.0");
+        await simulation.UntilAsync(IsReady);
 
         Assert.Equal(10, simulation.Nodes.Stopped.Count);
         Assert.Equal(2, simulation.Nodes.FewestAcceptors);
         Assert.Equal(["learner", "learner", "acceptor", "acceptor", "acceptor", "proposer", "proposer", "proposer", "client", "client"],
             simulation.Nodes.Stopped.Select(RoleOf));
         Assert.Equal("paxos-proposer-1", simulation.Nodes.Stopped[7]);
-        Assert.All(simulation.Images, image => Assert.EndsWith(":0.2.0", image, StringComparison.Ordinal));
+        Assert.All(await simulation.ImagesAsync(), image => Assert.EndsWith(":0.2.0", image, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -61,12 +58,14 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
         await using var simulation = await ReadyAsync();
         simulation.Nodes.BadVersions.Add("0.2.0");
 
-        simulation.Apply(Sample, spec => spec with { Version = "0.2.0" });
-        await simulation.UntilAsync(Name, resource => SimulatedKubernetes.Is(resource, "Stalled"));
+        await simulation.ApplyAsync("0.2.0");
+        await simulation.UntilAsync(resource => (string?)resource.Condition("Degraded")?["reason"] == "PodCrashes");
+        simulation.Clock.Hurry();
+        await simulation.UntilAsync(resource => resource.Is("Stalled"));
         Assert.Single(simulation.Nodes.Stopped);
 
-        simulation.Apply(Sample);
-        await simulation.UntilAsync(Name, IsReady);
+        await simulation.ApplyAsync();
+        await simulation.UntilAsync(IsReady);
         Assert.Equal(3, simulation.Nodes.FewestAcceptors);
     }
 
@@ -75,39 +74,47 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     {
         await using var simulation = await ReadyAsync();
 
-        simulation.DeleteObject(simulation.Core("services"), "paxos-client");
-        simulation.DeleteObject(BuiltIns.StatefulSet, "paxos-acceptor2");
-        await simulation.UntilAsync(Name, resource => IsReady(resource)
-            && simulation.FindObject(simulation.Core("services"), "paxos-client") is not null
-            && simulation.FindObject(BuiltIns.StatefulSet, "paxos-acceptor2") is not null);
+        foreach (var (kind, name) in new[] { (Kind.Service, "paxos-client"), (Kind.StatefulSet, "paxos-acceptor2") })
+        {
+            var deleted = await simulation.Api.GetAsync(kind, name);
+            await simulation.Api.DeleteAsync(kind, name);
+            await simulation.RunUntilAsync(simulation.Api.UntilAsync(kind, name, made => made.Uid != deleted.Uid));
+        }
+
+        await simulation.UntilAsync(IsReady);
     }
 
     [Fact]
     public async Task A_deleted_resource_keeps_its_claims_and_one_that_is_made_again_finds_them()
     {
         await using var simulation = await ReadyAsync();
-        var claims = simulation.Names(BuiltIns.PersistentVolumeClaim);
+        var claims = await ClaimsAsync();
         Assert.Equal(5, claims.Count);
 
-        simulation.Delete(Name);
-        await simulation.RunUntilAsync(simulation.UntilDeletedAsync(BuiltIns.StatefulSet));
-        Assert.Equal(claims, simulation.Names(BuiltIns.PersistentVolumeClaim));
+        await simulation.Api.DeleteAsync(Kind.Cluster, SimulatedKubernetes.Name);
+        await simulation.RunUntilAsync(simulation.Api.UntilAsync(Kind.Pod, pods => pods.Count == 0));
+        Assert.Equal(claims, await ClaimsAsync());
 
-        simulation.Apply(Sample);
-        await simulation.UntilAsync(Name, IsReady);
-        Assert.Equal(claims, simulation.Names(BuiltIns.PersistentVolumeClaim));
+        await simulation.ApplyAsync();
+        await simulation.UntilAsync(IsReady);
+        Assert.Equal(claims, await ClaimsAsync());
+
+        async Task<List<string>> ClaimsAsync() => [.. (await simulation.Api.ListAsync(Kind.Claim)).Select(claim => claim.Uid)];
     }
 
     [Fact]
     public async Task A_name_that_somebody_else_uses_is_left_alone_and_reported()
     {
         await using var simulation = await SimulatedKubernetes.StartAsync();
-        simulation.MakeService("paxos-client", "somebody");
-        simulation.Apply(Sample);
+        await simulation.Api.CreateAsync(
+            Kind.Service, "metadata: {name: paxos-client, labels: {owner: somebody}}\nspec: {ports: [{port: 1}]}");
+        await simulation.ApplyAsync();
         await simulation.StartOperatorAsync();
 
-        await simulation.RunUntilAsync(simulation.EventAsync("ActionFailed", "exists and is not of this cluster"));
-        Assert.Equal("somebody", simulation.OwnerOf("paxos-client"));
+        await simulation.RunUntilAsync(simulation.Api.UntilAsync(Kind.Event, events => events.Any(one =>
+            (string?)one["reason"] == "ActionFailed"
+            && ((string)one["message"]!).Contains("exists and is not of this cluster", StringComparison.Ordinal))));
+        Assert.Equal("somebody", (string?)(await simulation.Api.GetAsync(Kind.Service, "paxos-client"))["metadata"]!["labels"]!["owner"]);
     }
 
     [Theory]
@@ -116,13 +123,16 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     {
         var expected = await FinalAsync(int.MaxValue);
         Assert.InRange(expected.Writes, 30, 300);
-        for (var write = first; write <= expected.Writes; write += CrashStep)
+
+        // Each run has a namespace of its own, and mostly waits for the control plane.
+        var writes = Enumerable.Range(1, expected.Writes).Where(write => write % CrashStep == first % CrashStep);
+        await Parallel.ForEachAsync(writes, new ParallelOptions { MaxDegreeOfParallelism = 3 }, async (write, _) =>
         {
             output.WriteLine($"An operator dies after write {write}.");
             var found = await FinalAsync(write);
             Assert.True(found.FewestAcceptors >= 2, $"after write {write} only {found.FewestAcceptors} acceptors ran");
             Assert.True(expected.Objects.SequenceEqual(found.Objects), $"after write {write} other objects are there");
-        }
+        });
     }
 
     // Day one and a roll, with an operator that dies after so many writes and another one after it.
@@ -130,24 +140,24 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     {
         await using var simulation = await SimulatedKubernetes.StartAsync();
         var died = simulation.DieAfter(diesAfter);
-        simulation.Apply(Sample);
+        await simulation.ApplyAsync();
         await simulation.StartOperatorAsync();
-        await simulation.UntilAsync(Name, IsReady, died);
-        simulation.Apply(Sample, spec => spec with { Version = "0.2.0" });
-        await simulation.UntilAsync(Name, IsReady, died);
-        return (simulation.WritesOfOperators, simulation.Nodes.FewestAcceptors, simulation.Objects());
+        await simulation.UntilAsync(IsReady, died);
+        await simulation.ApplyAsync("0.2.0");
+        await simulation.UntilAsync(IsReady, died);
+        return (simulation.WritesOfOperators, simulation.Nodes.FewestAcceptors, await simulation.ObjectsAsync());
     }
 
     private static async Task<SimulatedKubernetes> ReadyAsync()
     {
         var simulation = await SimulatedKubernetes.StartAsync();
-        simulation.Apply(Sample);
+        await simulation.ApplyAsync();
         await simulation.StartOperatorAsync();
-        await simulation.UntilAsync(Name, IsReady);
+        await simulation.UntilAsync(IsReady);
         return simulation;
     }
 
-    private static bool IsReady(JsonObject resource) => SimulatedKubernetes.Is(resource, "Ready");
+    private static bool IsReady(JsonObject resource) => resource.Is("Ready");
 
     private static string RoleOf(string pod) => pod.Split('-')[1].TrimEnd('1', '2', '3');
 }

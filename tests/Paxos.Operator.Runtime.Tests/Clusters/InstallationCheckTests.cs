@@ -2,10 +2,6 @@ using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
-using Paxos.ApiServer;
-using Paxos.ApiServer.Resources;
-using Paxos.ApiServer.Writing;
-using Paxos.Operator.Api.Definition;
 using Paxos.Operator.Runtime.Client;
 using Paxos.Operator.Runtime.Hosting;
 using Paxos.Operator.Runtime.Watching;
@@ -13,35 +9,37 @@ using Paxos.Operator.Runtime.Watching;
 namespace Paxos.Operator.Runtime.Tests.Clusters;
 
 /// <summary>What <c>paxos-operator check</c> finds.</summary>
+[Trait("Area", "kubernetes")]
 public sealed partial class InstallationCheckTests : IAsyncLifetime
 {
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(1);
 
     private readonly ManualTime time = new();
     private readonly StringBuilder said = new();
-    private LoopbackApiServer server = null!;
+    private WidgetNamespace space = null!;
 
-    public async Task InitializeAsync() => server = await LoopbackApiServer.StartAsync();
+    public async Task InitializeAsync() => space = await WidgetNamespace.CreateAsync();
 
-    public Task DisposeAsync() => server.DisposeAsync().AsTask();
+    public Task DisposeAsync() => space.DisposeAsync().AsTask();
 
     [Fact]
     public async Task An_operator_that_is_ready_and_a_kind_that_is_served_are_well()
     {
-        DefineClusters();
         await using var instance = await OperatorAsync();
         await time.RunUntilAsync(instance.Services.GetRequiredService<IReflector>().Listed, Step);
 
         using var web = new HttpClient();
         Assert.True(await CheckAsync(instance, web));
         Assert.Equal(
-            $"The operator is ready: {AddressOf(instance)}readyz says ok.\nThe API server serves PaxosClusters of all namespaces: 0.\n",
+            $"The operator is ready: {AddressOf(instance)}readyz says ok.\n"
+                + $"The API server serves PaxosClusters of the namespace {space.Name}: 0.\n",
             said.ToString());
     }
 
     [Fact]
     public async Task A_kind_that_nobody_defined_is_reported_with_what_to_do()
     {
+        space.Faults.Answer(request => request.Resource == "paxosclusters.paxos.dev", code: 404, times: int.MaxValue);
         await using var instance = await OperatorAsync();
 
         using var web = new HttpClient();
@@ -53,7 +51,6 @@ public sealed partial class InstallationCheckTests : IAsyncLifetime
     [Fact]
     public async Task It_waits_for_an_operator_that_does_not_respond_or_is_not_ready_and_reports_each_finding_once()
     {
-        DefineClusters();
         await using var instance = await OperatorAsync();
 
         using var web = new HttpClient(new ScriptedOperator());
@@ -69,20 +66,14 @@ public sealed partial class InstallationCheckTests : IAsyncLifetime
     [GeneratedRegex("(?<=^The operator )(does not answer|is not ready|is ready)")]
     private static partial Regex Words();
 
-    private void DefineClusters() =>
-        server.Writer.Create(BuiltIns.CustomResourceDefinition, "", ClusterDefinition.ToJson(), new WriteOptions());
-
     // Any operator is ready in the same way; this one keeps another kind.
-    private async Task<TestOperator> OperatorAsync()
-    {
-        Widget.Define(server);
-        return await TestOperator.StartAsync(
-            server, TestOperator.Settings with { HealthPort = 0, RequestTimeout = TimeSpan.FromDays(1) }, time);
-    }
+    private Task<TestOperator> OperatorAsync() =>
+        TestOperator.StartAsync(space, TestOperator.Settings with { HealthPort = 0, RequestTimeout = TimeSpan.FromDays(1) }, time);
 
     private async Task<bool> CheckAsync(TestOperator instance, HttpClient web)
     {
-        var check = new InstallationCheck(instance.Services.GetRequiredService<KubernetesClient>(), web, TestOperator.Settings, time)
+        var settings = instance.Services.GetRequiredService<OperatorSettings>();
+        var check = new InstallationCheck(instance.Services.GetRequiredService<KubernetesClient>(), web, settings, time)
             .RunAsync(AddressOf(instance), new StringWriter(said) { NewLine = "\n" }, CancellationToken.None);
         await time.RunUntilAsync(check, Step);
         return await check;
