@@ -8,22 +8,16 @@ using Xunit.Abstractions;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>Acceptors change beside writers and readers: no write fails or is lost, and the history is linearizable.</summary>
-public sealed class AcceptorChangeTests(TestbedFixture fixture, ITestOutputHelper output) : IClassFixture<TestbedFixture>
+public sealed class AcceptorChangeTests(ITestOutputHelper output) : TestbedTests
 {
     private const string Name = "orders";
 
-    private readonly Testbed? testbed = fixture.Testbed;
     private readonly CallRecorder history = new();
 
     [Fact]
     public async Task A_lost_claim_is_replaced_and_three_become_five_and_three_without_a_restart_of_the_others()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
-        await using var cluster = await ReadyAsync(acceptors: 3);
+        var cluster = await ReadyAsync(acceptors: 3);
         var others = (await cluster.PodsAsync()).Where(pod => pod.Name != $"{Name}-acceptor3-0").Select(pod => pod.Uid).ToHashSet();
         await using var writer = await Writer.StartAsync(cluster, "change", history);
         await using var second = await Writer.StartAsync(cluster, "second", history);
@@ -38,22 +32,16 @@ public sealed class AcceptorChangeTests(TestbedFixture fixture, ITestOutputHelpe
         await CheckAsync(writer, second);
         Assert.Superset(others, (await cluster.PodsAsync()).Select(pod => pod.Uid).ToHashSet());
         Assert.Equal([$"{Name}-acceptor4-g1", $"{Name}-acceptor5-g1"], await RetiredAsync(cluster));
-        await Rights.CheckAsync(testbed);
     }
 
-    [LongFact]
+    [LocalFact(isLong: true)]
     public async Task A_lost_host_a_damaged_disk_and_an_emptied_volume_heal()
     {
-        if (testbed is not LocalTestbed local)
-        {
-            return;
-        }
-
-        await using var cluster = await ReadyAsync(acceptors: 3);
+        var cluster = await ReadyAsync(acceptors: 3);
         await using var writer = await Writer.StartAsync(cluster, "loss", history);
         await using var second = await Writer.StartAsync(cluster, "second", history);
 
-        await MeasureAsync(cluster, "lost host", () => local.Pods.LoseHostAsync(cluster.Namespace, $"{Name}-acceptor2-0"), 1, 3, 12);
+        await MeasureAsync(cluster, "lost host", () => Local.LoseHostOfAsync($"{Name}-acceptor2-0"), 1, 3, 12);
         await MeasureAsync(cluster, "quarantined disk", () => DeleteFilesAsync("acceptor3", "superblock*"), 1, 3, 12);
         await cluster.UntilEventAsync("Normal", "ClaimRetired", $"{Name}-acceptor3-g1");
         await MeasureAsync(cluster, "emptied volume", () => DeleteFilesAsync("acceptor1", "*"), 1, 3, 12);
@@ -63,24 +51,19 @@ public sealed class AcceptorChangeTests(TestbedFixture fixture, ITestOutputHelpe
 
         Task DeleteFilesAsync(string node, string pattern)
         {
-            var files = Directory.GetFiles(local.VolumeOf(cluster.Namespace, $"{Name}-{node}-g1"), pattern, SearchOption.AllDirectories);
+            var files = Directory.GetFiles(Local.VolumeOf($"{Name}-{node}-g1"), pattern, SearchOption.AllDirectories);
             Assert.NotEmpty(files);
             Array.ForEach(files, File.Delete);
-            local.Pods.Kill(cluster.Namespace, $"{Name}-{node}-0");
+            Local.Pods.Kill(cluster.Namespace, $"{Name}-{node}-0");
             return Task.CompletedTask;
         }
     }
 
-    // A successor needs a host without an acceptor, which only the local testbed is sure to pretend.
-    [LongFact]
+    // A successor needs a host without an acceptor, which only the local testbed is sure to have.
+    [LocalFact(isLong: true)]
     public async Task One_becomes_three_the_first_moves_and_the_one_that_stays_has_the_data_after_the_resource_was_deleted()
     {
-        if (testbed is not LocalTestbed)
-        {
-            return;
-        }
-
-        await using var cluster = await ReadyAsync(acceptors: 1);
+        var cluster = await ReadyAsync(acceptors: 1);
         await cluster.PatchAsync("""{"clients": {"replicas": 2}, "proposers": {"replicas": 2}}""");
         await cluster.UntilReadyAsync();
         await using var writer = await Writer.StartAsync(cluster, "move", history);
@@ -94,7 +77,7 @@ public sealed class AcceptorChangeTests(TestbedFixture fixture, ITestOutputHelpe
 
         await cluster.KubectlAsync("delete", "pxc", Name);
         await cluster.EventuallyAsync("no pod is left", async () => (await cluster.PodsAsync()).Count == 0);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions));
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
         await cluster.UntilReadyAsync();
         Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
     }
@@ -106,8 +89,8 @@ public sealed class AcceptorChangeTests(TestbedFixture fixture, ITestOutputHelpe
 
     private async Task<TestCluster> ReadyAsync(int acceptors)
     {
-        var cluster = await TestCluster.InNewNamespaceAsync(testbed!, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed!.Versions, acceptors: acceptors));
+        var cluster = new TestCluster(Testbed, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: acceptors));
         await cluster.UntilReadyAsync();
         return cluster;
     }

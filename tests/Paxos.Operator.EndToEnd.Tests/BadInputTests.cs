@@ -4,23 +4,14 @@ using Paxos.Operator.EndToEnd.Tests.Testbeds;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>Users' mistakes and failures below a cluster. A condition and an event report each of them with the next step.</summary>
-public sealed class BadInputTests(TestbedFixture fixture) : IClassFixture<TestbedFixture>
+public sealed class BadInputTests : TestbedTests
 {
     private const string Name = "orders";
-
-    private readonly Testbed? testbed = fixture.Testbed;
-
-    private NodeVersions Versions => testbed!.Versions;
 
     [Fact]
     public async Task An_image_that_cannot_be_pulled_is_reported_and_repaired_by_the_field()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
+        var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions, NodeVersions.Missing));
 
         const string Next = "Correct spec.image or spec.version; the pod is then replaced first.";
@@ -34,12 +25,7 @@ public sealed class BadInputTests(TestbedFixture fixture) : IClassFixture<Testbe
     [Fact]
     public async Task A_quota_of_nothing_is_reported_whether_it_refuses_the_operator_or_the_pods()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
+        var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.Quota(pods: 0, claims: 0));
         await cluster.ApplyAsync(Manifests.Small(Name, Versions));
 
@@ -62,13 +48,8 @@ public sealed class BadInputTests(TestbedFixture fixture) : IClassFixture<Testbe
     [Fact]
     public async Task A_missing_storage_class_is_reported_with_the_claim_that_waits_for_it()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
         var storage = $"missing-{Guid.NewGuid():N}";
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
+        var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions, storageClass: storage));
 
         const string Next = $"kubectl describe pvc {Name}-acceptor1-g1 shows why, such as a storage class that does not exist.";
@@ -80,12 +61,7 @@ public sealed class BadInputTests(TestbedFixture fixture) : IClassFixture<Testbe
     [Fact]
     public async Task A_resource_that_is_deleted_while_it_forms_leaves_only_claims_and_forms_when_it_is_made_again()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
+        var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions));
         await cluster.EventuallyAsync("pods are made", async () => (await cluster.PodsAsync()).Count > 0);
 
@@ -100,42 +76,32 @@ public sealed class BadInputTests(TestbedFixture fixture) : IClassFixture<Testbe
     [Fact]
     public async Task A_name_of_forty_characters_works_and_a_longer_one_is_refused_with_the_rule()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
         var longest = new string('a', 40);
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, longest);
+        var cluster = new TestCluster(Testbed, longest);
         await cluster.ApplyAsync(Manifests.Small(longest, Versions));
         await cluster.UntilReadyAsync();
 
-        // A server that runs the rules refuses it at once; the others leave that to the operator.
-        const string Rule = "at most 40 characters";
-        var tooLong = longest + "b";
-        var (code, text) = await cluster.TryKubectlAsync(Manifests.Small(tooLong, Versions), "apply", "-f", "-");
-        if (code != 0)
-        {
-            Assert.Contains(Rule, text, StringComparison.Ordinal);
-            return;
-        }
+        var (code, text) = await cluster.TryKubectlAsync(Manifests.Small(longest + "b", Versions), "apply", "-f", "-");
+        Assert.Equal(1, code);
+        Assert.Contains("at most 40 characters", text, StringComparison.Ordinal);
+    }
 
-        await cluster.KubectlAsync("wait", "--for=condition=Stalled", $"pxc/{tooLong}", "--timeout=60s");
-        var shown = await cluster.KubectlAsync("describe", "pxc", tooLong);
-        Assert.Contains("SpecRefused", shown, StringComparison.Ordinal);
-        Assert.Contains(Rule, shown, StringComparison.Ordinal);
-        Assert.DoesNotContain(tooLong, await cluster.KubectlAsync("get", "pods,sts,svc", "-o", "name"), StringComparison.Ordinal);
+    [Fact]
+    public async Task A_spec_that_only_the_operator_can_judge_is_refused_with_the_rule_and_nothing_is_made()
+    {
+        var cluster = new TestCluster(Testbed, Name);
+
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions) + "\n  podTemplate: {env: [{name: PAXOS_ROLE, value: client}]}");
+
+        var message = await cluster.UntilConditionAsync("Stalled", "True", "SpecRefused");
+        Assert.Contains("spec.podTemplate.env must not have a name that begins with PAXOS_", message, StringComparison.Ordinal);
+        Assert.Empty(await cluster.KubectlAsync("get", "pods,sts,svc", "-l", $"paxos.dev/cluster={Name}", "-o", "name"));
     }
 
     [Fact]
     public async Task A_paused_cluster_is_left_as_it_is_and_its_changes_are_made_afterwards()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
-        await using var cluster = await ReadyAsync();
+        var cluster = await ReadyAsync();
         var before = await cluster.PodsAsync();
 
         await cluster.PatchAsync("""{"paused": true, "clients": {"resources": {"limits": {"memory": "300Mi"}}}}""");
@@ -154,7 +120,7 @@ public sealed class BadInputTests(TestbedFixture fixture) : IClassFixture<Testbe
 
     private async Task<TestCluster> ReadyAsync()
     {
-        var cluster = await TestCluster.InNewNamespaceAsync(testbed!, Name);
+        var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions));
         await cluster.UntilReadyAsync();
         return cluster;

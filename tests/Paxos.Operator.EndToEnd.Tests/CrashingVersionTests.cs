@@ -4,26 +4,19 @@ using Paxos.Operator.EndToEnd.Tests.Testbeds;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 // Apart from the other bad input: the operator waits before it gives a version up, and classes run side by side.
-public sealed class CrashingVersionTests(TestbedFixture fixture) : IClassFixture<TestbedFixture>
+public sealed class CrashingVersionTests : TestbedTests
 {
     private const string Name = "orders";
-
-    private readonly Testbed? testbed = fixture.Testbed;
 
     [Fact]
     public async Task A_version_that_crashes_stops_its_roll_and_another_edit_meanwhile_repairs_it()
     {
-        if (testbed?.Versions.Crashing is not { } crashing)
-        {
-            return;
-        }
-
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions));
+        var cluster = new TestCluster(Testbed, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
         await cluster.UntilReadyAsync();
         var before = await cluster.PodsAsync();
 
-        await cluster.PatchAsync($$"""{"version": "{{crashing}}"}""");
+        await cluster.PatchAsync($$"""{"version": "{{Versions.Crashing}}"}""");
         var message = await cluster.UntilConditionAsync("Degraded", "True", "PodCrashes");
         Assert.Contains($"learner1 crashes: kubectl logs {Name}-learner-1 --previous shows why.", message, StringComparison.Ordinal);
         await cluster.UntilEventAsync("Warning", "PodCrashes", "Revert the last change of the spec");
@@ -33,8 +26,8 @@ public sealed class CrashingVersionTests(TestbedFixture fixture) : IClassFixture
             meanwhile.Where(pod => pod.Role != "learner").Select(pod => pod.Uid).Order());
 
         // Neither the old version nor the one that is being rolled to.
-        await cluster.PatchAsync($$"""{"version": "{{testbed.Versions.Second}}"}""");
+        await cluster.PatchAsync($$"""{"version": "{{Versions.Second}}"}""");
         await cluster.UntilReadyAsync();
-        Assert.All(await cluster.PodsAsync(), pod => Assert.EndsWith($":{testbed.Versions.Second}", pod.Image, StringComparison.Ordinal));
+        Assert.All(await cluster.PodsAsync(), pod => Assert.EndsWith($":{Versions.Second}", pod.Image, StringComparison.Ordinal));
     }
 }

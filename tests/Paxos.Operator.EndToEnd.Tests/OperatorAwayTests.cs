@@ -1,17 +1,14 @@
 using System.Diagnostics;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
-/// <summary>
-/// Restarts of operators and of the API server. These tests end processes, so they make their own testbed and have nothing to say
-/// of a Kubernetes that is given.
-/// </summary>
-public sealed class OperatorAwayTests : IAsyncLifetime
+/// <summary>Operators that end, and an API server that they cannot reach.</summary>
+public sealed class OperatorAwayTests : TestbedTests
 {
     private const string Name = "orders";
-    private const int PodsMax = 6;
 
     /// <summary>The lease's own times, of a program whose clock is the machine's: see OperatorSettings.</summary>
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(15);
@@ -22,38 +19,21 @@ public sealed class OperatorAwayTests : IAsyncLifetime
     /// <summary>Extra time for a busy machine.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(30);
 
-    private LocalTestbed? testbed;
-
-    public async Task InitializeAsync() => testbed = Testbed.IsGiven ? null : await LocalTestbed.StartAsync(PodsMax);
-
-    public async Task DisposeAsync()
-    {
-        if (testbed is not null)
-        {
-            await testbed.DisposeAsync();
-        }
-    }
-
-    [Fact]
+    [LocalFact]
     public async Task A_second_operator_takes_over_at_once_after_SIGTERM_and_within_the_lease_after_SIGKILL()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
         await UntilHolderAsync("first");
-        var second = testbed.StartOperator("second");
-        await using var cluster = await ReadyAsync();
+        var second = Local.StartOperator("second");
+        var cluster = await ReadyAsync();
         Assert.Equal("first", await HolderAsync());
 
         var clock = Stopwatch.StartNew();
-        Assert.True(await testbed.Operator.TerminateAsync() == 0, await testbed.LogAsync("default"));
+        Assert.True(await Local.Operator.TerminateAsync() == 0, await Local.LogAsync());
         await UntilHolderAsync("second");
         Assert.InRange(clock.Elapsed, TimeSpan.Zero, Retry + Slack);
         await RepairsAsync(cluster);
 
-        testbed.StartOperator("third");
+        Local.StartOperator("third");
         clock.Restart();
         await second.KillAsync();
         await UntilHolderAsync("third");
@@ -61,17 +41,12 @@ public sealed class OperatorAwayTests : IAsyncLifetime
         await RepairsAsync(cluster);
     }
 
-    [Fact]
+    [LocalFact]
     public async Task Nodes_serve_and_pods_restart_without_operator_and_API_server_and_what_broke_is_repaired_afterwards()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
-        await using var cluster = await ReadyAsync();
+        var cluster = await ReadyAsync();
         await using var writer = await Writer.StartAsync(cluster, "away");
-        await testbed.Operator.KillAsync();
+        await Local.Operator.KillAsync();
 
         // A lost pod is Kubernetes' own concern.
         var before = (await cluster.PodsAsync()).First(pod => pod.Role == "acceptor");
@@ -81,14 +56,14 @@ public sealed class OperatorAwayTests : IAsyncLifetime
 
         // An operator without a server cannot keep its lease: it ends, and the next one waits for the server.
         await cluster.KubectlAsync("delete", "svc", $"{Name}-client");
-        var next = testbed.StartOperator("next");
+        var next = Local.StartOperator("next");
         await UntilHolderAsync("next");
-        await testbed.Server.StopListeningAsync();
+        Local.Proxy.IsAway = true;
         Assert.Equal(OperatorProcess.LostExitCode, await next.Ended.WaitAsync(Lease + Slack));
-        testbed.StartOperator("last");
+        Local.StartOperator("last");
         var written = writer.Acknowledged.Count;
         await cluster.EventuallyAsync("writes go on", () => Task.FromResult(writer.Acknowledged.Count > written + 10));
-        await testbed.Server.ListenAsync();
+        Local.Proxy.IsAway = false;
 
         await UntilHolderAsync("last");
         await cluster.EventuallyAsync("the service is back", async () =>
@@ -101,8 +76,8 @@ public sealed class OperatorAwayTests : IAsyncLifetime
 
     private async Task<TestCluster> ReadyAsync()
     {
-        var cluster = await TestCluster.InNewNamespaceAsync(testbed!, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed!.Versions, acceptors: 3));
+        var cluster = new TestCluster(Testbed, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3));
         await cluster.UntilReadyAsync();
         return cluster;
     }
@@ -115,8 +90,8 @@ public sealed class OperatorAwayTests : IAsyncLifetime
             (await cluster.TryKubectlAsync(null, "get", "svc", $"{Name}-client")).Code == 0);
     }
 
-    private async Task<string> HolderAsync() => (await testbed!.Kubectl.TryAsync(
-        null, "get", "lease", "paxos-operator", "-n", "default", "-o", "jsonpath={.spec.holderIdentity}")).Text;
+    private async Task<string?> HolderAsync() =>
+        (string?)(await Local.Api.FindAsync(Kind.Lease, "paxos-operator"))?["spec"]!["holderIdentity"];
 
     private async Task UntilHolderAsync(string identity)
     {
@@ -124,7 +99,7 @@ public sealed class OperatorAwayTests : IAsyncLifetime
         for (var holder = await HolderAsync(); holder != identity; holder = await HolderAsync())
         {
             var isInTime = clock.Elapsed < Lease + Retry + Slack;
-            Assert.True(isInTime, $"{holder} holds the lease, and not {identity}.\n{await testbed!.LogAsync("default")}");
+            Assert.True(isInTime, $"{holder} holds the lease, and not {identity}.\n{await Local.LogAsync()}");
             await Task.Delay(LookInterval);
         }
     }

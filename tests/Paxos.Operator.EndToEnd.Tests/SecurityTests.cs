@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Paxos.ControlPlane;
 using Paxos.Linearizability.ByRevision;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Operator.Api.Certificates;
@@ -12,7 +13,7 @@ using Xunit.Abstractions;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>TLS and users, as applications meet them.</summary>
-public sealed class SecurityTests(TestbedFixture fixture, ITestOutputHelper output) : IClassFixture<TestbedFixture>
+public sealed class SecurityTests(ITestOutputHelper output) : TestbedTests
 {
     private const string Name = "orders";
     private const string Trust = $"{Name}-trust";
@@ -20,20 +21,14 @@ public sealed class SecurityTests(TestbedFixture fixture, ITestOutputHelper outp
     private const string CertManagerResource = "certificates.cert-manager.io";
     private const string Denied = "etcdserver: permission denied";
 
-    private readonly Testbed? testbed = fixture.Testbed;
     private readonly CallRecorder history = new();
 
     [LongFact]
     public async Task A_new_cluster_has_TLS_and_keeps_its_users_as_listed()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
+        var cluster = new TestCluster(Testbed, Name);
         await cluster.GiveSecretAsync("billing-etcd", ("password", "first\n"));
-        await cluster.ApplyAsync(Manifests.Sample("secure.yaml", testbed.Versions));
+        await cluster.ApplyAsync(Manifests.Sample("secure.yaml", Versions));
         await cluster.UntilReadyAsync();
         var (tls, reports) = (await cluster.LoadAsync(Trust), await cluster.LoadAsync($"{Name}-user-reports"));
         Assert.Equal("no connection", await cluster.PutAsync(tls: null, "/billing/1"));
@@ -70,24 +65,18 @@ public sealed class SecurityTests(TestbedFixture fixture, ITestOutputHelper outp
         await cluster.PatchAsync("""{"auth": {"enabled": true}}""");
         await cluster.UntilReadyAsync();
         Assert.Equal("OK", await cluster.PutAsync(tls, "any", "billing", "second"));
-        await Rights.CheckAsync(testbed);
     }
 
-    [LongFact]
+    [LocalFact(isLong: true)]
     public async Task A_plaintext_cluster_moves_to_TLS_beside_writers_while_the_operator_is_killed_after_each_write()
     {
-        if (testbed is not LocalTestbed local)
-        {
-            return;
-        }
-
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, "minimal");
-        await cluster.ApplyAsync(Manifests.Sample("minimal.yaml", testbed.Versions));
+        var cluster = new TestCluster(Testbed, "minimal");
+        await cluster.ApplyAsync(Manifests.Sample("minimal.yaml", Versions));
         await cluster.UntilReadyAsync();
         var (pods, clock) = ((await cluster.PodsAsync()).Count, Stopwatch.StartNew());
         await using var plain = await Writer.StartAsync(cluster, "plain", history);
 
-        local.CrashingNamespace = cluster.Namespace;
+        Local.IsCrashing = true;
         await cluster.PatchAsync("""{"tls": {"source": "Operator", "clients": "Optional"}}""");
         await UntilReplacedAsync(pods + 1);
         await using var secure = await Writer.StartAsync(cluster, "secure", history, await cluster.LoadAsync("minimal-trust"));
@@ -96,17 +85,16 @@ public sealed class SecurityTests(TestbedFixture fixture, ITestOutputHelper outp
         await CheckAsync(plain);
         await cluster.PatchAsync("""{"tls": {"clients": "Required"}}""");
         await cluster.UntilReadyAsync();
-        local.CrashingNamespace = null;
+        Local.IsCrashing = false;
 
         await CheckAsync(secure);
         CheckHistory();
-        output.WriteLine($"{Replaced()} pods replaced and {local.Crashes} operators killed in {clock.Elapsed.TotalSeconds:0} s.");
+        output.WriteLine($"{Replaced()} pods replaced and {Local.Crashes} operators killed in {clock.Elapsed.TotalSeconds:0} s.");
         Assert.Equal((2 * pods) + 2, Replaced());
-        Assert.True(local.Crashes > Replaced());
+        Assert.True(Local.Crashes > Replaced());
         Assert.Equal("no connection", await cluster.PutAsync(tls: null, "any"));
 
-        int Replaced() => local.Server.Faults.Writes.Count(write =>
-            write is { Verb: "delete", Resource: "pods" } && write.Namespace == cluster.Namespace);
+        int Replaced() => Local.Proxy.Faults.Requests.Count(request => request is { Verb: "delete", Resource: "pods", Code: 200 });
 
         // Each pod has the time limit for itself.
         async Task UntilReplacedAsync(int count)
@@ -118,17 +106,12 @@ public sealed class SecurityTests(TestbedFixture fixture, ITestOutputHelper outp
         }
     }
 
-    [LongFact]
+    // A real kubelet takes minutes for each of the steps.
+    [LocalFact(isLong: true)]
     public async Task Both_CAs_and_all_certificates_are_replaced_beside_a_writer_without_a_restart()
     {
-        // A real kubelet takes minutes for each of the steps.
-        if (testbed is not LocalTestbed)
-        {
-            return;
-        }
-
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions, acceptors: 3) + "\n  tls: {source: Operator}");
+        var cluster = new TestCluster(Testbed, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3) + "\n  tls: {source: Operator}");
         await cluster.UntilReadyAsync();
         var (before, old, processes) = (await cluster.SecretAsync(Trust), await cluster.LoadAsync(Trust), await ProcessesAsync(cluster));
         await cluster.KubectlAsync("annotate", $"pxc/{Name}", "paxos.dev/renew-ca=clients");
@@ -149,17 +132,12 @@ public sealed class SecurityTests(TestbedFixture fixture, ITestOutputHelper outp
     }
 
     // The test stands in for cert-manager, with an issuer below a root.
-    [LongFact]
+    [LocalFact(isLong: true)]
     public async Task A_cluster_forms_with_the_certificates_that_it_has_requested()
     {
-        if (testbed is not LocalTestbed local)
-        {
-            return;
-        }
-
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, Name);
-        await cluster.ApplyAsync(Manifests.CertManagerDefinition);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions) + "\n  tls: {source: CertManager, issuerRef: {name: corp}}");
+        var cluster = new TestCluster(Testbed, Name);
+        await (await SharedKubernetes.GetAsync()).DefineAsync(Manifests.CertManagerDefinition);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions) + "\n  tls: {source: CertManager, issuerRef: {name: corp}}");
         await cluster.UntilConditionAsync(Valid, "False", "SecretUnusable");
         var validity = Validity.From(DateTimeOffset.UtcNow, TimeSpan.FromDays(1));
         var root = CertificateAuthority.Create("root", validity);
@@ -176,8 +154,7 @@ public sealed class SecurityTests(TestbedFixture fixture, ITestOutputHelper outp
 
         await cluster.UntilReadyAsync();
         Assert.Equal("OK", await cluster.PutAsync(await cluster.LoadAsync(Trust), "any"));
-        Assert.Equal(requests.Count, local.Server.Faults.Requests.Count(one => one is { Verb: "apply", Resource: CertManagerResource }));
-        await Rights.CheckAsync(testbed);
+        Assert.Equal(requests.Count, Local.Proxy.Faults.Requests.Count(one => one is { Verb: "apply", Resource: CertManagerResource }));
 
         static string[] Texts(JsonNode? list) => [.. list?.AsArray().GetValues<string>() ?? []];
     }

@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace Paxos.Operator.EndToEnd.Tests;
 
 /// <summary>What a newcomer does, from the first <c>kubectl apply</c> to a second one that finds the data of the first.</summary>
-public sealed class WholeClusterTests(TestbedFixture fixture, ITestOutputHelper output) : IClassFixture<TestbedFixture>
+public sealed class WholeClusterTests(ITestOutputHelper output) : TestbedTests
 {
     private const string ClientPort = "6001";
 
@@ -21,19 +21,12 @@ public sealed class WholeClusterTests(TestbedFixture fixture, ITestOutputHelper 
     /// <summary>In which order roles are rolled.</summary>
     private static readonly string[] Rolled = IsWhole ? ["learner", "acceptor", "proposer", "client"] : ["acceptor", "proposer"];
 
-    private readonly Testbed? testbed = fixture.Testbed;
-
     [Fact]
     public async Task A_sample_serves_rolls_without_a_failed_write_and_finds_its_data_after_it_was_deleted()
     {
-        if (testbed is null)
-        {
-            return;
-        }
-
         var (file, name) = IsWhole ? ("documented.yaml", "paxos") : ("minimal.yaml", "minimal");
-        var manifest = Manifests.Sample(file, testbed.Versions);
-        await using var cluster = await TestCluster.InNewNamespaceAsync(testbed, name);
+        var manifest = Manifests.Sample(file, Versions);
+        var cluster = new TestCluster(Testbed, name);
 
         await cluster.ApplyAsync(manifest);
         await cluster.KubectlAsync("wait", "--for=condition=Ready", $"pxc/{name}", "--timeout=170s");
@@ -63,8 +56,6 @@ public sealed class WholeClusterTests(TestbedFixture fixture, ITestOutputHelper 
         Assert.Equal(claims, await cluster.ClaimsAsync());
         Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
         Assert.Contains("novo valor", await PaxosctlAsync(cluster, "read", "--prefix", "--key", "values/"), StringComparison.Ordinal);
-
-        await Rights.CheckAsync(testbed);
     }
 
     // The resource and its table are two requests, between which a new cluster on a busy machine may elect another leader. They belong
@@ -137,7 +128,7 @@ public sealed class WholeClusterTests(TestbedFixture fixture, ITestOutputHelper 
         Assert.All(replaced, pod => Assert.EndsWith($":{Wanted}", pod.Image, StringComparison.Ordinal));
     }
 
-    private string Wanted => IsWhole ? testbed!.Versions.Second : testbed!.Versions.First;
+    private string Wanted => IsWhole ? Versions.Second : Versions.First;
 
     private string Change => IsWhole
         ? $$"""{"version": "{{Wanted}}"}"""

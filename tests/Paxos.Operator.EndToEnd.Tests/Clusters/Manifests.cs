@@ -26,9 +26,10 @@ internal static partial class Manifests
                 .Replace("repository: paxos-node", $"repository: {versions.Repository}", StringComparison.Ordinal),
             $"version: \"{versions.First}\"");
 
-    /// <summary>A cluster as small as it can be: one node of each role, or more acceptors.</summary>
+    /// <summary>A cluster as small as it can be: one node of each role, or more acceptors or client nodes.</summary>
     public static string Small(
-        string name, NodeVersions versions, string? version = null, int acceptors = 1, string? storageClass = null) => $$"""
+        string name, NodeVersions versions, string? version = null, int acceptors = 1, int clients = 1, string? storageClass = null) =>
+        $$"""
         apiVersion: paxos.dev/v1alpha1
         kind: PaxosCluster
         metadata: {name: {{name}} }
@@ -40,7 +41,7 @@ internal static partial class Manifests
             storage: {size: 1Gi{{(storageClass is null ? "" : $", storageClassName: {storageClass}")}}}
           proposers: {replicas: 1}
           learners: {replicas: 1}
-          clients: {replicas: 1}
+          clients: {replicas: {{clients}} }
         """;
 
     /// <summary>A quota of the namespace, called none.</summary>

@@ -4,31 +4,19 @@ using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 
-/// <summary>One PaxosCluster in a namespace of its own, as kubectl shows it.</summary>
-internal sealed class TestCluster : IAsyncDisposable
+/// <summary>One PaxosCluster as kubectl shows it. It need not be applied yet.</summary>
+internal sealed class TestCluster(Testbed testbed, string name)
 {
     /// <summary>How long a cluster may take for anything; a quiet machine needs a tenth of it.</summary>
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(5);
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
-    private readonly Testbed testbed;
-
-    private TestCluster(Testbed testbed, string @namespace, string name) => (this.testbed, Namespace, Name) = (testbed, @namespace, name);
-
     /// <summary>Its namespace.</summary>
-    public string Namespace { get; }
+    public string Namespace => testbed.Namespace;
 
     /// <summary>Its name.</summary>
-    public string Name { get; }
-
-    /// <summary>Makes the namespace; the cluster itself is not applied yet.</summary>
-    public static async Task<TestCluster> InNewNamespaceAsync(Testbed testbed, string name)
-    {
-        var @namespace = $"paxos-test-{Guid.NewGuid().ToString("N")[..8]}";
-        await testbed.Kubectl.RunAsync("create", "namespace", @namespace);
-        return new TestCluster(testbed, @namespace, name);
-    }
+    public string Name => name;
 
     /// <summary>Runs kubectl in the namespace; it must succeed.</summary>
     public Task<string> KubectlAsync(params string[] arguments) => testbed.Kubectl.RunAsync(["-n", Namespace, .. arguments]);
@@ -133,10 +121,6 @@ internal sealed class TestCluster : IAsyncDisposable
     /// <summary>Whether a condition of the newest generation is true.</summary>
     public static bool Is(JsonObject resource, string type) => (string?)Condition(resource, type)?["status"] == "True";
 
-    /// <inheritdoc/>
-    public async ValueTask DisposeAsync() =>
-        await testbed.Kubectl.TryAsync(null, "delete", "namespace", Namespace, "--wait=false");
-
     private async Task<IEnumerable<JsonObject>> ItemsAsync(string kind) =>
         JsonNode.Parse(await KubectlAsync("get", kind, "-o", "json"))!["items"]!.AsArray().Select(item => item!.AsObject());
 
@@ -144,6 +128,6 @@ internal sealed class TestCluster : IAsyncDisposable
     {
         var (_, resource) = await TryKubectlAsync(null, "get", "pxc", "-o", "yaml");
         var (_, objects) = await TryKubectlAsync(null, "get", "pods,pvc,sts,events", "-o", "wide");
-        return $"{resource}\n{objects}\n{await testbed.LogAsync(Namespace)}";
+        return $"{resource}\n{objects}\n{await testbed.LogAsync()}";
     }
 }

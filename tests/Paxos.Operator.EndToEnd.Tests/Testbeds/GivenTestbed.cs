@@ -1,3 +1,5 @@
+using Paxos.ControlPlane.Client;
+
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
@@ -7,7 +9,7 @@ namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 internal sealed class GivenTestbed : Testbed
 {
     private const string Release = "paxos-operator";
-    private const string Namespace = "paxos-system";
+    private const string OperatorNamespace = "paxos-system";
     private const string NodeVariable = "PAXOS_TEST_NODE_IMAGE";
     private const string NextVariable = "PAXOS_TEST_NODE_NEXT";
     private const string CrashVariable = "PAXOS_TEST_NODE_CRASHING";
@@ -25,7 +27,7 @@ internal sealed class GivenTestbed : Testbed
     public static async Task<GivenTestbed> StartAsync(string kubeconfig)
     {
         var (repository, first) = Split(Needed(NodeVariable));
-        var versions = new NodeVersions(repository, first, Needed(NextVariable), Environment.GetEnvironmentVariable(CrashVariable));
+        var versions = new NodeVersions(repository, first, Needed(NextVariable), Needed(CrashVariable));
         var home = Directory.CreateTempSubdirectory("paxos-given-").FullName;
         File.Copy(kubeconfig, Path.Combine(home, "kubeconfig"));
         if (Environment.GetEnvironmentVariable(OperatorVariable) is { Length: > 0 } image)
@@ -33,23 +35,26 @@ internal sealed class GivenTestbed : Testbed
             await InstallAsync(Tool.Find("helm", home), Split(image));
         }
 
-        return new GivenTestbed(home) { Kubectl = Tool.Find("kubectl", home), Versions = versions };
+        var (kubectl, @namespace) = (Tool.Find("kubectl", home), $"paxos-test-{Guid.NewGuid().ToString("N")[..8]}");
+        await kubectl.RunAsync("create", "namespace", @namespace);
+        return new GivenTestbed(home) { Namespace = @namespace, Kubectl = kubectl, Versions = versions };
     }
 
     /// <inheritdoc/>
-    public override async Task<string> LogAsync(string @namespace)
+    public override async Task<string> LogAsync()
     {
-        var (_, text) = await Kubectl.TryAsync(null, "logs", "-n", Namespace, "-l", $"app.kubernetes.io/name={Release}", "--tail=40");
+        var (_, text) = await Kubectl.TryAsync(
+            null, "logs", "-n", OperatorNamespace, "-l", $"app.kubernetes.io/name={Release}", "--tail=40");
         var (_, nodes) = await Kubectl.TryAsync(
-            null, "logs", "-n", @namespace, "-l", "app.kubernetes.io/name=paxos-node", "--tail=20", "--prefix", "--max-log-requests=20");
+            null, "logs", "-n", Namespace, "-l", "app.kubernetes.io/name=paxos-node", "--tail=20", "--prefix", "--max-log-requests=20");
         return $"{text}\n{nodes}";
     }
 
     /// <inheritdoc/>
-    public override ValueTask DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
+        await Kubectl.TryAsync(null, "delete", "namespace", Namespace, "--wait=false");
         Directory.Delete(home, recursive: true);
-        return ValueTask.CompletedTask;
     }
 
     private static async Task InstallAsync(Tool helm, (string Name, string Tag) image)
@@ -58,8 +63,9 @@ internal sealed class GivenTestbed : Testbed
         try
         {
             await helm.RunAsync(
-                "upgrade", "--install", Release, Path.Combine(Repository.Root, "charts", "paxos-operator"), "--namespace", Namespace,
-                "--create-namespace", "--set-string", $"image.repository={image.Name},image.tag={image.Tag}", "--wait", "--timeout", "2m");
+                "upgrade", "--install", Release, Path.Combine(Repository.Root, "charts", "paxos-operator"),
+                "--namespace", OperatorNamespace, "--create-namespace",
+                "--set-string", $"image.repository={image.Name},image.tag={image.Tag}", "--wait", "--timeout", "2m");
         }
         finally
         {
@@ -77,5 +83,5 @@ internal sealed class GivenTestbed : Testbed
 
     private static string Needed(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } value
         ? value
-        : throw new InvalidOperationException($"{variable} must be set where a Kubernetes is given; docs/testing.md says to what.");
+        : throw new InvalidOperationException($"{variable} must be set where a Kubernetes is given; see docs/testing-kubernetes.md.");
 }

@@ -1,83 +1,110 @@
-using Paxos.ApiServer;
-using Paxos.ApiServer.Faults;
-using Paxos.ApiServer.Processes;
 using Paxos.Chaos;
 using Paxos.Chaos.Machine;
+using Paxos.ControlPlane;
+using Paxos.ControlPlane.Client;
+using Paxos.ControlPlane.Faults;
+using Paxos.ControlPlane.Hosts;
+using Paxos.Operator.EndToEnd.Tests.Pods;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
-/// The API server of these tests, the chart's objects in it, the operator's program beside it, and pods that are real nodes in networks of
-/// their own.
+/// A namespace on the shared control plane, with the chart installed in it and hosts of its own. The operator's program runs with the
+/// chart's service account, behind a proxy, and pods are real nodes in networks of their own.
 /// </summary>
 internal sealed class LocalTestbed : Testbed
 {
+    /// <summary>A tag of the node's image, for which the operator writes the settings of its first version.</summary>
+    public const string OldVersion = "0.1.0";
+
     // Outside of /tmp, which every pod has for itself.
     private const string Root = "/var/tmp";
-
-    private static readonly NodeVersions Images = new("paxos-node", "0.5.0", "0.5.1", Crashing: "0.5.2-crashing");
-
+    private const string Release = "paxos-operator";
     private const string First = "first";
     private const int TailLines = 30;
+
+    // A network is made for each name of a pod.
+    private const int PodsMax = 12;
+
+    // The scheduler prefers empty hosts, so each pod of a small cluster has its own, and a successor finds one.
+    private const int Hosts = 8;
+
+    private static readonly NodeVersions Images = new("paxos-node", "0.5.0", "0.5.1", Crashing: "0.5.2-crashing");
+    private static readonly Lazy<Task<string?>> Obstacle = new(Networks.ObstacleAsync);
 
     private readonly string folder;
     private readonly string program;
     private readonly Lock gate = new();
     private readonly List<OperatorProcess> operators = [];
+    private readonly Undo undo = new(new Progress(Console.Out));
+    private Kubelet? kubelet;
     private Task keeping = Task.CompletedTask;
     private bool isEnding;
     private volatile OperatorProcess? crashed;
 
-    private LocalTestbed(string folder, string program, LoopbackApiServer server) =>
-        (this.folder, this.program, Server) = (folder, program, server);
+    private LocalTestbed(string folder, string program) => (this.folder, this.program) = (folder, program);
 
-    /// <summary>The API server.</summary>
-    public LoopbackApiServer Server { get; }
+    /// <summary>The test's own way to the namespace.</summary>
+    public required ApiClient Api { get; init; }
+
+    /// <summary>The operators' way to the API server.</summary>
+    public FaultProxy Proxy { get; private set; } = null!;
 
     /// <summary>What runs the pods.</summary>
-    public required ProcessPods Pods { get; init; }
+    public ProcessPods Pods { get; private set; } = null!;
 
-    /// <summary>The operator is killed after each write in this namespace, before it gets the response, and is started again.</summary>
-    public string? CrashingNamespace { get; set; }
+    /// <summary>The operator is killed after each write but those of its lease, before it gets the response, and starts again.</summary>
+    public bool IsCrashing { get; set; }
 
     public int Crashes { get; private set; }
 
+    private string OperatorKubeconfig => Path.Combine(folder, "operator.kubeconfig");
+
     /// <summary>The folder with the files of a claim.</summary>
-    public string VolumeOf(string @namespace, string claim) => Path.Combine(folder, "pods", "claims", $"{@namespace}.{claim}");
+    public string VolumeOf(string claim) => Path.Combine(folder, "pods", "claims", $"{Namespace}.{claim}");
+
+    /// <summary>All that the pods of a name have written.</summary>
+    public string LogOf(string pod) => Read(Path.Combine(folder, "pods", $"{Namespace}.{pod}.log"));
 
     /// <summary>Starts it, with one operator.</summary>
-    /// <returns>Null where this machine allows no networks, as in the chaos runs.</returns>
-    public static new async Task<LocalTestbed?> StartAsync(int podsMax)
+    /// <param name="isIpv6">Whether pods have addresses of IPv6 alone, instead of IPv4 alone.</param>
+    /// <exception cref="NotSupportedException">This machine allows no networks for pods.</exception>
+    public static async Task<LocalTestbed> StartAsync(bool isIpv6 = false)
     {
-        if (await Networks.ObstacleAsync() is { } obstacle)
+        if (await Obstacle.Value is { } obstacle)
         {
-            Console.WriteLine($"No pods as processes, so nothing is tested from end to end: {obstacle}");
-            return null;
+            throw new NotSupportedException($"Pods need networks of their own, for which root needs iproute2 and iptables: {obstacle}");
         }
 
-        var program = await Programs.OperatorAsync();
-        var folder = Path.Combine(Root, $"paxos-testbed-{Guid.NewGuid():N}");
-        Directory.CreateDirectory(folder);
-        var node = await NodeFiles.MakeAsync(Path.Combine(folder, "image"));
-        var crash = new PodImage("/", ["/bin/sh", "-c", "echo This program ends at once.; exit 3"]);
-        var pods = await ProcessPods.StartAsync(Find, Path.Combine(folder, "pods"), podsMax, new Progress(Console.Out));
-        var server = await LoopbackApiServer.StartAsync(new ServerSettings { Pods = pods });
-        await server.WriteKubeconfigAsync(Path.Combine(folder, "kubeconfig"));
-        var testbed = new LocalTestbed(folder, program, server) { Kubectl = Tool.Find("kubectl", folder), Versions = Images, Pods = pods };
-
-        // Definition and rights come from the chart; the program itself runs beside the server, where this network namespace has both.
-        await Tool.Find("helm", folder).RunAsync(
-            "install", "paxos-operator", Path.Combine(Repository.Root, "charts", "paxos-operator"), "--set", "replicas=0");
-        server.Faults.Noted += testbed.CrashAfter;
-        testbed.keeping = testbed.KeepAsync();
-        return testbed;
-
-        PodImage? Find(string image) => image switch
+        var (program, kubernetes) = (await Programs.OperatorAsync(), await SharedKubernetes.GetAsync(await Programs.NodeAsync()));
+        var api = await kubernetes.CreateNamespaceAsync();
+        var folder = Path.Combine(Root, $"paxos-{api.Namespace}");
+        var testbed = new LocalTestbed(folder, program)
         {
-            _ when image == $"{Images.Repository}:{Images.First}" || image == $"{Images.Repository}:{Images.Second}" => node,
-            _ when image == $"{Images.Repository}:{Images.Crashing}" => crash,
-            _ => null,
+            Api = api,
+            Namespace = api.Namespace,
+            Kubectl = Tool.Find("kubectl", folder),
+            Versions = Images,
         };
+        try
+        {
+            await testbed.StartHostsAsync(isIpv6);
+            await testbed.InstallAsync(kubernetes);
+            return testbed;
+        }
+        catch
+        {
+            await testbed.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>The host of a pod answers nothing any more and closes no connection, and its kubelet falls silent.</summary>
+    public async Task LoseHostOfAsync(string pod)
+    {
+        var host = (string)(await Api.GetAsync(Kind.Pod, pod))["spec"]!["nodeName"]!;
+        kubelet!.Lose(host);
+        await Pods.CutOffAsync(host);
     }
 
     /// <summary>The first operator. It is started again when it ends by itself, and not when a test ends it.</summary>
@@ -100,15 +127,15 @@ internal sealed class LocalTestbed : Testbed
         TryStart(identity) ?? throw new InvalidOperationException("The testbed ends.");
 
     /// <inheritdoc/>
-    public override async Task<string> LogAsync(string @namespace)
+    public override Task<string> LogAsync()
     {
         var files = Operators.Select(one => one.Identity).Distinct().Select(identity => OperatorProcess.LogOf(folder, identity))
-            .Concat(Directory.EnumerateFiles(Path.Combine(folder, "pods"), $"{@namespace}.*.log"));
-        var tails = await Task.WhenAll(files.Select(TailAsync));
-        return string.Join('\n', tails);
+            .Concat(Directory.EnumerateFiles(Path.Combine(folder, "pods"), "*.log"));
+        return Task.FromResult(string.Join('\n', files.Select(file =>
+            $"--- {Path.GetFileName(file)}\n{string.Join('\n', Read(file).Split('\n').TakeLast(TailLines))}")));
     }
 
-    /// <inheritdoc/>
+    /// <summary>Ends everything, and asserts that the chart's roles have allowed all that the operator asked for.</summary>
     public override async ValueTask DisposeAsync()
     {
         lock (gate)
@@ -123,9 +150,40 @@ internal sealed class LocalTestbed : Testbed
 
         await keeping;
 
-        // With it the pods end.
-        await Server.DisposeAsync();
-        Directory.Delete(folder, recursive: true);
+        // The kubelet first, so that it starts no pod any more. The pods end even if it throws.
+        await using (undo)
+        {
+            await (kubelet?.DisposeAsync() ?? ValueTask.CompletedTask);
+        }
+
+        Assert.Empty(Proxy?.Unauthorized ?? []);
+    }
+
+    private async Task StartHostsAsync(bool isIpv6)
+    {
+        Directory.CreateDirectory(folder);
+        undo.Add(folder, () => Shell.RunAsync("rm", "-r", folder));
+        var node = await NodeFiles.MakeAsync(Path.Combine(folder, "image"));
+        var images = new[] { Images.First, Images.Second, OldVersion }.ToDictionary(tag => $"{Images.Repository}:{tag}", _ => node);
+        images[$"{Images.Repository}:{Images.Crashing}"] = new PodImage("/", ["/bin/sh", "-c", "echo This program ends at once.; exit 3"]);
+        Pods = await ProcessPods.StartAsync(
+            images.GetValueOrDefault, Path.Combine(folder, "pods"), PodsMax, new Progress(Console.Out), isIpv6);
+        undo.Add("the pods", () => Pods.DisposeAsync().AsTask());
+        kubelet = await Kubelet.StartAsync(Api, Pods, Hosts);
+    }
+
+    // The program runs beside the API server, where it reaches both that and the pods.
+    private async Task InstallAsync(LocalKubernetes kubernetes)
+    {
+        await kubernetes.WriteKubeconfigAsync(Path.Combine(folder, "kubeconfig"));
+        await Tool.Find("helm", folder).RunAsync(
+            "install", Release, Path.Combine(Repository.Root, "charts", "paxos-operator"), "--namespace", Namespace,
+            "--set", $"replicas=0,crds.enabled=false,watchNamespace={Namespace}");
+        Proxy = await FaultProxy.StartAsync(kubernetes, await kubernetes.TokenAsync(Namespace, Release));
+        undo.Add("the proxy", () => Proxy.DisposeAsync().AsTask());
+        await Proxy.WriteKubeconfigAsync(OperatorKubeconfig);
+        Proxy.Faults.Noted += CrashAfter;
+        keeping = KeepAsync();
     }
 
     // As a Deployment does: on a busy machine it may lose its lease, and ends then.
@@ -140,7 +198,7 @@ internal sealed class LocalTestbed : Testbed
     {
         lock (gate)
         {
-            if (request is { IsWrite: true, Manager: "paxos-operator" } && request.Namespace == CrashingNamespace && !isEnding)
+            if (request is { IsWrite: true, Resource: not "leases.coordination.k8s.io" } && IsCrashing && !isEnding)
             {
                 Crashes++;
                 crashed = Operator;
@@ -158,16 +216,15 @@ internal sealed class LocalTestbed : Testbed
                 return null;
             }
 
-            var started = OperatorProcess.Start(program, Path.Combine(folder, "kubeconfig"), identity, folder);
+            var started = OperatorProcess.Start(program, OperatorKubeconfig, Namespace, identity, folder);
             operators.Add(started);
             return started;
         }
     }
 
-    private static async Task<string> TailAsync(string file)
+    private static string Read(string file)
     {
         using var reader = new StreamReader(new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
-        var lines = (await reader.ReadToEndAsync()).Split('\n');
-        return $"--- {Path.GetFileName(file)}\n{string.Join('\n', lines.TakeLast(TailLines))}";
+        return reader.ReadToEnd();
     }
 }

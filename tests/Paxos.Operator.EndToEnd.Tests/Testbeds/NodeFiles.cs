@@ -1,5 +1,5 @@
-using Paxos.ApiServer.Processes;
 using Paxos.Chaos.Machine;
+using Paxos.Operator.EndToEnd.Tests.Pods;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 

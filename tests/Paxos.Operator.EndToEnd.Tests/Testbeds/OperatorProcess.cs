@@ -30,11 +30,16 @@ internal sealed class OperatorProcess : IAsyncDisposable
     /// <summary>Starts one.</summary>
     /// <param name="program">The program.</param>
     /// <param name="kubeconfig">How it reaches the API server.</param>
+    /// <param name="namespace">Where it is installed, and manages clusters.</param>
     /// <param name="identity">Who it is.</param>
     /// <param name="folder">Where its log is written.</param>
-    public static OperatorProcess Start(string program, string kubeconfig, string identity, string folder)
+    public static OperatorProcess Start(string program, string kubeconfig, string @namespace, string identity, string folder)
     {
-        string[] arguments = ["--kubeconfig", kubeconfig, "--identity", identity, "--health-port", "0", "--log-format", "text"];
+        string[] arguments =
+        [
+            "--kubeconfig", kubeconfig, "--namespace", @namespace, "--watch-namespace", @namespace, "--identity", identity,
+            "--health-port", "0", "--log-format", "text",
+        ];
         var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment["DOTNET_ROOT"] = Path.GetDirectoryName(Environment.ProcessPath)!;
 

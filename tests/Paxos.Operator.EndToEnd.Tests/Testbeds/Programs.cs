@@ -9,10 +9,15 @@ internal static class Programs
     /// <summary>Names another program of the node: one file, which the pods' user can run.</summary>
     private const string NodeVariable = "PAXOS_TEST_NODE_PROGRAM";
 
+    /// <summary>Names another paxosctl.</summary>
+    private const string ControlVariable = "PAXOS_TEST_PAXOSCTL_PROGRAM";
+
     private static readonly Lazy<Task<Processes.Programs>> Built = new(() => Processes.Programs.BuildAsync(Repository.Root));
 
     /// <summary>The command line.</summary>
-    public static async Task<string> PaxosctlAsync() => (await Built.Value).Control;
+    public static async Task<string> PaxosctlAsync() => Environment.GetEnvironmentVariable(ControlVariable) is { Length: > 0 } other
+        ? Path.GetFullPath(other)
+        : (await Built.Value).Control;
 
     /// <summary>The node.</summary>
     public static async Task<string> NodeAsync() => Environment.GetEnvironmentVariable(NodeVariable) is { Length: > 0 } other

@@ -1,12 +1,17 @@
+using Paxos.ControlPlane.Client;
+
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
 /// <summary>
-/// A Kubernetes in which the operator works. By default it is the API server of these tests with nodes as processes; PAXOS_TEST_KUBECONFIG
-/// names any other.
+/// One test's namespace, in which the operator works. By default it is on a local control plane with nodes as processes;
+/// PAXOS_TEST_KUBECONFIG names any other Kubernetes.
 /// </summary>
 internal abstract class Testbed : IAsyncDisposable
 {
     private const string KubeconfigVariable = "PAXOS_TEST_KUBECONFIG";
+
+    /// <summary>The namespace.</summary>
+    public required string Namespace { get; init; }
 
     /// <summary>kubectl, with the testbed's configuration.</summary>
     public required Tool Kubectl { get; init; }
@@ -17,15 +22,13 @@ internal abstract class Testbed : IAsyncDisposable
     /// <summary>Whether the tests were given a Kubernetes, and make none.</summary>
     public static bool IsGiven => Environment.GetEnvironmentVariable(KubeconfigVariable) is { Length: > 0 };
 
-    /// <summary>Starts one, or takes the one that is given.</summary>
-    /// <param name="podsMax">How many names of pods there may be.</param>
-    /// <returns>Null where neither is possible, which is said.</returns>
-    public static async Task<Testbed?> StartAsync(int podsMax) => IsGiven
+    /// <summary>Starts one, on the Kubernetes that is given if there is one.</summary>
+    public static async Task<Testbed> StartAsync() => IsGiven
         ? await GivenTestbed.StartAsync(Environment.GetEnvironmentVariable(KubeconfigVariable)!)
-        : await LocalTestbed.StartAsync(podsMax);
+        : await LocalTestbed.StartAsync();
 
-    /// <summary>What else may explain a failure: the ends of the logs of the operator and of a namespace's pods.</summary>
-    public abstract Task<string> LogAsync(string @namespace);
+    /// <summary>What else may explain a failure: the ends of the logs of the operator and of the pods.</summary>
+    public abstract Task<string> LogAsync();
 
     /// <inheritdoc/>
     public abstract ValueTask DisposeAsync();
