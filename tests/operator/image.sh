@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
-# Runs the operator's image on a real engine: its size, its files, its messages, and a cluster that it manages on the tests' API server.
+# Runs the operator's image on a real engine: its size, its files, its messages, and a cluster that it manages on a real control plane.
 # Starts a daemon if none runs, and removes everything that it created.
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
 source tests/Shared/engine.sh
+source build/kubernetes-tools.sh
 
 readonly IMAGE=paxos-operator:0.5.0
 readonly MEGABYTES_MAX=80
-readonly SERVER=tests/Paxos.ApiServer/bin/Release/net10.0/Paxos.ApiServer
+readonly SERVER=tests/Paxos.ControlPlane/bin/Release/net10.0/Paxos.ControlPlane
 # Restricted as in the chart. The API server is on the host, so the container uses its network.
 readonly RUN=(timeout 90 docker run --rm --read-only --cap-drop ALL --security-opt no-new-privileges --network host)
 # Empty files that the engine creates as mount points.
 readonly ENGINES_OWN='^\.dockerenv$\|^dev/console$\|^etc/\(hostname\|hosts\|resolv.conf\)$'
-kubectl=artifacts/kubernetes-tools/kubectl/kubectl
-[[ -x $kubectl ]] || kubectl=$(command -v kubectl)
+kubectl=$(kubernetes_tool "$root" kubectl) || exit
 server=
 image_was_here=
 
@@ -72,11 +72,16 @@ needs_a_server() {
 start_server() {
   "$SERVER" "$work/kubeconfig" > "$work/server.log" 2>&1 &
   server=$!
-  within 20 test -s "$work/kubeconfig" && chmod 644 "$work/kubeconfig" && chmod 755 "$work"
+  within 180 test -s "$work/kubeconfig" || { cat "$work/server.log"; return 1; }
+  chmod 644 "$work/kubeconfig" && chmod 755 "$work"
 }
 
 control() {
   "$kubectl" --kubeconfig "$work/kubeconfig" --cache-dir "$work/kubectl" "$@"
+}
+
+defines() {
+  control apply -f manifests/crd/paxosclusters.yaml && control wait --for=condition=Established crd/paxosclusters.paxos.dev
 }
 
 with_server() {
@@ -91,7 +96,7 @@ is_well() {
   with_server "$IMAGE" check --kubeconfig /kubeconfig "http://127.0.0.1:$port"
 }
 
-# The API server only reports that the pods run, so the operator must create the objects and report that the nodes do not answer.
+# The pods only say that they run, so the operator must create the objects and report that the nodes do not answer.
 keeps_a_cluster() {
   control apply -f manifests/samples/minimal.yaml && control wait --timeout=30s --for=condition=Reconciling pxc/minimal \
     && control get statefulset/minimal-acceptor1 statefulset/minimal-client
@@ -119,8 +124,8 @@ check "a wrong level is refused" refuses LOG_LEVEL=loud "--log-level must be inf
 check "a wrong namespace is refused" refuses WATCH_NAMESPACE=Prod_1 "--watch-namespace must be a namespace"
 check "without an API server it says so" needs_a_server
 port=$(free_port)
-check "the API server for tests" start_server
-check "the definition" control apply -f manifests/crd/paxosclusters.yaml
+check "the control plane" start_server
+check "the definition" defines
 check "it starts, without capabilities and on a read-only root" starts
 check "its own check finds it well" is_well
 check "it keeps a cluster" keeps_a_cluster

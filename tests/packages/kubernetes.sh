@@ -1,4 +1,4 @@
-# The Helm repository and the kubectl plugin, on the tests' API server. It runs no pods here, so the test starts the operator's image.
+# The Helm repository and the kubectl plugin, on a real control plane. It runs no pods here, so the test starts the operator's image.
 # shellcheck disable=SC2154 # packages.sh sets root and work.
 
 serve_packages() {
@@ -12,8 +12,8 @@ serve_packages() {
 serve_api() {
   local config=$work/home/.kube/config
   mkdir -p "${config%/*}"
-  serve "$DOTNET" tests/Paxos.ApiServer/bin/Release/net10.0/Paxos.ApiServer.dll "$config"
-  within 60 test -s "$config" && install -m 644 "$config" "$work/kubeconfig"
+  serve "$DOTNET" tests/Paxos.ControlPlane/bin/Release/net10.0/Paxos.ControlPlane.dll "$config"
+  within 180 test -s "$config" && install -m 644 "$config" "$work/kubeconfig"
 }
 
 chart_is_installed() {
@@ -26,6 +26,7 @@ operator_creates_cluster() {
   load_image paxos-operator "$PLATFORM" \
     && docker run --detach --name "$RUN-operator" --read-only --cap-drop ALL --network host --volume "$work/kubeconfig:/kubeconfig:ro" \
       "$RUN:paxos-operator-$PLATFORM" --kubeconfig /kubeconfig --health-port "$(free_port)" \
+    && at_home "$KUBECTL" wait --for=condition=Established crd/paxosclusters.paxos.dev \
     && at_home "$KUBECTL" apply -f "$UNPACKED/samples/minimal.yaml" \
     && within 60 prints "image: paxos-node:$VERSION" at_home "$KUBECTL" get pod/minimal-acceptor1-0 --output yaml
 }

@@ -1,10 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.Json.Nodes;
-using Paxos.ApiServer;
-using Paxos.ApiServer.Resources;
-using Paxos.ApiServer.Writing;
-using Paxos.Operator.Api.Definition;
+using Paxos.ControlPlane;
+using Paxos.ControlPlane.Client;
+using Paxos.ControlPlane.Faults;
+using Paxos.ControlPlane.Hosts;
 using Paxos.Operator.Api.Reading;
 using Paxos.Processes;
 
@@ -22,13 +21,9 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
 {
     private const int PodsOfCluster = 9;
 
-    // One for each of three acceptors, one for each other role.
-    private const int WorkloadsOfCluster = 6;
-
     // What the operator takes of a container of 128 MiB, the chart's limit, at most for its heap: 40 percent.
     private const string HeapMax = "0x3333333";
     private const double MebibytesGoal = 100;
-    private const string Space = "default";
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(10);
 
@@ -39,23 +34,27 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
     public async Task<IReadOnlyList<Figure>> MeasureAsync()
     {
         var program = await Programs.BuildOperatorAsync(root);
-        var folder = Directory.CreateTempSubdirectory("paxos-many-").FullName;
+        var store = NodeUnderTest.Named ?? (await Programs.BuildAsync(root)).Node;
+        await using var kubernetes = await LocalKubernetes.StartAsync([SharedKubernetes.Definition], store);
+        var api = await kubernetes.CreateNamespaceAsync();
         await using var pods = await AnsweringPods.StartAsync(clusters * PodsOfCluster);
-        await using var server = await LoopbackApiServer.StartAsync(new ServerSettings { Pods = pods });
-        var kubeconfig = Path.Combine(folder, "kubeconfig");
-        await server.WriteKubeconfigAsync(kubeconfig);
+
+        // A host has room for the requests of more than two clusters.
+        await using var kubelet = await Kubelet.StartAsync(api, pods, hosts: 3 + (clusters / 2));
+        await using var proxy = await FaultProxy.StartAsync(kubernetes);
+        var kubeconfig = Path.GetTempFileName();
         try
         {
-            await FormAsync(server, program, kubeconfig);
+            await proxy.WriteKubeconfigAsync(kubeconfig);
+            await ApplyAsync(api);
             await using var running = new Running(Start(program, kubeconfig));
-            await UntilAsync(
-                running.Process, "clusters are ready", clusters, () => server.Store.List(Kind(server), Space).Objects.Count(IsReady));
+            await UntilReadyAsync(api, running.Process);
             await Task.Delay(Settling);
-            return await WatchAsync(server, running.Process);
+            return await WatchAsync(proxy.Faults, running.Process);
         }
         finally
         {
-            Directory.Delete(folder, recursive: true);
+            File.Delete(kubeconfig);
         }
     }
 
@@ -66,49 +65,24 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
         return Process.Start(start)!;
     }
 
-    private static ResourceType Kind(LoopbackApiServer server) =>
-        server.Writer.Catalog.Find("paxos.dev", "v1alpha1", ClusterDefinition.Plural)!;
-
-    private void Apply(LoopbackApiServer server)
+    private async Task ApplyAsync(ApiClient api)
     {
-        server.Writer.Create(BuiltIns.CustomResourceDefinition, "", ClusterDefinition.ToJson(), new WriteOptions());
         var sample = File.ReadAllText(Path.Combine(root, "manifests", "samples", "minimal.yaml"));
         var cluster = ClusterReader.Read(sample).Cluster!;
         for (var number = 1; number <= clusters; number++)
         {
             var name = string.Create(CultureInfo.InvariantCulture, $"c{number}");
             var named = cluster with { Metadata = cluster.Metadata with { Name = name } };
-            server.Writer.Create(Kind(server), Space, ClusterWriter.ToJson(named), new WriteOptions());
+            await api.CreateAsync(Kind.Cluster, ClusterWriter.ToJson(named).ToJsonString());
         }
     }
 
-    // The server's controllers look at everything after each change and let nobody in meanwhile: with so many objects for longer than a
-    // lease lasts. So they run once, between an operator that makes the objects and one that finds them and has no more for them to do.
-    private async Task FormAsync(LoopbackApiServer server, string program, string kubeconfig)
-    {
-        server.Cluster.Hold();
-        Apply(server);
-        await using (var maker = new Running(Start(program, kubeconfig)))
-        {
-            await UntilAsync(
-                maker.Process,
-                "workloads are there",
-                clusters * WorkloadsOfCluster,
-                () => server.Store.List(BuiltIns.StatefulSet, Space).Objects.Count);
-        }
-
-        server.Cluster.Release();
-        await server.Cluster.RestAsync();
-        server.Cluster.Hold();
-    }
-
-    private async Task UntilAsync(Process process, string what, int wanted, Func<int> count)
+    private async Task UntilReadyAsync(ApiClient api, Process process)
     {
         var clock = Stopwatch.StartNew();
-        var reached = 0;
-        while ((reached = count()) < wanted)
+        while ((await api.ListAsync(Kind.Cluster)).Count(cluster => cluster.Is("Ready")) is var ready && ready < clusters)
         {
-            var text = string.Create(CultureInfo.InvariantCulture, $"{clock.Elapsed.TotalSeconds:0} s: {reached} of {wanted} {what}.");
+            var text = string.Create(CultureInfo.InvariantCulture, $"{clock.Elapsed.TotalSeconds:0} s: {ready} of {clusters} are ready.");
             progress.WriteLine(text);
             if (clock.Elapsed > Timeout || process.HasExited)
             {
@@ -119,9 +93,9 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
         }
     }
 
-    private async Task<IReadOnlyList<Figure>> WatchAsync(LoopbackApiServer server, Process process)
+    private async Task<IReadOnlyList<Figure>> WatchAsync(FaultSwitch faults, Process process)
     {
-        server.Faults.ForgetRequests();
+        faults.ForgetRequests();
         var before = ProcessUsage.CpuSeconds(process.Id);
         var clock = Stopwatch.StartNew();
         var most = 0.0;
@@ -132,7 +106,7 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
         }
 
         var percent = 100 * (ProcessUsage.CpuSeconds(process.Id) - before) / clock.Elapsed.TotalSeconds;
-        var writes = server.Faults.Requests.Where(request => request.IsWrite).ToLookup(request => request.Resource.Contains("leases"));
+        var writes = faults.Requests.Where(request => request.IsWrite).ToLookup(request => request.Resource.Contains("leases"));
         var others = writes[false].GroupBy(request => $"{request.Verb} {request.Resource}")
             .Select(group => string.Create(CultureInfo.InvariantCulture, $"{group.Count()} {group.Key}"));
         return
@@ -146,9 +120,6 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
                 Details: string.Join(", ", [$"{writes[true].Count()} renewals of its lease apart", .. others])),
         ];
     }
-
-    private static bool IsReady(JsonObject cluster) => (cluster["status"]?["conditions"] as JsonArray ?? []).Any(condition =>
-        (string?)condition!["type"] == "Ready" && (string?)condition["status"] == "True");
 
     private sealed record Running(Process Process) : IAsyncDisposable
     {
