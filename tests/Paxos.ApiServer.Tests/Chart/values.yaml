@@ -1,2 +1,0 @@
-replicas: 1
-image: server:1
