@@ -4,6 +4,12 @@ failed=0
 failures=()
 # The process of each suite that runs, by the suite's name.
 declare -A running=()
+declare -A started=()
+# Each suite's seconds and name, and the result files of xunit's suites.
+times=()
+result_files=()
+# What was left out for want of a program, which is a failure in continuous integration.
+omissions=()
 # Precedes the command of each suite, such as 'nice'.
 priority=()
 
@@ -17,8 +23,24 @@ fail_suite() {
   failed=$((failed + 1))
 }
 
+slowest_tests() {
+  sed -nE 's/.*<UnitTestResult .* testName="([^"(]*).* duration="([0-9]+):([0-9]+):([0-9]+).*/\2 \3 \4 \1/p' "${result_files[@]}" \
+    | awk '{ printf "%5d s  %s\n", $1 * 3600 + $2 * 60 + $3, $4 }' | sort -rn | sed -n 1,20p
+}
+
 # The failures are listed again at the end, where they are found without a search.
 report() {
+  if [[ ${#result_files[@]} -gt 0 ]]; then
+    echo "The slowest tests:"
+    slowest_tests
+  fi
+  if [[ ${#times[@]} -gt 0 ]]; then
+    echo "The suites, some beside each other, in $SECONDS s with the build:"
+    printf '%5d s  %s\n' "${times[@]}"
+  fi
+  if [[ ${#omissions[@]} -gt 0 ]]; then
+    printf '%s\n' "${omissions[@]}"
+  fi
   if [[ ${#failures[@]} -gt 0 ]]; then
     printf 'failed: %s\n' "${failures[@]}"
   fi
@@ -54,6 +76,7 @@ count_results() {
   total=$(sed -E 's/.* total="([0-9]+)".*/\1/' <<< "$counters")
   executed=$(sed -E 's/.* executed="([0-9]+)".*/\1/' <<< "$counters")
   passed_here=$(sed -E 's/.* passed="([0-9]+)".*/\1/' <<< "$counters")
+  result_files+=("$1")
   passed=$((passed + passed_here))
   failed=$((failed + executed - passed_here))
   mapfile -t -O "${#failures[@]}" failures < <(failed_tests "$1")
@@ -79,8 +102,11 @@ count_tests() {
 count_program() {
   local name=$1 status=$2 last passed_here failed_here
   last=$(tail -n 1 "$RESULTS/$name.txt")
+  mapfile -t -O "${#omissions[@]}" omissions < <(sed -n "s/^skipped:/$name &/p" "$RESULTS/$name.txt")
+  if [[ -n ${CI:-} ]] && grep -q '^skipped:' "$RESULTS/$name.txt"; then
+    fail_suite "$name has left something out"
+  fi
   if [[ $last == skipped:* && $status -eq 0 ]]; then
-    say "$name $last"
     return
   fi
   if [[ ! $last =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
@@ -108,6 +134,7 @@ start() {
   : > "$RESULTS/$name.txt"
   timeout --kill-after=30 2400 "${priority[@]}" "$@" < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
   running[$name]=$!
+  started[$name]=$EPOCHSECONDS
 }
 
 # Shows the output of a suite until it ends, and counts its result.
@@ -117,6 +144,8 @@ finish() {
   wait "${running[$name]}"
   status=$?
   unset "running[$name]"
+  # One that ran beside others may have ended long before, with its last line.
+  times+=($(($(stat --format %Y "$RESULTS/$name.txt") - started[$name])) "$name")
   if [[ $name == *.Tests ]]; then
     count_tests "$name" "$status"
   else

@@ -21,7 +21,8 @@ check_shell_scripts() {
 # The packages of the lock file, installed again only when it has changed.
 install_page_tools() {
   cmp --silent "$HERE/package-lock.json" "$HERE/node_modules/installed.json" \
-    || { npm ci --prefix "$HERE" --no-audit --no-fund && cp "$HERE/package-lock.json" "$HERE/node_modules/installed.json"; }
+    || { npm ci --prefix "$HERE" --cache "$work/npm" --no-audit --no-fund \
+      && cp "$HERE/package-lock.json" "$HERE/node_modules/installed.json"; }
 }
 
 check_page_scripts() {
@@ -32,19 +33,30 @@ check_page_types() {
   "$TOOLS/tsc" --project "$HERE"
 }
 
-check_chart() {
-  "$(kubernetes_tool "$PWD" helm)" lint --strict charts/paxos-operator
-}
-
 # Templates are YAML only when helm has filled them in; what it makes of them is in manifests/.
 check_yaml() {
   git ls-files '*.yaml' '*.yml' ':!*/templates/*' | xargs yamllint --strict --format parsable --config-file "$HERE/yamllint.yaml"
 }
 
-check "shell scripts (shellcheck)" check_shell_scripts
-check "the page's tools are installed (npm)" install_page_tools
-check "the page's scripts (eslint)" check_page_scripts
-check "the types of the page's scripts (tsc)" check_page_types
-check "the chart (helm lint)" check_chart
-check "YAML files (yamllint)" check_yaml
+# Says how to get a program that is missing. Arguments: the program, and Debian's package.
+has() {
+  command -v "$1" > /dev/null || ! echo "skipped: $1 is missing; get it by apt-get install $2, or by ./test.sh --install"
+}
+
+has shellcheck shellcheck && check "shell scripts (shellcheck)" check_shell_scripts
+if has npm npm; then
+  check "the page's tools are installed (npm)" install_page_tools
+  check "the page's scripts (eslint)" check_page_scripts
+  check "the types of the page's scripts (tsc)" check_page_types
+fi
+if helm=$(kubernetes_tool "$PWD" helm 2>&1); then
+  check "the chart (helm lint)" "$helm" lint --strict charts/paxos-operator
+else
+  echo "skipped: $helm"
+fi
+has yamllint yamllint && check "YAML files (yamllint)" check_yaml
+if [[ $((passed + failed)) -eq 0 ]]; then
+  echo "skipped: no linter is installed"
+  exit
+fi
 end_checks

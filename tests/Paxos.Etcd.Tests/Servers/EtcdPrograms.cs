@@ -9,11 +9,11 @@ internal static class EtcdPrograms
     /// <summary>The command line program.</summary>
     public static string Client { get; } = Find("etcdctl");
 
-    // ./test.sh unpacks them; otherwise installed ones are used.
+    // ./test.sh --install unpacks them; otherwise installed ones are used.
     private static string Find(string name) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
             .Prepend(Path.Combine(Repository.Root, "artifacts", "etcd", "usr", "bin"))
             .Select(folder => Path.Combine(folder, name))
             .FirstOrDefault(File.Exists)
-        ?? throw new InvalidOperationException($"There is no '{name}' on this machine; './test.sh' fetches it.");
+        ?? throw new InvalidOperationException($"There is no '{name}' on this machine; './test.sh --install etcd' fetches it.");
 }

@@ -7,6 +7,7 @@ namespace Paxos.Node.Tests.Cli;
 
 /// <summary>Real nodes on free ports, started as <c>local up</c> starts them.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class LocalAcceptorsTests : IAsyncLifetime
 {
     private readonly string folder = Directory.CreateTempSubdirectory("paxos-local-").FullName;

@@ -57,6 +57,7 @@ public sealed class DataFolderTests : IDisposable
 
     // As after an error of its file system: a disk that failed, and no wrong setting, also when it is found at a start.
     [RootFact]
+    [Trait("Area", "node")]
     public void A_disk_that_has_become_read_only_has_failed()
     {
         using var disk = MountedDisk.Tmpfs(64);
@@ -69,6 +70,7 @@ public sealed class DataFolderTests : IDisposable
 
     // Such as a volume that a pod or a container mounts with readOnly: the disk below is well.
     [RootFact]
+    [Trait("Area", "node")]
     public void A_folder_mounted_for_reading_is_no_failure_of_the_disk()
     {
         using var disk = MountedDisk.Tmpfs(64);
@@ -82,6 +84,7 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [RootFact]
+    [Trait("Area", "node")]
     public void A_full_disk_is_named_as_full()
     {
         using var disk = MountedDisk.Tmpfs(64, inodes: 1);
@@ -112,6 +115,7 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [RootFact]
+    [Trait("Area", "node")]
     public void A_folder_that_cannot_be_written_is_named_with_the_reason()
     {
         using var disk = MountedDisk.Tmpfs(64);

@@ -65,6 +65,7 @@ public sealed class LinuxDiskTests : IDisposable
     }
 
     [RootFact]
+    [Trait("Area", "node")]
     public void A_full_file_system_is_no_failure_of_the_disk()
     {
         using var mounted = MountedDisk.Tmpfs(kibibytes: 150);
@@ -89,6 +90,7 @@ public sealed class LinuxDiskTests : IDisposable
 
     /// <summary>An ext4 whose journal aborted answers EROFS, which .NET's own flush takes for success.</summary>
     [RootFact]
+    [Trait("Area", "node")]
     public void A_file_system_that_became_read_only_is_a_failure_and_no_message_leaves()
     {
         using var mounted = MountedDisk.Ext4(mebibytes: 16);
@@ -109,6 +111,7 @@ public sealed class LinuxDiskTests : IDisposable
     }
 
     [RootFact]
+    [Trait("Area", "node")]
     public void The_sync_itself_fails_on_a_file_system_that_became_read_only()
     {
         using var mounted = MountedDisk.Ext4(mebibytes: 16);

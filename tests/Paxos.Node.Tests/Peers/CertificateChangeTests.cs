@@ -7,6 +7,7 @@ using Xunit.Abstractions;
 namespace Paxos.Node.Tests.Peers;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class CertificateChangeTests(ITestOutputHelper output)
 {
     [LongFact]

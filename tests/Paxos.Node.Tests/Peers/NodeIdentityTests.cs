@@ -17,6 +17,7 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Tests.Peers;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
 {
     private const string Orders = ClusterTls.ClusterName;

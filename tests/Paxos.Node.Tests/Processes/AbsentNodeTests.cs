@@ -6,6 +6,7 @@ namespace Paxos.Node.Tests.Processes;
 
 // Nothing grows in memory while a tolerated failure lasts. The heaps of leader and acceptors are smaller than what is written meanwhile.
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 [SupportedOSPlatform("linux")]
 public sealed class AbsentNodeTests
 {

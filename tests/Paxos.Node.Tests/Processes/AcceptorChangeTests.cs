@@ -8,6 +8,7 @@ using Xunit.Abstractions;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class AcceptorChangeTests(ITestOutputHelper output)
 {
     private static readonly string[] Three = ["acceptor1", "acceptor2", "acceptor3"];

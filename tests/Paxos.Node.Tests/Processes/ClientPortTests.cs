@@ -9,6 +9,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>What only a client port serves beside the store.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class ClientPortTests(TenNodes ten)
 {
     [Fact]

@@ -3,6 +3,7 @@ using Paxos.Processes;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class DataFolderProcessTests(TenNodes ten)
 {
     [Fact]

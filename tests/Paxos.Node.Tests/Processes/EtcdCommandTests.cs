@@ -11,6 +11,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>The program through a link named etcd, started as systemd starts a unit of Type=notify.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class EtcdCommandTests : IDisposable
 {
     private const string Pair = """{"key":"YQ==","value":"Yg=="}""";

@@ -9,6 +9,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>What etcd's dashboards and alerts ask for is counted by the role that does the work.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class EtcdMetricsTests(TenNodes ten)
 {
     private static readonly (string Node, string Series)[] Growing =

@@ -9,6 +9,7 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class ForeignFrameTests(TenNodes ten)
 {
     [Fact]

@@ -5,6 +5,7 @@ using Paxos.Processes;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class FullDiskTests
 {
     private const int DiskKibibytes = 24 * 1024;

@@ -10,6 +10,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>What etcd's clients, which repeat no write, notice of nodes that die: nothing but a moment.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class HiddenFaultTests(TenNodes ten)
 {
     private const int Writes = 300;

@@ -8,6 +8,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>A client that opens connections until no descriptors are left neither ends a node nor blocks its other ports.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class IdleConnectionTests : IDisposable
 {
     private const int Descriptors = 300;

@@ -10,6 +10,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>Lists that are larger than the memory of the client node through which they flow.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class LargeListTests
 {
     private const int Keys = 100;

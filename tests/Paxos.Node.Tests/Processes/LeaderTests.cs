@@ -4,6 +4,7 @@ using Paxos.Processes.Load;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed partial class LeaderTests(TenNodes ten)
 {
     /// <summary>Longer than any timeout by which the others judge a leader.</summary>

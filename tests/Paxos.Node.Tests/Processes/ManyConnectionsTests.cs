@@ -3,6 +3,7 @@ using Paxos.Processes;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class ManyConnectionsTests(TenNodes ten)
 {
     private const int Connections = 1_000;

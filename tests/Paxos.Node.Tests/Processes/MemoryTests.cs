@@ -8,6 +8,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>What nodes do and say when memory or a disk comes to its end.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class MemoryTests : IDisposable
 {
     private static readonly byte[] Value = new byte[1_000_000];

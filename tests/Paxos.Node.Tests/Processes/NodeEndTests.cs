@@ -8,6 +8,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>No node ends without saying why: the line is on standard error before the process is gone.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class NodeEndTests : IDisposable
 {
     private const int Ends = 20;

@@ -11,6 +11,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>What callers that send too much do to a node and to each other.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class OverloadTests
 {
     [Fact]

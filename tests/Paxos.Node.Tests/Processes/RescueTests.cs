@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class RescueTests(ITestOutputHelper output)
 {
     [Fact]

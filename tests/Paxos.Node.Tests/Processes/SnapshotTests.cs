@@ -4,6 +4,7 @@ using Paxos.Processes;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class SnapshotTests
 {
     private const long SegmentBytes = 4 << 20;

@@ -12,6 +12,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>A node that is asked to stop, as in every roll-out.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class StoppedNodeTests(TenNodes ten)
 {
     private const int Connections = 32;

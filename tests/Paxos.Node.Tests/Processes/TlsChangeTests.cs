@@ -10,6 +10,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>Tests of TLS that need a node of their own, or its real time limits.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class TlsChangeTests : IDisposable
 {
     private static readonly ByteString Key = ByteString.CopyFromUtf8("a");

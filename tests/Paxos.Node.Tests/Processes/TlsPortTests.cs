@@ -15,6 +15,7 @@ namespace Paxos.Node.Tests.Processes;
 
 /// <summary>What each port of one running node takes and refuses.</summary>
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 [SupportedOSPlatform("linux")]
 public sealed class TlsPortTests(TlsNode node) : IClassFixture<TlsNode>, IAsyncLifetime
 {

@@ -14,6 +14,7 @@ using static Paxos.Node.Tests.Users.SampleUsers;
 namespace Paxos.Node.Tests.Processes;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class UserTests
 {
     private static readonly Marshaller<byte[]> Raw = new(bytes => bytes, bytes => bytes);

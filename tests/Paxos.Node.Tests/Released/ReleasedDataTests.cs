@@ -7,6 +7,7 @@ using Paxos.Processes;
 namespace Paxos.Node.Tests.Released;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class ReleasedDataTests
 {
     public static TheoryData<string> Versions => ReleasedVersion.All;

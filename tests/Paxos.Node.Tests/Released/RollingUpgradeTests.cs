@@ -7,12 +7,32 @@ using Xunit.Abstractions;
 namespace Paxos.Node.Tests.Released;
 
 [Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
 public sealed class RollingUpgradeTests(ITestOutputHelper output)
 {
-    private static readonly string Older = Environment.GetEnvironmentVariable("OLDER_NODE") ?? "";
+    private const string FirstNode = "FIRST_NODE";
+    private const string LastNode = "LAST_NODE";
+
+    private static readonly string Older = Environment.GetEnvironmentVariable(FirstNode) ?? "";
+    private static readonly string Last = Environment.GetEnvironmentVariable(LastNode) ?? "";
     private static readonly string[] Moved = ["acceptor1", "acceptor2", "acceptor4"];
 
-    [OlderNodeFact]
+    [ReleasedNodeFact(LastNode)]
+    public async Task An_upgrade_from_the_last_release_fails_no_call_and_can_be_undone()
+    {
+        await using var cluster = new ProcessCluster(Last, new ClusterShape(), "journalSegmentMebibytes: 4");
+        cluster.StartMissing();
+        await cluster.UntilReadyAsync();
+
+        // First a new client node meets old learners, and on the way back an old one meets new learners.
+        await RollBesideLoadAsync(cluster, "first", cluster.Clients[1], NodeUnderTest.Path, ["client1"]);
+        string[] rest = [.. cluster.Nodes.Select(node => node.Name).Where(name => name != "client1")];
+        await RollBesideLoadAsync(cluster, "up", cluster.Clients[0], NodeUnderTest.Path, rest);
+        await RollBesideLoadAsync(cluster, "last", cluster.Clients[1], Last, ["client1"]);
+        await RollBesideLoadAsync(cluster, "down", cluster.Clients[0], Last, rest);
+    }
+
+    [ReleasedNodeFact(FirstNode)]
     public async Task An_upgrade_under_load_loses_nothing_and_can_be_undone_until_the_acceptors_change()
     {
         await using var cluster = new ProcessCluster(Older, new ClusterShape(), "journalSegmentMebibytes: 4");
@@ -54,7 +74,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         Assert.Equal(failed, load.Recorder.Failures.Values.Sum());
     }
 
-    [OlderNodeFact]
+    [ReleasedNodeFact(FirstNode)]
     public async Task A_cluster_of_an_older_version_moves_to_tls_without_a_failed_request()
     {
         await using var cluster = new ProcessCluster(Older, new ClusterShape(), hasTls: true, "journalSegmentMebibytes: 4");
@@ -84,20 +104,28 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         ];
         foreach (var (names, client) in halves.Zip(clients))
         {
-            await using var load = ClientLoad.Start($"{prefix}-{names[0]}", [client], 4, readers: 2, TimeSpan.FromMilliseconds(10));
-            foreach (var name in names)
+            await RollBesideLoadAsync(cluster, $"{prefix}-{names[0]}", client, NodeUnderTest.Path, names, node =>
             {
-                Assert.DoesNotContain("whose role never sends", cluster[name].Log, StringComparison.Ordinal);
-                cluster.Configure(cluster[name], cluster.Tls, settings);
-                await RollAsync(cluster, load, NodeUnderTest.Path, name);
-            }
-
-            await load.FinishAsync();
-            var verdict = await Audit.CheckAsync(load, client);
-            output.WriteLine($"{load.Prefix}: {load.Writes.Count} writes, {load.Recorder.Failures.Values.Sum()} failed: {verdict.Kind}");
-            Assert.True(verdict.IsLinearizable, verdict.ToString());
-            Assert.Empty(load.Recorder.Failures);
+                Assert.DoesNotContain("whose role never sends", node.Log, StringComparison.Ordinal);
+                cluster.Configure(node, cluster.Tls, settings);
+            });
         }
+    }
+
+    private async Task RollBesideLoadAsync(
+        ProcessCluster cluster, string prefix, StoreClient client, string program, string[] names, Action<ClusterNode>? prepare = null)
+    {
+        await using var load = ClientLoad.Start(prefix, [client], writers: 4, readers: 2, TimeSpan.FromMilliseconds(10));
+        foreach (var name in names)
+        {
+            prepare?.Invoke(cluster[name]);
+            await RollAsync(cluster, load, program, name);
+        }
+
+        var verdict = await Audit.CheckAsync(load, client);
+        output.WriteLine($"{load.Prefix}: {load.Writes.Count} writes, {load.Recorder.Failures.Values.Sum()} failed: {verdict.Kind}");
+        Assert.True(verdict.IsLinearizable, verdict.ToString());
+        Assert.Empty(load.Recorder.Failures);
     }
 
     private static async Task RollAsync(ProcessCluster cluster, ClientLoad load, string program, params string[] names)
@@ -136,8 +164,10 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await cluster.UntilReadyAsync(node);
     }
 
-    private sealed class OlderNodeFactAttribute : FactAttribute
+    private sealed class ReleasedNodeFactAttribute : FactAttribute
     {
-        public OlderNodeFactAttribute() => Skip = Older.Length == 0 ? "OLDER_NODE names no paxos-node of a version before 0.3.0." : null;
+        public ReleasedNodeFactAttribute(string variable) => Skip = Environment.GetEnvironmentVariable(variable) is { Length: > 0 }
+            ? null
+            : $"{variable} names no released paxos-node; './test.sh --all' builds it.";
     }
 }

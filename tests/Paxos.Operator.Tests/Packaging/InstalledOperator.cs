@@ -43,6 +43,7 @@ internal sealed class InstalledOperator : IAsyncDisposable
     /// </summary>
     public async Task StartOperatorAsync(string @namespace)
     {
+        await Kubectl.RunAsync("wait", "--for=condition=Established", "--timeout=2m", "crd", "--all");
         proxy = await FaultProxy.StartAsync(kubernetes, await kubernetes.TokenAsync(@namespace, "px-paxos-operator"));
         var builder = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Services.AddClusters(

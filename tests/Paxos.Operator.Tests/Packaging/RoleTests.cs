@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Paxos.ControlPlane.Client;
 
 namespace Paxos.Operator.Tests.Packaging;
@@ -55,15 +56,31 @@ public sealed class RoleTests(WholeKubernetes whole) : IAsyncLifetime
         Assert.Equal(asked[..4], await AllowedAsync("edit", api, asked));
     }
 
+    // Not by 'kubectl auth can-i': it needs the kind in the server's discovery, which lags behind an installation.
     private async Task<List<string>> AllowedAsync(string user, ApiClient where, string[] requests)
     {
         var allowed = new List<string>();
         foreach (var request in requests)
         {
+            var parts = Regex.Match(request, @"^(\w+) (\w+)(?:/(\S+))?(?: --subresource=(\w+))?$").Groups;
+            var group = parts[2].Value switch { "paxosclusters" => "paxos.dev", "leases" => "coordination.k8s.io", _ => "" };
+            var review = $"""
+                apiVersion: authorization.k8s.io/v1
+                kind: SubjectAccessReview
+                spec:
+                  user: "{user}"
+                  resourceAttributes:
+                    namespace: "{where.Namespace}"
+                    verb: "{parts[1]}"
+                    group: "{group}"
+                    resource: "{parts[2]}"
+                    name: "{parts[3]}"
+                    subresource: "{parts[4]}"
+                """;
             var (_, text) = await installation.Kubectl.TryAsync(
-                null, ["auth", "can-i", "--as", user, "-n", where.Namespace, .. request.Split(' ')]);
-            Assert.Matches("^(yes|no)\n$", text);
-            allowed.AddRange(text == "yes\n" ? [request] : []);
+                review, "create", "--validate=false", "-f", "-", "-o", "jsonpath={.status.allowed}");
+            Assert.Matches("^(true|false)$", text);
+            allowed.AddRange(text == "true" ? [request] : []);
         }
 
         return allowed;

@@ -5,6 +5,7 @@ using Paxos.Node.Tests.Logging;
 namespace Paxos.Node.Tests.Monitoring.Pages;
 
 /// <summary>The page in a real browser. Screenshots go to <c>screenshots/</c> in the test's output folder.</summary>
+[Trait("Area", "node")]
 public sealed class ViewLogsPageTests(ChromiumBrowser browser) : IClassFixture<ChromiumBrowser>
 {
     private const string Shown = "document.getElementById('lines').textContent";

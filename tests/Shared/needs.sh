@@ -1,0 +1,114 @@
+# Sourced by test.sh: the programs that each tier needs beside the .NET SDK, whether they are there, and their installation.
+
+# Prints what a tier needs, one on each line: the programs of which one will do, with | between them, and then Debian's packages. In place of
+# packages, "artifacts" says that the program is fetched into that folder, because installing a server would start a service.
+needs_of() {
+  local name linker='clang|gcc gcc libc6-dev' engine=('dockerd docker.io' 'iptables iptables' 'curl curl' 'jq jq')
+  case $1 in
+    quick) printf '%s\n' 'shellcheck shellcheck' 'yamllint yamllint' 'node nodejs' 'npm npm' 'helm artifacts' ;;
+    node)
+      printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
+        'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl'
+      ;;
+    etcd) printf '%s\n' "$linker" 'etcd artifacts' ;;
+    kubernetes) printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' {kube-apiserver,kubectl,helm}' artifacts' ;;
+    swarm) printf '%s\n' "$linker" "${engine[@]}" ;;
+    packages)
+      printf '%s\n' "$linker" "${engine[@]}" 'xxhsum xxhash' {docker-registry,kube-apiserver,kubectl,helm}' artifacts'
+      for name in python3 unzip zip mmdebstrap skopeo mandoc zsh fish; do
+        echo "$name $name"
+      done
+      docker compose version > /dev/null 2>&1 || echo 'docker-compose docker-compose'
+      # The long tests compile the packages for the other processor, and run them in an emulator.
+      if [[ ${PAXOS_LONG_TESTS:-} == 1 && $(uname -m) == x86_64 ]]; then
+        printf '%s\n' 'qemu-aarch64-static qemu-user-static' 'aarch64-linux-gnu-gcc gcc-aarch64-linux-gnu libc6-dev-arm64-cross'
+      elif [[ ${PAXOS_LONG_TESTS:-} == 1 ]]; then
+        printf '%s\n' 'qemu-x86_64-static qemu-user-static' 'x86_64-linux-gnu-gcc gcc-x86-64-linux-gnu libc6-dev-amd64-cross'
+      fi
+      ;;
+  esac
+}
+
+# Prints the lines of needs_of whose programs are missing. Arguments: the tiers.
+missing_needs() {
+  local tier line programs
+  local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin
+  folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin
+  for tier in "$@"; do
+    needs_of "$tier"
+  done | sort -u | while read -r line; do
+    IFS='|' read -ra programs <<< "${line%% *}"
+    [[ -n $(PATH=$folders type -P "${programs[@]}") ]] || echo "$line"
+  done
+}
+
+# Names each missing program, and fails if there is one. The quick tier needs only linters, which name themselves.
+check_needs() {
+  local tier areas=() programs packages status=0
+  for tier in "$@"; do
+    [[ $tier == quick ]] || areas+=("$tier")
+  done
+  if [[ $(id -u) -ne 0 && " ${areas[*]} " =~ \ (node|kubernetes|swarm|packages)\  ]]; then
+    fail_suite "the area ${BASH_REMATCH[1]} makes network namespaces and control groups; run it as root"
+    status=1
+  fi
+  while read -r programs packages; do
+    if [[ $packages == artifacts ]]; then
+      fail_suite "$programs is missing; put it on the PATH, or let ./test.sh --install ${areas[*]} fetch it into artifacts/"
+    else
+      fail_suite "${programs//|/ or } is missing; get it by apt-get install $packages, or by ./test.sh --install ${areas[*]}"
+    fi
+    status=1
+  done < <(missing_needs "${areas[@]}")
+  return "$status"
+}
+
+install_packages() {
+  [[ $# -gt 0 ]] || return 0
+  if [[ $(id -u) -ne 0 ]] || ! command -v apt-get > /dev/null; then
+    say "Missing, and not installed without root and apt-get: $*"
+    return 0
+  fi
+  say "Installing $*"
+  export DEBIAN_FRONTEND=noninteractive
+  bounded 300 apt-get update -qq
+  bounded 600 apt-get install -y -qq --no-install-recommends "$@" > /dev/null || say "apt-get could not install $*"
+}
+
+# Arguments: the tiers.
+install_needs() {
+  local missing packages
+  missing=$(missing_needs "$@")
+  mapfile -t packages < <(grep -v ' artifacts$' <<< "$missing" | cut -s -d ' ' -f 2- | tr ' ' '\n')
+  install_packages "${packages[@]}"
+  if grep -qE '^(kube|helm)' <<< "$missing"; then
+    say "Fetching Kubernetes"
+    bounded 900 build/install-kubernetes.sh
+  fi
+  # The comparisons expect the answers of Debian's version, whatever the machine has.
+  if [[ " $* " == *' etcd '* ]]; then
+    unpack_server etcd etcd-server etcd-client
+  fi
+  if grep -q '^docker-registry ' <<< "$missing"; then
+    unpack_server docker-registry docker-registry
+  fi
+}
+
+# Unpacks Debian's packages of a server into artifacts/NAME. Installing them would start a service. Arguments: NAME and the packages.
+unpack_server() {
+  local name=$1 folder=artifacts/$1 loading=artifacts/$1.loading download=(bounded 300 apt-get download -qq "${@:2}")
+  if [[ -x $folder/usr/bin/$name ]] || ! command -v apt-get > /dev/null; then
+    return 0
+  fi
+  say "Fetching $name"
+  rm -rf "$loading" "$folder"
+  mkdir -p "$loading"
+  # Old package lists name versions that the archive no longer has.
+  if (cd "$loading" && { "${download[@]}" 2> /dev/null || { bounded 300 apt-get update -qq && "${download[@]}"; }; } \
+    && for package in *.deb; do dpkg-deb --extract "$package" . || exit 1; done); then
+    mv "$loading" "$folder"
+  else
+    say "$name could not be fetched; the tests take that of the machine"
+  fi
+  rm -rf "$loading"
+}

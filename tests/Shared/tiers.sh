@@ -1,0 +1,170 @@
+# Sourced by test.sh: what each tier builds and runs, and what runs beside what. A test with the trait Area belongs to that area, and any
+# other to the quick tier.
+# shellcheck disable=SC2034,SC2153,SC2154 # tiers and RESULTS are test.sh's, PROGRAMS is programs.sh's, and priority is for suites.sh.
+
+readonly SOLUTION=PaxosOperator.sln
+readonly COMPILER=paxos-$$-tests
+readonly WITHOUT_AREA='Area!=node&Area!=kubernetes'
+# For what only computes: one collection for each 128 MiB. Nodes read these variables too, and must be tested without them.
+readonly FEW_COLLECTIONS=(DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000)
+
+has_tier() {
+  [[ " ${tiers[*]} " == *" $1 "* ]]
+}
+
+has_area() {
+  [[ ${tiers[*]} != quick ]]
+}
+
+is_long() {
+  [[ ${PAXOS_LONG_TESTS:-} == 1 ]]
+}
+
+# Prints the solution, or a filter of it with the projects that the areas run.
+projects_to_build() {
+  local names=() filter=artifacts/areas.slnf
+  if has_tier quick; then
+    echo "$SOLUTION"
+    return
+  fi
+  ! has_tier node || names+=(Node.Tests Chaos)
+  ! has_tier etcd || names+=(Etcd.Tests)
+  ! has_tier kubernetes || names+=(Operator.Tests Operator.Runtime.Tests Operator.EndToEnd.Tests)
+  ! { has_tier swarm || has_tier packages; } || names+=(Writers)
+  ! has_tier packages || names+=(ControlPlane)
+  printf '{"solution": {"path": "../%s", "projects": [%s]}}\n' "$SOLUTION" \
+    "$(printf '%s\n' "${names[@]}" | sed 's|.*|"tests/Paxos.&/Paxos.&.csproj"|' | paste -sd ,)" > "$filter"
+  echo "$filter"
+}
+
+# The areas test the programs as they are shipped. Both builds run at once, because each alone leaves a core idle at times.
+build() {
+  local programs status projects
+  local -x "${FEW_COLLECTIONS[@]}"
+  projects=$(projects_to_build)
+  say "Restoring"
+  bounded 600 "$DOTNET" restore "$projects" --locked-mode -v quiet || return 1
+  say "Building"
+  { ! has_area || build_programs "$PWD"; } &
+  programs=$!
+  bounded 1200 "$DOTNET" build "$projects" --configuration Release --no-restore --nologo -v quiet \
+    -p:UseSharedCompilation=true "-p:SharedCompilationId=$COMPILER"
+  status=$?
+  end_compiler "$COMPILER"
+  wait "$programs" && [[ $status -eq 0 ]]
+}
+
+# Runs an xunit suite. One in which no test ends for ten minutes is ended, and the running tests are named.
+# Arguments: the tier, the project, and a filter if it has tests of other tiers.
+run_tests() {
+  local name=$1-$2
+  rm -rf "${RESULTS:?}/$name"
+  run "$name" "$DOTNET" test "tests/$2" --configuration Release --no-build --nologo -v quiet ${3:+--filter "$3"} \
+    --blame-hang-timeout 10m --blame-hang-dump-type none --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name"
+}
+
+run_program() {
+  local name=$1 project=$2
+  shift 2
+  run "$name" "$DOTNET" "tests/$project/bin/Release/net10.0/$project.dll" "$@"
+}
+
+# Arguments: how many seeds of each kind, as a multiple of a quick run, and the tier.
+run_seeds() {
+  run_program "$2-simulator" Paxos.Simulator --seeds $(($1 * 50))
+  run_program "$2-simulator-changes" Paxos.Simulator --seeds $(($1 * 50)) --first-seed 1000001
+  run_program "$2-simulator-users" Paxos.Simulator --seeds $(($1 * 20)) --first-seed 2000001
+  run_program "$2-simulator-views" Paxos.Simulator --seeds $(($1 * 10)) --first-seed 3000001
+}
+
+test_quick() {
+  local name
+  # Real nodes mostly wait for their timers, so what only computes runs beside them, at a lower priority.
+  start quick-chaos "$DOTNET" tests/Paxos.Chaos/bin/Release/net10.0/Paxos.Chaos.dll --duration 30s --topology combined --signals-only
+  priority=(nice -n 19 env "${FEW_COLLECTIONS[@]}")
+  for name in Protocol Parsers Linearizability Simulator Swarm Operator Operator.Runtime; do
+    run_tests quick "Paxos.$name.Tests" "$WITHOUT_AREA"
+  done
+  run_seeds 1 quick
+  run_program mutations Paxos.Simulator --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
+  priority=()
+  finish quick-chaos
+  run_tests quick Paxos.Node.Tests "$WITHOUT_AREA"
+}
+
+test_node() {
+  if is_long && ! { LAST_NODE=$(released_node 0.4.0) && FIRST_NODE=$(released_node 0.1.0) && export LAST_NODE FIRST_NODE; }; then
+    fail_suite "the released versions could not be built"
+  fi
+  run_tests node Paxos.Node.Tests Area=node
+  run_program chaos Paxos.Chaos --duration 1m
+  run_program chaos-planted-bugs Paxos.Chaos --planted-bugs
+}
+
+test_etcd() {
+  run_tests etcd Paxos.Etcd.Tests
+}
+
+test_kubernetes() {
+  run_tests kubernetes Paxos.Operator.Tests Area=kubernetes
+  run_tests kubernetes Paxos.Operator.Runtime.Tests Area=kubernetes
+  run_tests kubernetes Paxos.Operator.EndToEnd.Tests
+}
+
+# Prints the path of a released version's node, which it builds from this repository's history unless it has done so before.
+released_node() {
+  local commit folder=$PWD/artifacts/released/$1
+  commit=$(< "tests/Paxos.Node.Tests/Released/$1/commit.txt")
+  if [[ ! -d $folder ]]; then
+    say "Building version $1" >&2
+    rm -rf "$folder.sources" && mkdir -p "$folder.sources" || return 1
+    if ! git archive "$commit" | tar -x -C "$folder.sources"; then
+      echo "This clone lacks commit $commit, which is version $1. Get it by: git fetch --unshallow" >&2
+      return 1
+    fi
+    bounded 900 "$DOTNET" build "$folder.sources/node/Paxos.Node" --configuration Release --nologo -v quiet -p:RunAnalyzers=false \
+      -p:UseSharedCompilation=false >&2 && mv "$folder.sources/node/Paxos.Node/bin/Release/net10.0" "$folder" || return 1
+    rm -rf "$folder.sources"
+  fi
+  echo "$folder/paxos-node"
+}
+
+# The stack on a real engine mostly waits for its nodes. So the packages are compiled, and more seeds are simulated, in the time that it
+# leaves idle. All other suites have real processes, networks and disks, and need the machine to themselves.
+test_areas() {
+  local area
+  build_programs "$PWD"
+  export NODE_UNDER_TEST=$PROGRAMS/paxos-node/paxos-node
+  ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
+  priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
+  ! has_tier packages || start packaging tests/packages/prepare.sh
+  priority=(nice -n 19 env "${FEW_COLLECTIONS[@]}")
+  ! has_tier node || run_seeds 6 node
+  priority=()
+  ! has_tier swarm || finish swarm-engine
+  ! has_tier packages || finish packaging
+  for area in node etcd kubernetes; do
+    ! has_tier "$area" || "test_$area"
+  done
+  ! has_tier packages || run packages tests/packages/packages.sh
+  if is_long; then
+    run operator-image tests/operator/image.sh
+    run swarm-acceptors tests/swarm/acceptors.sh
+    run swarm-hosts tests/swarm/hosts.sh
+    run swarm-tls tests/swarm/tls.sh
+  fi
+}
+
+run_tiers() {
+  local built
+  ! has_tier quick || start checks tests/checks/checks.sh
+  build
+  built=$?
+  ! has_tier quick || finish checks
+  if [[ $built -ne 0 ]]; then
+    fail_suite "the build"
+    return
+  fi
+  ! has_tier quick || test_quick
+  ! has_area || test_areas
+}
