@@ -118,5 +118,6 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
         stopping.Dispose();
     }
 
-    private static bool RequiresLeader(ServerCallContext context) => HttpCallContext.RequestOf(context).Request.Headers["hasleader"] == "true";
+    private static bool RequiresLeader(ServerCallContext context) =>
+        HttpCallContext.RequestOf(context).Request.Headers["hasleader"] == "true";
 }
