@@ -233,13 +233,15 @@ public sealed class WatchServiceTests
 
         Assert.Equal(6, (await caller.EventsAsync(6)).Count);
         await port.Kv.DeleteRangeAsync(new DeleteRangeRequest { Key = EtcdPort.Bytes("a"), RangeEnd = EtcdPort.Bytes("b") });
-        var whole = await caller.NextAsync();
-        var parts = new List<WatchResponse> { await caller.NextAsync() };
-        while (parts[^1].Fragment)
+        var responses = new List<WatchResponse>();
+        while (responses.Sum(response => response.Events.Count) < 2 * 6)
         {
-            parts.Add(await caller.NextAsync());
+            responses.Add(await caller.NextAsync());
         }
 
+        // Each watch reads a large revision by itself, so either may come first.
+        var (whole, parts) = (Assert.Single(responses, response => response.WatchId == 0), responses.FindAll(part => part.WatchId == 1));
+        Assert.Equal(parts.Select((_, index) => index < parts.Count - 1), parts.Select(part => part.Fragment));
         Assert.Equal((0L, 6, false), (whole.WatchId, whole.Events.Count, whole.Fragment));
         Assert.Equal(6, parts.Sum(part => part.Events.Count));
         Assert.InRange(parts.Count, 2, 6);
