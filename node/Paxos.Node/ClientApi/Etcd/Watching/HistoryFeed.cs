@@ -131,14 +131,30 @@ internal sealed class HistoryFeed(
         }
         else if (result is FailedResult { Error: StoreError.Compacted })
         {
-            var figures = await store.TryRunAsync(
-                Credentials.Node, new FiguresOperation(), RequestKind.SerializableRead, StoreGateway.DeadlineMaximum, watcher.Outbox.Ended);
-            if (figures is FiguresResult { CompactRevision: var compactRevision })
-            {
-                watcher.Outbox.TryClose(watcher, responses.Compacted(watcher.Id, compactRevision));
-            }
+            await OnCompactedAsync(watcher);
         }
 
         return null;
+    }
+
+    // A watch loses nothing by a compaction of revisions before its start, which a node that was behind had yet to pass. And the answer
+    // may come from another learner, which has not compacted yet.
+    private async Task OnCompactedAsync(Watcher watcher)
+    {
+        var figures = await store.TryRunAsync(
+            Credentials.Node, new FiguresOperation(), RequestKind.SerializableRead, StoreGateway.DeadlineMaximum, watcher.Outbox.Ended);
+        if (figures is not FiguresResult { CompactRevision: var compactRevision } || compactRevision <= watcher.Position)
+        {
+            return;
+        }
+
+        if (compactRevision <= watcher.Options.StartRevision)
+        {
+            watcher.Position = compactRevision;
+        }
+        else
+        {
+            watcher.Outbox.TryClose(watcher, responses.Compacted(watcher.Id, compactRevision));
+        }
     }
 }
