@@ -54,12 +54,13 @@ internal sealed record OperatorPresence(IReadOnlyList<JsonObject>? Deployments, 
         api.ListAsync(EntityType.Of<V1Deployment>(), @namespace, Selector, null, cancellationToken);
 
     private static OperatorPresence SelectWatching(IReadOnlyList<JsonObject> deployments, string @namespace) =>
-        new([.. deployments.Where(one => WatchedBy(one) is "" || WatchedBy(one) == @namespace)], "");
+        new([.. deployments.Where(one => WatchedBy(one) is var watched && (watched is [] || watched.Contains(@namespace)))], "");
 
-    // The namespace that an operator is restricted to; empty where it manages all.
-    private static string WatchedBy(JsonObject deployment) => (deployment["spec"]?["template"]?["spec"]?["containers"] as JsonArray ?? [])
+    // The namespaces that an operator is restricted to; none where it manages all.
+    private static string[] WatchedBy(JsonObject deployment) => (deployment["spec"]?["template"]?["spec"]?["containers"] as JsonArray ?? [])
         .SelectMany(container => container?["env"] as JsonArray ?? [])
         .Where(variable => (string?)variable?["name"] == WatchVariable)
         .Select(variable => (string?)variable!["value"] ?? "")
-        .FirstOrDefault() ?? "";
+        .Select(list => list.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        .FirstOrDefault() ?? [];
 }

@@ -189,6 +189,15 @@ public sealed class StatusVerbTests
     }
 
     [Fact]
+    public async Task An_operator_that_keeps_this_namespace_among_others_is_found()
+    {
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
+        await staged.InstallOperatorAsync(watchedNamespace: $"elsewhere,{staged.Namespace}");
+
+        Assert.DoesNotContain("none is installed", await TextAsync(staged), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Only_the_newest_events_are_shown_and_what_a_terminal_could_be_tricked_by_is_quoted()
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
