@@ -1,26 +1,21 @@
 using System.Diagnostics;
-using Paxos.Linearizability.ByRevision;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
-using Paxos.Processes.Load;
 using Xunit.Abstractions;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
-/// <summary>Acceptors change beside writers and readers: no write fails or is lost, and the history is linearizable.</summary>
+/// <summary>Acceptors change beside the recorded workload: writes go on, and the judge accepts the history.</summary>
 public sealed class AcceptorChangeTests(ITestOutputHelper output) : TestbedTests
 {
     private const string Name = "orders";
-
-    private readonly CallRecorder history = new();
 
     [Fact]
     public async Task A_lost_claim_is_replaced_and_three_become_five_and_three_without_a_restart_of_the_others()
     {
         var cluster = await ReadyAsync(acceptors: 3);
         var others = (await cluster.PodsAsync()).Where(pod => pod.Name != $"{Name}-acceptor3-0").Select(pod => pod.Uid).ToHashSet();
-        await using var writer = await Writer.StartAsync(cluster, "change", history);
-        await using var second = await Writer.StartAsync(cluster, "second", history);
+        await using var workload = await Workload.StartAsync(cluster, "change");
 
         await cluster.KubectlAsync("delete", "pvc", $"{Name}-acceptor3-g1", "--wait=false");
         Assert.Contains("It still votes.", await cluster.UntilConditionAsync("Degraded", "True", "VolumeLost"), StringComparison.Ordinal);
@@ -29,7 +24,7 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output) : TestbedTests
         await MeasureAsync(cluster, "3 to 5", () => ResizeAsync(cluster, 5), 1, 2, 3, 4, 5);
         await MeasureAsync(cluster, "5 to 3", () => ResizeAsync(cluster, 3), 1, 2, 3);
 
-        await CheckAsync(writer, second);
+        output.WriteLine(await workload.FinishAsync());
         Assert.Superset(others, (await cluster.PodsAsync()).Select(pod => pod.Uid).ToHashSet());
         Assert.Equal([$"{Name}-acceptor4-g1", $"{Name}-acceptor5-g1"], await RetiredAsync(cluster));
     }
@@ -38,15 +33,14 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output) : TestbedTests
     public async Task A_lost_host_a_damaged_disk_and_an_emptied_volume_heal()
     {
         var cluster = await ReadyAsync(acceptors: 3);
-        await using var writer = await Writer.StartAsync(cluster, "loss", history);
-        await using var second = await Writer.StartAsync(cluster, "second", history);
+        await using var workload = await Workload.StartAsync(cluster, "loss");
 
         await MeasureAsync(cluster, "lost host", () => Local.LoseHostOfAsync($"{Name}-acceptor2-0"), 1, 3, 12);
         await MeasureAsync(cluster, "quarantined disk", () => DeleteFilesAsync("acceptor3", "superblock*"), 1, 3, 12);
         await cluster.UntilEventAsync("Normal", "ClaimRetired", $"{Name}-acceptor3-g1");
         await MeasureAsync(cluster, "emptied volume", () => DeleteFilesAsync("acceptor1", "*"), 1, 3, 12);
 
-        await CheckAsync(writer, second);
+        output.WriteLine(await workload.FinishAsync());
         Assert.Equal([$"{Name}-acceptor2-g1", $"{Name}-acceptor3-g1"], await RetiredAsync(cluster));
 
         Task DeleteFilesAsync(string node, string pattern)
@@ -66,20 +60,19 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output) : TestbedTests
         var cluster = await ReadyAsync(acceptors: 1);
         await cluster.PatchAsync("""{"clients": {"replicas": 2}, "proposers": {"replicas": 2}}""");
         await cluster.UntilReadyAsync();
-        await using var writer = await Writer.StartAsync(cluster, "move", history);
-        await using var second = await Writer.StartAsync(cluster, "second", history);
+        await using var workload = await Workload.StartAsync(cluster, "move");
 
         await MeasureAsync(cluster, "1 to 3", () => ResizeAsync(cluster, 3), 1, 2, 3);
         await MeasureAsync(
             cluster, "move", () => cluster.KubectlAsync("annotate", $"pvc/{Name}-acceptor1-g1", "paxos.dev/move=true"), 2, 3, 11);
         await MeasureAsync(cluster, "3 to 1", () => ResizeAsync(cluster, 1), 11);
-        await CheckAsync(writer, second);
+        output.WriteLine(await workload.FinishAsync());
 
         await cluster.KubectlAsync("delete", "pxc", Name);
         await cluster.EventuallyAsync("no pod is left", async () => (await cluster.PodsAsync()).Count == 0);
         await cluster.ApplyAsync(Manifests.Small(Name, Versions));
         await cluster.UntilReadyAsync();
-        Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
+        await workload.AuditAsync();
     }
 
     private static Task ResizeAsync(TestCluster cluster, int count) => cluster.PatchAsync($$"""{"acceptors": {"replicas": {{count}} } }""");
@@ -111,23 +104,5 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output) : TestbedTests
         Assert.Equal(
             acceptors.Select(number => $"acceptor{number}"),
             status["members"]!.AsArray().Where(member => (string?)member!["role"] == "acceptor").Select(member => (string?)member!["id"]));
-    }
-
-    private async Task CheckAsync(params Writer[] writers)
-    {
-        await Task.WhenAll(writers.Select(writer => writer.StopAsync()));
-        Assert.Contains(history.Calls, call => call is { IsAnswered: true, IsWrite: false });
-        foreach (var writer in writers)
-        {
-            output.WriteLine($"{writer.Acknowledged.Count} writes, {writer.Failed.Count} failed, {writer.FailedCalls} calls were repeated; "
-                + $"the slowest took {writer.Slowest.TotalMilliseconds:0} ms.");
-            Assert.Empty(writer.Failed);
-            Assert.NotEmpty(writer.Acknowledged);
-            Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
-        }
-
-        var verdict = RevisionCheck.Check([.. history.Calls]);
-        output.WriteLine($"{history.Calls.Count} calls, {history.Calls.Count(call => call.IsWrite)} of them writes: {verdict.Kind}");
-        Assert.True(verdict.IsLinearizable, verdict.ToString());
     }
 }

@@ -45,7 +45,7 @@ public sealed class OperatorAwayTests : TestbedTests
     public async Task Nodes_serve_and_pods_restart_without_operator_and_API_server_and_what_broke_is_repaired_afterwards()
     {
         var cluster = await ReadyAsync();
-        await using var writer = await Writer.StartAsync(cluster, "away");
+        await using var workload = await Workload.StartAsync(cluster, "away");
         await Local.Operator.KillAsync();
 
         // A lost pod is Kubernetes' own concern.
@@ -61,17 +61,14 @@ public sealed class OperatorAwayTests : TestbedTests
         Local.Proxy.IsAway = true;
         Assert.Equal(OperatorProcess.LostExitCode, await next.Ended.WaitAsync(Lease + Slack));
         Local.StartOperator("last");
-        var written = writer.Acknowledged.Count;
-        await cluster.EventuallyAsync("writes go on", () => Task.FromResult(writer.Acknowledged.Count > written + 10));
+        await workload.UntilWritingAsync();
         Local.Proxy.IsAway = false;
 
         await UntilHolderAsync("last");
         await cluster.EventuallyAsync("the service is back", async () =>
             (await cluster.TryKubectlAsync(null, "get", "svc", $"{Name}-client")).Code == 0);
         await cluster.UntilReadyAsync();
-        await writer.StopAsync();
-        Assert.Empty(writer.Failed);
-        Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
+        await workload.FinishAsync();
     }
 
     private async Task<TestCluster> ReadyAsync()

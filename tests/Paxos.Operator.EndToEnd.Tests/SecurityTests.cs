@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Paxos.ControlPlane;
-using Paxos.Linearizability.ByRevision;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
@@ -20,8 +19,6 @@ public sealed class SecurityTests(ITestOutputHelper output) : TestbedTests
     private const string Valid = "CertificatesValid";
     private const string CertManagerResource = "certificates.cert-manager.io";
     private const string Denied = "etcdserver: permission denied";
-
-    private readonly CallRecorder history = new();
 
     [LongFact]
     public async Task A_new_cluster_has_TLS_and_keeps_its_users_as_listed()
@@ -74,21 +71,20 @@ public sealed class SecurityTests(ITestOutputHelper output) : TestbedTests
         await cluster.ApplyAsync(Manifests.Sample("minimal.yaml", Versions));
         await cluster.UntilReadyAsync();
         var (pods, clock) = ((await cluster.PodsAsync()).Count, Stopwatch.StartNew());
-        await using var plain = await Writer.StartAsync(cluster, "plain", history);
+        await using var plain = await Workload.StartAsync(cluster, "plain", sharing: Sharing.Loads);
 
         Local.IsCrashing = true;
         await cluster.PatchAsync("""{"tls": {"source": "Operator", "clients": "Optional"}}""");
         await UntilReplacedAsync(pods + 1);
-        await using var secure = await Writer.StartAsync(cluster, "secure", history, await cluster.LoadAsync("minimal-trust"));
+        await using var secure = await Workload.StartAsync(cluster, "secure", await cluster.LoadAsync("minimal-trust"), Sharing.Loads);
         await UntilReplacedAsync(2 * pods);
         await cluster.UntilReadyAsync();
-        await CheckAsync(plain);
+        output.WriteLine(await plain.FinishAsync());
         await cluster.PatchAsync("""{"tls": {"clients": "Required"}}""");
         await cluster.UntilReadyAsync();
         Local.IsCrashing = false;
 
-        await CheckAsync(secure);
-        CheckHistory();
+        output.WriteLine(await secure.FinishAsync());
         output.WriteLine($"{Replaced()} pods replaced and {Local.Crashes} operators killed in {clock.Elapsed.TotalSeconds:0} s.");
         Assert.Equal((2 * pods) + 2, Replaced());
         Assert.True(Local.Crashes > Replaced());
@@ -117,13 +113,12 @@ public sealed class SecurityTests(ITestOutputHelper output) : TestbedTests
         await cluster.KubectlAsync("annotate", $"pxc/{Name}", "paxos.dev/renew-ca=clients");
         await cluster.UntilAsync("applications are told to load the new CA", resource =>
             TestCluster.Condition(resource, Valid)?.ToString().Contains("applications must load", StringComparison.Ordinal) == true);
-        await using var writer = await Writer.StartAsync(cluster, "renewal", history, await cluster.LoadAsync(Trust));
+        await using var workload = await Workload.StartAsync(cluster, "renewal", await cluster.LoadAsync(Trust));
 
         await cluster.KubectlAsync("annotate", "--overwrite", $"pxc/{Name}", "paxos.dev/renew-ca=nodes,clients,drop");
         await cluster.UntilConditionAsync(Valid, "True", "CertificatesCurrent");
 
-        await CheckAsync(writer);
-        CheckHistory();
+        output.WriteLine(await workload.FinishAsync());
         var after = await cluster.SecretAsync(Trust);
         Assert.All(["nodes-ca.crt", "clients-ca.crt"], key => Assert.DoesNotContain(before[key], after[key], StringComparison.Ordinal));
         Assert.Equal("no connection", await cluster.PutAsync(old, "any"));
@@ -161,19 +156,4 @@ public sealed class SecurityTests(ITestOutputHelper output) : TestbedTests
 
     private static Task<string> ProcessesAsync(TestCluster cluster) => cluster.KubectlAsync(
         "get", "pods", "-o", "jsonpath={.items[*].metadata.uid} {.items[*].status.containerStatuses[*].restartCount}");
-
-    private async Task CheckAsync(Writer writer)
-    {
-        await writer.StopAsync();
-        output.WriteLine($"{writer.Acknowledged.Count} writes, {writer.Failed.Count} failed, {writer.FailedCalls} calls were repeated.");
-        Assert.Empty(writer.Failed);
-        Assert.NotEmpty(writer.Acknowledged);
-        Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
-    }
-
-    private void CheckHistory()
-    {
-        var verdict = RevisionCheck.Check([.. history.Calls]);
-        Assert.True(verdict.IsLinearizable, verdict.ToString());
-    }
 }

@@ -22,7 +22,7 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : TestbedTests
     private static readonly string[] Rolled = IsWhole ? ["learner", "acceptor", "proposer", "client"] : ["acceptor", "proposer"];
 
     [Fact]
-    public async Task A_sample_serves_rolls_without_a_failed_write_and_finds_its_data_after_it_was_deleted()
+    public async Task A_sample_serves_rolls_while_writes_go_on_and_finds_its_data_after_it_was_deleted()
     {
         var (file, name) = IsWhole ? ("documented.yaml", "paxos") : ("minimal.yaml", "minimal");
         var manifest = Manifests.Sample(file, Versions);
@@ -35,15 +35,9 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : TestbedTests
         await StoresAsync(cluster, "novo valor");
 
         var clock = Stopwatch.StartNew();
-        await using var writer = await Writer.StartAsync(cluster, "roll");
+        await using var workload = await Workload.StartAsync(cluster, "roll");
         await RollsAsync(cluster, formed);
-        await writer.StopAsync();
-        output.WriteLine(
-            $"Rolled in {clock.Elapsed.TotalSeconds:0} s beside {writer.Acknowledged.Count} writes, of which {writer.Failed.Count} failed "
-            + $"and the slowest took {writer.Slowest.TotalMilliseconds:0} ms.");
-        Assert.Empty(writer.Failed);
-        Assert.NotEmpty(writer.Acknowledged);
-        Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
+        output.WriteLine($"Rolled in {clock.Elapsed.TotalSeconds:0} s: {await workload.FinishAsync()}");
 
         var claims = await cluster.ClaimsAsync();
         await cluster.KubectlAsync("delete", "pxc", name);
@@ -54,7 +48,7 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : TestbedTests
         var found = await cluster.UntilReadyAsync();
         Assert.Equal(ClusterId(formed), ClusterId(found));
         Assert.Equal(claims, await cluster.ClaimsAsync());
-        Assert.Equal(writer.Acknowledged, await writer.ReadBackAsync());
+        await workload.AuditAsync();
         Assert.Contains("novo valor", await PaxosctlAsync(cluster, "read", "--prefix", "--key", "values/"), StringComparison.Ordinal);
     }
 

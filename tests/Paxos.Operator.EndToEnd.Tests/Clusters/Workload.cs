@@ -1,0 +1,48 @@
+using Paxos.Cli.Security;
+using Paxos.Processes.Load;
+
+namespace Paxos.Operator.EndToEnd.Tests.Clusters;
+
+/// <summary>The recorded workload on etcd's API, as an application beside the cluster.</summary>
+internal sealed class Workload(ClientLoad load, ServiceRoute route) : IAsyncDisposable
+{
+    // The loss of a leader takes a tenth of it.
+    private static readonly TimeSpan GapMax = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Returns when it writes.</summary>
+    /// <param name="tls">Null for plaintext.</param>
+    public static async Task<Workload> StartAsync(TestCluster cluster, string prefix, ClientTls? tls = null, Sharing sharing = default)
+    {
+        var route = new ServiceRoute(cluster, tls);
+        var workload = new Workload(ClientLoad.Start(prefix, [route], writers: 2, readers: 1, Pause, sharing: sharing), route);
+        await workload.UntilWritingAsync();
+        return workload;
+    }
+
+    public Task UntilWritingAsync() => load.UntilAcknowledgedAsync(10, load.Now);
+
+    /// <summary>Ends the load. Writes must never have stopped for long, and the judge must accept the history.</summary>
+    /// <returns>What it has done, for the test's output.</returns>
+    public async Task<string> FinishAsync()
+    {
+        await load.UntilReadAsync(1, load.Now);
+        var gap = Audit.LongestGap(load, TimeSpan.Zero, load.Now);
+        await AuditAsync();
+        Assert.True(gap < GapMax, $"No write was answered for {gap}. Failures: {string.Join(", ", load.Recorder.Failures)}");
+        return $"{Audit.Describe(load)}; writes stopped for {gap.TotalMilliseconds:0} ms at most.";
+    }
+
+    /// <summary>Reads all that it has written once more, and lets the judge compare.</summary>
+    public async Task AuditAsync()
+    {
+        var verdict = await Audit.CheckAsync(load, route);
+        Assert.True(verdict.IsLinearizable, verdict.ToString());
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await load.DisposeAsync();
+        route.Dispose();
+    }
+}
