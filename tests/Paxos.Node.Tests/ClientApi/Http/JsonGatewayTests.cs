@@ -168,6 +168,19 @@ public sealed class JsonGatewayTests
     }
 
     [Fact]
+    public async Task The_renewals_before_an_invalid_message_are_answered_before_its_error()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        using var http = Client(port);
+
+        using var answer = await http.PostAsync("/v3/lease/keepalive", Json("""{"ID":"7"} {"ID":"8"} }"""));
+
+        var lines = (await answer.Content.ReadAsStringAsync()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var kinds = lines.Select(line => JsonDocument.Parse(line).RootElement.EnumerateObject().First().Name);
+        Assert.Equal(["result", "result", "error"], kinds);
+    }
+
+    [Fact]
     public async Task A_message_of_a_stream_has_a_limit()
     {
         await using var port = await EtcdPort.StartAsync();

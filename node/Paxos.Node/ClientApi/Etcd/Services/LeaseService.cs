@@ -39,11 +39,12 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         IServerStreamWriter<LeaseKeepAliveResponse> responseStream,
         ServerCallContext context) => leaders.RunAsync(context, async ended =>
     {
-        // All renewals are answered after the last request. A failure of either direction ends the stream.
+        // The call ends only with the sender, because the web server gives its pipe to another call afterwards. So the renewals before
+        // the last request, or before an invalid one, are all answered.
         var renewals = Channel.CreateBounded<Task<LeaseKeepAliveResponse>>(RenewalsMax);
-        var sending = SendAsync(renewals, responseStream, ended);
-        await await Task.WhenAny(ReceiveAsync(Credentials.Of(context), requestStream, renewals, ended), sending);
-        await sending;
+        var receiving = ReceiveAsync(Credentials.Of(context), requestStream, renewals, ended);
+        await SendAsync(renewals, responseStream, ended);
+        await receiving;
     });
 
     public override async Task<LeaseTimeToLiveResponse> LeaseTimeToLive(LeaseTimeToLiveRequest request, ServerCallContext context)
@@ -86,12 +87,17 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         ChannelWriter<Task<LeaseKeepAliveResponse>> renewals,
         CancellationToken cancellationToken)
     {
-        await foreach (var request in requestStream.ReadAllAsync(cancellationToken))
+        try
         {
-            await renewals.WriteAsync(RenewAsync(credentials, request.ID, cancellationToken), cancellationToken);
+            await foreach (var request in requestStream.ReadAllAsync(cancellationToken))
+            {
+                await renewals.WriteAsync(RenewAsync(credentials, request.ID, cancellationToken), cancellationToken);
+            }
         }
-
-        renewals.Complete();
+        finally
+        {
+            renewals.Complete();
+        }
     }
 
     private async Task<LeaseKeepAliveResponse> RenewAsync(Credentials credentials, long lease, CancellationToken cancellationToken)
