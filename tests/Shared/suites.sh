@@ -4,7 +4,6 @@ failed=0
 failures=()
 # The process of each suite that runs, by the suite's name.
 declare -A running=()
-declare -A started=()
 # Each suite's seconds and name, and the result files of xunit's suites.
 times=()
 result_files=()
@@ -130,11 +129,13 @@ count_program() {
 start() {
   local name=$1
   shift
-  say "Running $name"
+  say "Starting $name"
   : > "$RESULTS/$name.txt"
-  timeout --kill-after=30 2400 "${priority[@]}" "$@" < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
+  # The suite notes its own start, because it may have to wait for its turn.
+  # shellcheck disable=SC2016 # The inner shell expands them.
+  timeout --kill-after=30 2400 "${priority[@]}" sh -c 'date +%s > "$0" && exec "$@"' "$RESULTS/$name.start" "$@" \
+    < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
   running[$name]=$!
-  started[$name]=$EPOCHSECONDS
 }
 
 # Shows the output of a suite until it ends, and counts its result.
@@ -145,12 +146,19 @@ finish() {
   status=$?
   unset "running[$name]"
   # One that ran beside others may have ended long before, with its last line.
-  times+=($(($(stat --format %Y "$RESULTS/$name.txt") - started[$name])) "$name")
+  times+=($(($(stat --format %Y "$RESULTS/$name.txt") - $(< "$RESULTS/$name.start"))) "$name")
   if [[ $name == *.Tests ]]; then
     count_tests "$name" "$status"
   else
     count_program "$name" "$status"
   fi
+}
+
+finish_all() {
+  local name
+  for name in $(printf '%s\n' "${!running[@]}" | sort); do
+    finish "$name"
+  done
 }
 
 run() {

@@ -7,6 +7,7 @@ readonly COMPILER=paxos-$$-tests
 readonly WITHOUT_AREA='Area!=node&Area!=kubernetes'
 # For what only computes: one collection for each 128 MiB. Nodes read these variables too, and must be tested without them.
 readonly FEW_COLLECTIONS=(DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000)
+readonly IN_TURN=(flock --close "$RESULTS/turn" nice -n 19 env "${FEW_COLLECTIONS[@]}")
 
 has_tier() {
   [[ " ${tiers[*]} " == *" $1 "* ]]
@@ -30,7 +31,7 @@ projects_to_build() {
   ! has_tier node || names+=(Node.Tests Chaos)
   ! has_tier etcd || names+=(Etcd.Tests)
   ! has_tier kubernetes || names+=(Operator.Tests Operator.Runtime.Tests Operator.EndToEnd.Tests)
-  ! { has_tier swarm || has_tier packages; } || names+=(Writers)
+  ! { has_tier swarm || has_tier packages; } || names+=(Bench)
   ! has_tier packages || names+=(ControlPlane)
   printf '{"solution": {"path": "../%s", "projects": [%s]}}\n' "$SOLUTION" \
     "$(printf '%s\n' "${names[@]}" | sed 's|.*|"tests/Paxos.&/Paxos.&.csproj"|' | paste -sd ,)" > "$filter"
@@ -54,42 +55,48 @@ build() {
   wait "$programs" && [[ $status -eq 0 ]]
 }
 
-# Runs an xunit suite. One in which no test ends for ten minutes is ended, and the running tests are named.
+# Starts an xunit suite. One in which no test ends for ten minutes is ended, and the running tests are named.
 # Arguments: the tier, the project, and a filter if it has tests of other tiers.
-run_tests() {
+start_tests() {
   local name=$1-$2
   rm -rf "${RESULTS:?}/$name"
-  run "$name" "$DOTNET" test "tests/$2" --configuration Release --no-build --nologo -v quiet ${3:+--filter "$3"} \
+  start "$name" "$DOTNET" test "$(assembly_of "$2")" --nologo ${3:+--filter "$3"} --logger 'console;verbosity=quiet' \
     --blame-hang-timeout 10m --blame-hang-dump-type none --logger "trx;LogFileName=$name.trx" --results-directory "$RESULTS/$name"
 }
 
-run_program() {
-  local name=$1 project=$2
-  shift 2
-  run "$name" "$DOTNET" "tests/$project/bin/Release/net10.0/$project.dll" "$@"
+run_tests() {
+  start_tests "$@"
+  finish "$1-$2"
+}
+
+assembly_of() {
+  echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
 # Arguments: how many seeds of each kind, as a multiple of a quick run, and the tier.
-run_seeds() {
-  run_program "$2-simulator" Paxos.Simulator --seeds $(($1 * 50))
-  run_program "$2-simulator-changes" Paxos.Simulator --seeds $(($1 * 50)) --first-seed 1000001
-  run_program "$2-simulator-users" Paxos.Simulator --seeds $(($1 * 20)) --first-seed 2000001
-  run_program "$2-simulator-views" Paxos.Simulator --seeds $(($1 * 10)) --first-seed 3000001
+start_seeds() {
+  local simulator=("$DOTNET" "$(assembly_of Paxos.Simulator)")
+  start "$2-simulator" "${simulator[@]}" --seeds $(($1 * 50))
+  start "$2-simulator-changes" "${simulator[@]}" --seeds $(($1 * 50)) --first-seed 1000001
+  start "$2-simulator-users" "${simulator[@]}" --seeds $(($1 * 20)) --first-seed 2000001
+  start "$2-simulator-views" "${simulator[@]}" --seeds $(($1 * 10)) --first-seed 3000001
 }
 
+# Suites with servers mostly wait for timers. So those that only compute run beside them, at a lower priority and one after another.
 test_quick() {
   local name
-  # Real nodes mostly wait for their timers, so what only computes runs beside them, at a lower priority.
-  start quick-chaos "$DOTNET" tests/Paxos.Chaos/bin/Release/net10.0/Paxos.Chaos.dll --duration 30s --topology combined --signals-only
-  priority=(nice -n 19 env "${FEW_COLLECTIONS[@]}")
-  for name in Protocol Parsers Linearizability Simulator Swarm Operator Operator.Runtime; do
+  priority=("${IN_TURN[@]}")
+  for name in Operator Protocol Simulator Linearizability; do
+    start_tests quick "Paxos.$name.Tests" "$WITHOUT_AREA"
+  done
+  start_seeds 1 quick
+  start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
+  priority=()
+  run quick-chaos "$DOTNET" "$(assembly_of Paxos.Chaos)" --duration 30s --topology combined --signals-only
+  for name in Node Parsers Swarm Operator.Runtime; do
     run_tests quick "Paxos.$name.Tests" "$WITHOUT_AREA"
   done
-  run_seeds 1 quick
-  run_program mutations Paxos.Simulator --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
-  priority=()
-  finish quick-chaos
-  run_tests quick Paxos.Node.Tests "$WITHOUT_AREA"
+  finish_all
 }
 
 test_node() {
@@ -97,8 +104,8 @@ test_node() {
     fail_suite "the released versions could not be built"
   fi
   run_tests node Paxos.Node.Tests Area=node
-  run_program chaos Paxos.Chaos --duration 1m
-  run_program chaos-planted-bugs Paxos.Chaos --planted-bugs
+  run chaos "$DOTNET" "$(assembly_of Paxos.Chaos)" --duration 1m
+  run chaos-planted-bugs "$DOTNET" "$(assembly_of Paxos.Chaos)" --planted-bugs
 }
 
 test_etcd() {
@@ -138,11 +145,10 @@ test_areas() {
   ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
   priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
   ! has_tier packages || start packaging tests/packages/prepare.sh
-  priority=(nice -n 19 env "${FEW_COLLECTIONS[@]}")
-  ! has_tier node || run_seeds 6 node
+  priority=("${IN_TURN[@]}")
+  ! has_tier node || start_seeds 6 node
   priority=()
-  ! has_tier swarm || finish swarm-engine
-  ! has_tier packages || finish packaging
+  finish_all
   for area in node etcd kubernetes; do
     ! has_tier "$area" || "test_$area"
   done

@@ -13,10 +13,9 @@ internal sealed class FieldOwners
     private const string KeyStep = "k:";
     private const string ValueStep = "v:";
 
-    // One entry for each manager that set this field or a field in it.
-    private readonly IReadOnlyList<(string Manager, JsonObject Fields)> entries;
+    private readonly Func<IEnumerable<(string Manager, JsonObject Fields)>> find;
 
-    private FieldOwners(IReadOnlyList<(string Manager, JsonObject Fields)> entries) => this.entries = entries;
+    private FieldOwners(Func<IEnumerable<(string Manager, JsonObject Fields)>> find) => this.find = find;
 
     /// <summary>Whether the field is a list that the server merges by values, such as that of finalizers.</summary>
     public bool IsSet => Steps(ValueStep).Any();
@@ -28,35 +27,34 @@ internal sealed class FieldOwners
 
     /// <summary>The managers other than the operator.</summary>
     public IReadOnlyList<string> Others =>
-        [.. entries.Select(entry => entry.Manager).Where(name => name != ObjectMetadata.FieldManager).Distinct(StringComparer.Ordinal)];
+        [.. Entries.Select(entry => entry.Manager).Where(name => name != ObjectMetadata.FieldManager).Distinct(StringComparer.Ordinal)];
 
     /// <summary>Whether there are managers, but the operator is not one of them.</summary>
-    public bool IsOwnedByOthers => entries.Count > 0 && Others.Count == entries.Count;
+    public bool IsOwnedByOthers => Entries.Count > 0 && Others.Count == Entries.Count;
+
+    // One for each manager that set this field or a field in it. They are looked up when needed, which for most fields is never.
+    private IReadOnlyList<(string Manager, JsonObject Fields)> Entries => field ??= [.. find()];
 
     /// <summary>Returns the owners of an object that the server returned.</summary>
-    public static FieldOwners FromManagedFields(JsonObject present) => new(
-    [
-        .. (present["metadata"]?["managedFields"] as JsonArray ?? [])
+    public static FieldOwners FromManagedFields(JsonObject present) => new(() =>
+        (present["metadata"]?["managedFields"] as JsonArray ?? [])
             .Where(entry => entry?["fieldsV1"] is JsonObject)
-            .Select(entry => ((string?)entry!["manager"] ?? "", entry["fieldsV1"]!.AsObject())),
-    ]);
+            .Select(entry => ((string?)entry!["manager"] ?? "", entry["fieldsV1"]!.AsObject())));
 
-    public FieldOwners Field(string name) => Below(FieldStep + name);
+    public FieldOwners Field(string name) => new(() => Below(FieldStep + name));
 
     /// <summary>Returns the owners of an item of a list that is merged by keys.</summary>
-    public FieldOwners Item(JsonObject item)
+    public FieldOwners Item(JsonObject item) => new(() =>
     {
         var step = Steps(KeyStep).FirstOrDefault(candidate =>
             JsonNode.Parse(candidate[KeyStep.Length..])!.AsObject().All(key => JsonNode.DeepEquals(key.Value, item[key.Key])));
-        return step is null ? new FieldOwners([]) : Below(step);
-    }
+        return step is null ? [] : Below(step);
+    });
 
-    private FieldOwners Below(string step) => new(
-    [
-        .. entries.Where(entry => entry.Fields[step] is JsonObject).Select(entry => (entry.Manager, entry.Fields[step]!.AsObject())),
-    ]);
+    private IEnumerable<(string Manager, JsonObject Fields)> Below(string step) =>
+        Entries.Where(entry => entry.Fields[step] is JsonObject).Select(entry => (entry.Manager, entry.Fields[step]!.AsObject()));
 
-    private IEnumerable<string> Steps(string prefix) => entries
+    private IEnumerable<string> Steps(string prefix) => Entries
         .SelectMany(entry => entry.Fields)
         .Select(field => field.Key)
         .Where(name => name.StartsWith(prefix, StringComparison.Ordinal));

@@ -46,9 +46,12 @@ public sealed class ReadAheadTests
     public void A_caller_that_gives_up_waits_for_the_call_under_way_and_does_not_get_its_failure()
     {
         var (caller, isGivingUp, hasEnded) = (Thread.CurrentThread, false, false);
+        using var begun = new ManualResetEventSlim();
 
         foreach (var _ in Enumerable.Range(0, 2).SelectAhead(item => item == 0 ? item : FailOnceTheCallerWaits()))
         {
+            // A call that has not begun would run on the caller's own thread.
+            Assert.True(begun.Wait(Patience));
             Volatile.Write(ref isGivingUp, true);
             break;
         }
@@ -57,6 +60,7 @@ public sealed class ReadAheadTests
 
         int FailOnceTheCallerWaits()
         {
+            begun.Set();
             SpinWait.SpinUntil(() => Volatile.Read(ref isGivingUp) && caller.ThreadState.HasFlag(ThreadState.WaitSleepJoin), Patience);
             Volatile.Write(ref hasEnded, true);
             throw new IOException("damaged");

@@ -91,7 +91,7 @@ public sealed class StatusVerbTests
     public async Task A_spec_that_is_refused()
     {
         var world = SimulatedClusters.Settled();
-        world.Cluster = world.Cluster with { Status = world.Status() };
+        world.PlanAndReport();
 
         // Against a rule that the API server does not know.
         var variables = new PodPart("""[{"name": "POD_NAME", "value": "mine"}]""");

@@ -99,7 +99,7 @@ public sealed class AcceptorLossTests
     {
         var simulation = SimulatedClusters.Changeable();
         simulation.Set("acceptor2", Enum.Parse<PodState>(state));
-        simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+        simulation.PlanAndReport();
 
         simulation.Now += TimeSpan.FromSeconds(19);
         Assert.Empty(simulation.Plan().Actions);
@@ -119,7 +119,7 @@ public sealed class AcceptorLossTests
     {
         var simulation = SimulatedClusters.Changeable();
         simulation.Set("acceptor2", Enum.Parse<PodState>(state));
-        simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+        simulation.PlanAndReport();
 
         simulation.Now += TimeSpan.FromHours(1);
 

@@ -51,7 +51,7 @@ public sealed class CaseTests
                     break;
                 case ["templates", "applied"]:
                     simulation.Execute(simulation.Plan());
-                    simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+                    simulation.PlanAndReport();
                     break;
                 case ["without", var what]:
                     var lost = simulation.Objects.Single(made => $"{made.Kind}/{made.Metadata.Name}" == what);

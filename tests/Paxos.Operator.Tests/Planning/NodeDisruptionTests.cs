@@ -27,9 +27,8 @@ public sealed class NodeDisruptionTests
         simulation.Edit(spec => spec with { Version = "0.2.0" });
         for (var pass = 0; pass < 60; pass++)
         {
-            var plan = simulation.Plan();
+            var plan = simulation.PlanAndReport();
             Assert.DoesNotContain(plan.Actions, action => action is DeletePod or RequestLeadershipTransfer);
-            simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
             simulation.Execute(plan);
             simulation.Now += TimeSpan.FromMinutes(1);
         }
@@ -50,7 +49,7 @@ public sealed class NodeDisruptionTests
     public void A_node_that_is_not_heard_for_a_moment_after_days_of_peace_needs_nobody_yet()
     {
         var simulation = SimulatedClusters.Settled();
-        simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+        simulation.PlanAndReport();
         simulation.Now += TimeSpan.FromDays(3);
         simulation.PodOf("client1").Set(PodState.Unheard, simulation.Now - TimeSpan.FromDays(2));
 
@@ -120,9 +119,8 @@ public sealed class NodeDisruptionTests
         var order = new List<string>();
         for (var pass = 0; pass < 110; pass++)
         {
-            var plan = simulation.Plan();
+            var plan = simulation.PlanAndReport();
             CheckQuorum(simulation, plan);
-            simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
             order.AddRange(plan.Actions.OfType<DeletePod>().Select(delete => delete.Node));
             simulation.Execute(plan);
             simulation.MakePods();
@@ -148,7 +146,7 @@ public sealed class NodeDisruptionTests
         simulation.Remove<V1PersistentVolumeClaim>($"paxos-{lost}-g1");
         simulation.Set(lost, PodState.NoHost);
         simulation.Now += TimeSpan.FromSeconds(30);
-        simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+        simulation.PlanAndReport();
         simulation.Edit(spec => spec with { Version = "0.2.0" });
         return simulation;
     }
@@ -157,9 +155,8 @@ public sealed class NodeDisruptionTests
     {
         for (var pass = 0; pass < 100; pass++)
         {
-            var plan = simulation.Plan();
+            var plan = simulation.PlanAndReport();
             CheckQuorum(simulation, plan);
-            simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
             simulation.Execute(plan);
             simulation.MakePods();
             simulation.StartPods();
@@ -169,10 +166,15 @@ public sealed class NodeDisruptionTests
 
     private static void CheckQuorum(SimulatedCluster simulation, Plan plan)
     {
-        var view = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now);
         var taken = plan.Actions.OfType<DeletePod>().Select(delete => delete.Node).ToHashSet();
+        if (taken.Count == 0)
+        {
+            return;
+        }
+
+        var view = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now);
         Assert.True(
-            taken.Count == 0 || view.Acceptors.Count(node => node.IsVoting && !taken.Contains(node.Identity.Name)) >= view.Majority
+            view.Acceptors.Count(node => node.IsVoting && !taken.Contains(node.Identity.Name)) >= view.Majority
                 || !view.Acceptors.Any(node => node.IsVoting && taken.Contains(node.Identity.Name)),
             $"{string.Join(", ", taken)} take the quorum.");
     }

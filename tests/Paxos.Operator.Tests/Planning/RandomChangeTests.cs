@@ -23,7 +23,7 @@ public sealed class RandomChangeTests
         for (var step = 0; step < 50; step++)
         {
             Disturb(simulation, random);
-            simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+            simulation.PlanAndReport();
             foreach (var action in simulation.Plan().Actions.Where(action => action is ApplyObject { IsNew: true } || random.Next(5) > 0))
             {
                 if (action is DeletePod delete && simulation.Pods[delete.Pod].Disk is var disk && acceptors.IsNeeded(disk)

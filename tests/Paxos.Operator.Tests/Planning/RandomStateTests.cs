@@ -24,8 +24,7 @@ public sealed class RandomStateTests
         for (var step = 0; step < Steps; step++)
         {
             Disturb(simulation, random);
-            var plan = simulation.Plan();
-            simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+            var plan = simulation.PlanAndReport();
             foreach (var delete in plan.Actions.OfType<DeletePod>())
             {
                 CheckSafe(simulation, delete, $"seed {seed}, step {step}: {delete}");

@@ -199,7 +199,7 @@ public sealed class RepairTests
         {
             var simulation = SimulatedClusters.Settled();
             simulation.Set("client1", state);
-            simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+            simulation.PlanAndReport();
             Assert.NotEqual("Stalled", simulation.Status().Phase);
 
             simulation.Now += TimeSpan.FromMinutes(11);

@@ -28,7 +28,7 @@ public sealed class RollingUpdateTests
         var simulation = SimulatedClusters.Empty();
         simulation.Execute(simulation.Plan());
         simulation.MakePods();
-        simulation.Cluster = simulation.Cluster with { Status = simulation.Status() };
+        simulation.PlanAndReport();
         simulation.IsFormed = true;
         simulation.Set("acceptor1", PodState.Ready);
 

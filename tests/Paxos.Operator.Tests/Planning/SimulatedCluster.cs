@@ -95,7 +95,15 @@ internal sealed class SimulatedCluster
     public Plan Plan() => Planner.Plan(Cluster, Observe(), Now);
 
     /// <summary>The status that the planner's finding gives.</summary>
-    public ClusterStatus Status() => StatusReport.Build(new ClusterView(Cluster, Observe(), Now), Plan());
+    public ClusterStatus Status() => Look().Status;
+
+    /// <summary>Returns the current plan, and writes its status to the resource, as a pass of the operator does.</summary>
+    public Plan PlanAndReport()
+    {
+        var (plan, status) = Look();
+        Cluster = Cluster with { Status = status };
+        return plan;
+    }
 
     /// <summary>Does what is planned, up to the first write of a Secret, as an operator that is killed then.</summary>
     public void Execute(Plan plan)
@@ -249,9 +257,7 @@ internal sealed class SimulatedCluster
     {
         for (var pass = 0; pass < passes; pass++)
         {
-            var view = new ClusterView(Cluster, Observe(), Now);
-            var plan = Planner.Plan(view);
-            Cluster = Cluster with { Status = StatusReport.Build(view, plan) };
+            var plan = PlanAndReport();
             if (!plan.IsChanging && plan.Withheld.Count == 0)
             {
                 return;
@@ -263,6 +269,13 @@ internal sealed class SimulatedCluster
             StartPods();
             Now += TimeSpan.FromSeconds(11);
         }
+    }
+
+    private (Plan Plan, ClusterStatus Status) Look()
+    {
+        var view = new ClusterView(Cluster, Observe(), Now);
+        var plan = Planner.Plan(view);
+        return (plan, StatusReport.Build(view, plan));
     }
 
     // Each claim has a disk of its own, also one that is made again under the same name.
