@@ -8,65 +8,47 @@ using Paxos.Cli.Bench;
 namespace Paxos.Bench;
 
 /// <summary>What to measure.</summary>
-/// <param name="Parts">Which parts, each once, in the order of <see cref="All"/>.</param>
-/// <param name="Systems">Which systems, each once, in the order of <see cref="AllSystems"/>.</param>
-/// <param name="Other">Another build of <c>paxos-node</c>, measured as the system <c>other</c>; null for none.</param>
-/// <param name="Workloads">The workloads.</param>
-/// <param name="Workers">How many requests are under way at once, for each run one.</param>
-/// <param name="Curves">The curves, each once, in the order of <see cref="AllCurves"/>.</param>
-/// <param name="Rounds">How often each run is repeated; the medians count.</param>
-/// <param name="Seconds">How long each run is measured; null: as long as its part usually does.</param>
-/// <param name="Kills">How often each system's leader is killed.</param>
-/// <param name="Changes">How often the acceptors are changed.</param>
-/// <param name="Output">The folder that <c>bench.json</c>, <c>bench.svg</c> and <c>growth.svg</c> are written to.</param>
-internal sealed record BenchArguments(
-    IReadOnlyList<string> Parts,
-    IReadOnlyList<string> Systems,
-    string? Other,
-    IReadOnlyList<EtcdWorkload> Workloads,
-    IReadOnlyList<int> Workers,
-    IReadOnlyList<string> Curves,
-    int Rounds,
-    int? Seconds,
-    int Kills,
-    int Changes,
-    string Output)
+internal sealed record BenchArguments
 {
     /// <summary>How to call the program.</summary>
     public const string Usage =
         """
-        Usage: dotnet run -c Release --project tests/Paxos.Bench -- [PART …]
-               PART is requests, growth, failover, acceptors, security, memory or stages; all of them unless one is named.
-               Only when named: paired, the rates of requests in short turns and on new clusters in each round, to judge a change
-               Only when named, under memory limits (cgroups): absence, lists, flood; alone they default to --systems etcd,combined
-               [--systems etcd,combined,apart,answers]  three etcd members, three nodes with all roles, ten nodes with one, a server
-                                                that only answers (default: these); ratios are to the first. With zookeeper the part
-                                                requests measures three servers of Debian's ZooKeeper, too
-               [--other PROGRAM]                three nodes with all roles of another build of paxos-node, too
-               [--etcd PROGRAM]                 the server of the system etcd (default: Debian's)
-               [--client PROGRAM]               etcd's program benchmark sends the puts and gets of the parts requests and memory
-               [--workloads put,get,txn,watch]  (default: put,get)
-               [--workers 1,64,256]             requests under way at once, a run for each
-               [--curves acceptors,learners,values,keys,watchers,connections]
-                                                what grows in the part growth (default: all); other curves stay as they are in FOLDER
-               [--steps N,N]                    the amounts of a single curve, such as 10000,10000000 for keys
-               [--rounds N]                     repetitions, the systems in turns (default: 3; security runs three times as many)
-               [--seconds N]                    how long each run is measured (default: 5; growth, security: 3; lists: 10; flood: 20)
-               [--kills N]                      how often each leader is killed (default: 10)
-               [--changes N]                    how often the part acceptors replaces, grows, shrinks or moves (default: 24)
-               [--absent-megabytes N]           written in the part absence; three times as much disk is needed (default: 5000)
-               [--list-megabytes N]             what one list returns, 500 keys of 2 KiB for each (default: 200)
-               [--flood-writers N]              (default: 3000)
-               [--limit-mebibytes N]            of each process in lists and flood (default: 7168 and twice a list)
-               [--output FOLDER]                for bench.json, bench.svg and growth.svg (default: artifacts/bench)
+        Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
+          against goals      documented, catch-up, snapshots, keys, operator
+          beside etcd        requests, memory, failover; under memory limits (cgroups): absence, lists, flood
+          alone              growth, acceptors, security, stages
+          to judge a change  paired, which is not among all
+          [--manual]                       writes the tables and pictures into docs/, and the README's figures
+          [--output FOLDER]                for the samples and the picture of each part (default: artifacts/bench)
+          [--systems etcd,combined,apart]  three etcd members, three nodes with all roles, ten nodes with one; ratios are to the first.
+                                           requests also takes answers, a server that only answers, and Debian's zookeeper
+          [--other PROGRAM]                three nodes with all roles of another build of paxos-node, too
+          [--etcd PROGRAM]                 the server of the system etcd (default: Debian's)
+          [--client PROGRAM]               etcd's program benchmark sends the puts and gets of requests and memory
+          [--workloads put,get,txn,watch]  (default: put,get)
+          [--workers 1,64,256]             requests under way at once, a run for each
+          [--curves acceptors,learners,values,keys,watchers,connections]
+                                           what grows in growth (default: all)
+          [--steps N,N]                    the amounts of a single curve, such as 10000,10000000 for keys
+          [--rounds N]                     repetitions, the systems in turns (default: 3; security runs three times as many)
+          [--seconds N]                    how long each run is measured (default: 3 to 30, by part)
+          [--kills N]                      how often each leader is killed (default: 10)
+          [--changes N]                    how often acceptors replaces, grows, shrinks or moves (default: 24)
+          [--mebibytes N]                  how far behind the learner of catch-up is (default: 1024)
+          [--clusters N] [--minutes N]     how many clusters the operator keeps, and for how long (default: 100 and 5)
+          [--absent-megabytes N]           written in absence; three times as much disk is needed (default: 5000)
+          [--list-megabytes N]             what one list returns, 500 keys of 2 KiB for each (default: 200)
+          [--flood-writers N]              (default: 3000)
+          [--limit-mebibytes N]            of each process in lists and flood (default: 7168 and twice a list)
+        Exit code: 0 when every goal is reached, 1 when one is missed or the machine lacks something, 2 for wrong arguments.
+        'Paxos.Bench recorded' runs the recorded workload on a cluster that is already running.
         """;
 
-    /// <summary>The parts that run only when they are named.</summary>
-    public static IReadOnlyList<string> OnlyByName { get; } = ["paired", .. OverloadParts.Names];
+    // What these name differs from machine to machine, and the results state the programs' versions.
+    private static readonly string[] Paths = ["--other", "--etcd", "--client", "--output"];
 
     /// <summary>The parts.</summary>
-    public static IReadOnlyList<string> All { get; } =
-        ["requests", "growth", "failover", "acceptors", "security", "memory", "stages", .. OnlyByName];
+    public static IReadOnlyList<string> All { get; } = [.. Bench.Parts.OfManual, "paired"];
 
     /// <summary>The systems.</summary>
     public static IReadOnlyList<string> AllSystems { get; } =
@@ -74,6 +56,43 @@ internal sealed record BenchArguments(
 
     /// <summary>What can grow.</summary>
     public static IReadOnlyList<string> AllCurves { get; } = [.. Curve.All.Select(curve => curve.Name)];
+
+    /// <summary>Each once, in the order of <see cref="All"/>.</summary>
+    public IReadOnlyList<string> Parts { get; private init; } = [];
+
+    /// <summary>The options that decide what is measured, as they were given.</summary>
+    public IReadOnlyList<string> Method { get; private init; } = [];
+
+    /// <summary>Null: those that are usual for each part.</summary>
+    public IReadOnlyList<string>? Systems { get; private init; }
+
+    /// <summary>Another build of <c>paxos-node</c>; null for none.</summary>
+    public string? Other { get; private init; }
+
+    public IReadOnlyList<EtcdWorkload> Workloads { get; private init; } = [EtcdWorkload.Put, EtcdWorkload.Get];
+
+    public IReadOnlyList<int> Workers { get; private init; } = [1, 64, 256];
+
+    public IReadOnlyList<string> Curves { get; private init; } = AllCurves;
+
+    public int Rounds { get; private init; } = 3;
+
+    /// <summary>Null: as long as is usual for each part.</summary>
+    public int? Seconds { get; private init; }
+
+    public int Kills { get; private init; } = 10;
+
+    public int Changes { get; private init; } = 24;
+
+    public int Mebibytes { get; private init; } = 1_024;
+
+    public int Clusters { get; private init; } = 100;
+
+    public int Minutes { get; private init; } = 5;
+
+    public string Output { get; private init; } = Path.Combine("artifacts", "bench");
+
+    public bool WritesManual { get; private init; }
 
     /// <summary>etcd's server; null for Debian's.</summary>
     public string? Etcd { get; private init; }
@@ -94,20 +113,18 @@ internal sealed record BenchArguments(
     /// <exception cref="FormatException">It is wrong.</exception>
     public static BenchArguments Parse(IReadOnlyList<string> words)
     {
-        var read = new BenchArguments(
-            [], [.. AllSystems.Except([ZooKeeperCluster.SystemName])], null, [EtcdWorkload.Put, EtcdWorkload.Get], [1, 64, 256], AllCurves,
-            3, null, 10, 24, Path.Combine("artifacts", "bench"));
-        var parts = new List<string>();
+        var (read, parts) = (new BenchArguments { WritesManual = words.Contains("--manual") }, new List<string>());
         for (var index = 0; index < words.Count; index++)
         {
             var word = words[index];
-            if (All.Contains(word))
+            if (word is "all" or "--manual" || All.Contains(word))
             {
-                parts.Add(word);
+                parts.AddRange(word == "all" ? Bench.Parts.OfManual : [word]);
                 continue;
             }
 
             var value = index + 1 < words.Count ? words[++index] : throw new FormatException($"'{word}' is no part, or lacks its value.");
+            read = read with { Method = Paths.Contains(word) ? read.Method : [.. read.Method, word, value] };
             read = word switch
             {
                 "--systems" => read with { Systems = [.. AllSystems.Where(Words(word, value, AllSystems).Contains)] },
@@ -122,18 +139,17 @@ internal sealed record BenchArguments(
                 "--seconds" => read with { Seconds = Number(word, value, 600) },
                 "--kills" => read with { Kills = Number(word, value, 1_000) },
                 "--changes" => read with { Changes = Number(word, value, 1_000) },
+                "--mebibytes" => read with { Mebibytes = Number(word, value, 100_000) },
+                "--clusters" => read with { Clusters = Number(word, value, 1_000) },
+                "--minutes" => read with { Minutes = Number(word, value, 600) },
                 "--output" => read with { Output = value },
                 _ => read with { Overload = WithSize(read.Overload, word, value) },
             };
         }
 
+        read = read with { Parts = [.. All.Where(parts.Contains)] };
         read.CheckCombination();
-        if (parts.Count > 0 && parts.All(OverloadParts.Names.Contains) && !words.Contains("--systems"))
-        {
-            read = read with { Systems = ["etcd", "combined"] };
-        }
-
-        return read with { Parts = [.. parts.Count == 0 ? All.Except(OnlyByName) : All.Where(parts.Contains)] };
+        return read;
     }
 
     private static OverloadOptions WithSize(OverloadOptions sizes, string word, string value) => word switch
@@ -147,7 +163,12 @@ internal sealed record BenchArguments(
 
     private void CheckCombination()
     {
-        var hasZooKeeper = Systems.Contains(ZooKeeperCluster.SystemName);
+        if (Parts is [])
+        {
+            throw new FormatException("Name what to measure.");
+        }
+
+        var hasZooKeeper = Systems?.Contains(ZooKeeperCluster.SystemName) == true;
         if ((Client is not null || hasZooKeeper) && Workloads.Except([EtcdWorkload.Put, EtcdWorkload.Get]).Any())
         {
             throw new FormatException("--client and the system zookeeper take only the workloads put and get. Leave them out for others.");

@@ -20,4 +20,9 @@ internal static class Load
 
     /// <summary>Runs against a system.</summary>
     public static EtcdMeasurement On(ISystem system) => new(system.Endpoints, Keys, ValueBytes, Timeout);
+
+    /// <summary>Writes values of one size under keys of their own.</summary>
+    public static Task FillAsync(ISystem system, int mebibytes, int valueBytes) =>
+        new EtcdMeasurement(system.Endpoints, (int)(((long)mebibytes << 20) / valueBytes), valueBytes, Timeout)
+            .FillAsync(CancellationToken.None);
 }

@@ -1,5 +1,6 @@
 using Paxos.Bench;
 using Paxos.Bench.Overload;
+using Paxos.Bench.Recorded;
 using Paxos.Bench.Systems;
 
 if (args is [AnsweringServer.Option, var port])
@@ -14,10 +15,14 @@ if (args is [PoliteCaller.Option, var address])
     return 0;
 }
 
+if (args is ["recorded", .. var rest])
+{
+    return await RecordedLoad.RunAsync(rest);
+}
+
 try
 {
-    await new Benchmark(BenchArguments.Parse(args), Console.Error).RunAsync(Console.Out);
-    return 0;
+    return await Benchmark.RunAsync(BenchArguments.Parse(args), Console.Out, Console.Error) ? 0 : 1;
 }
 catch (FormatException wrong)
 {

@@ -6,7 +6,7 @@ load_status=
 client_options=()
 
 build_writers() {
-  "$DOTNET" build tests/Paxos.Writers --configuration Release --nologo -v quiet > "$work/writers.log" && return
+  "$DOTNET" build tests/Paxos.Bench --configuration Release --nologo -v quiet > "$work/writers.log" && return
   cat "$work/writers.log"
   return 1
 }
@@ -14,7 +14,7 @@ build_writers() {
 # Returns when they write, so that even a short change has them beside it.
 start_writers() {
   rm -f "$work/written"
-  "$DOTNET" tests/Paxos.Writers/bin/Release/net10.0/Paxos.Writers.dll "$endpoints" "$work/written" "${client_options[@]}" \
+  "$DOTNET" tests/Paxos.Bench/bin/Release/net10.0/Paxos.Bench.dll recorded "$endpoints" "$work/written" "${client_options[@]}" \
     > "$work/load.log" 2>&1 &
   writers=$!
   within 60 test -e "$work/written"

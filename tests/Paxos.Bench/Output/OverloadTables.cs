@@ -1,41 +1,36 @@
 using Paxos.Bench.Overload;
-using static Paxos.Bench.Output.ResultTable;
+using static Paxos.Bench.Output.Table;
 
 namespace Paxos.Bench.Output;
 
 /// <summary>The tables of the parts under memory limits: a column for each system, and ratios to the first in brackets.</summary>
 internal static class OverloadTables
 {
-    public static void Write(TextWriter output, OverloadResults results)
-    {
-        var options = results.Options;
-        var limit = Text($"{options.LimitMebibytes:#,0} MiB for each process");
-        WriteAbsence(output, results.Absence, options);
-        foreach (var form in results.Lists.Values.Take(1).SelectMany(first => first.Crowds.Keys))
-        {
-            var title = Text($"{Lists.Callers} callers list {options.ListMegabytes:#,0} MB {form}; {limit}");
-            WriteCrowd(output, title, results.Lists.ToDictionary(system => system.Key, system => system.Value.Crowds[form]));
-        }
-
-        Table(
-            output,
+    public static Table[] Of(Dictionary<string, ListResults> bySystem, OverloadOptions options) =>
+    [
+        .. bySystem.Values.First().Crowds.Keys.Select(form => OfCrowd(
+            Text($"{Lists.Callers} callers list {options.ListMegabytes:#,0} MB {form}"),
+            bySystem.ToDictionary(system => system.Key, system => system.Value.Crowds[form]))),
+        Compare(
+            "lists",
             Text($"one list of {options.ListMegabytes:#,0} MB beside writers: seconds (speed)"),
-            results.Lists,
-            [.. results.Lists.Values.Take(1).SelectMany(first => first.Times.Keys).Select(TimeRow)]);
-        Table(
-            output,
-            Text($"{options.FloodWriters:#,0} writers of {Flood.ValueBytes >> 10} KiB on three connections; {limit}"),
-            results.Flood,
-            ("puts/s", (it, first) => Text($"{it.PutsPerSecond:#,0} ({it.PutsPerSecond / first.PutsPerSecond:0.00})")),
-            ("puts failed", (it, _) => Text($"{it.FailedPuts:#,0}")),
-            ("polite caller: p50, p99 ms", (it, first) => Latency(it.Polite, first.Polite)),
-            ($"leases of {LeaseHolder.Seconds} s lost", (it, _) => $"{it.LostLeases} of {LeaseHolder.Count}"),
-            ("most MiB that a process gains, with the history", (it, _) => Text($"{it.GainMebibytes:#,0}")),
-            ("processes ended", (it, _) => Names(it.Ended)));
-    }
+            bySystem,
+            [.. bySystem.Values.First().Times.Keys.Select(TimeRow)]),
+    ];
 
-    private static void WriteAbsence(TextWriter output, Dictionary<string, AbsenceResult> bySystem, OverloadOptions options) => Table(
-        output,
+    public static Table Of(Dictionary<string, FloodResult> bySystem, OverloadOptions options) => Compare(
+        "flood",
+        Text($"{options.FloodWriters:#,0} writers of {Flood.ValueBytes >> 10} KiB on three connections"),
+        bySystem,
+        ("puts/s", (it, first) => Text($"{it.PutsPerSecond:#,0} ({it.PutsPerSecond / first.PutsPerSecond:0.00})")),
+        ("puts failed", (it, _) => Text($"{it.FailedPuts:#,0}")),
+        ("polite caller: p50, p99 ms", (it, first) => Latency(it.Polite, first.Polite)),
+        ($"leases of {LeaseHolder.Seconds} s lost", (it, _) => $"{it.LostLeases} of {LeaseHolder.Count}"),
+        ("most MiB that a process gains, with the history", (it, _) => Text($"{it.GainMebibytes:#,0}")),
+        ("processes ended", (it, _) => Names(it.Ended)));
+
+    public static Table Of(Dictionary<string, AbsenceResult> bySystem, OverloadOptions options) => Compare(
+        "absence",
         Text($"a learner away for {options.AbsentMegabytes:#,0} MB; acceptors at {Absence.LimitOf("acceptor")} MiB, ")
             + Text($"etcd at {Absence.LimitOf(string.Empty):#,0}"),
         bySystem,
@@ -46,8 +41,8 @@ internal static class OverloadTables
         ("seconds of each one's restart", (it, _) => string.Join(", ", it.RestartSeconds.Select(Seconds))),
         ("seconds until the absent one has caught up", (it, _) => Seconds(it.CatchUpSeconds)));
 
-    private static void WriteCrowd(TextWriter output, string title, Dictionary<string, CrowdResult> bySystem) => Table(
-        output,
+    private static Table OfCrowd(string title, Dictionary<string, CrowdResult> bySystem) => Compare(
+        "lists",
         title,
         bySystem,
         ("lists received whole", (it, _) => IfServed(it, Text($"{it.Whole} of {it.Lists} in {it.Seconds:0.0} s{Reason(it.Failure)}"))),
@@ -77,20 +72,9 @@ internal static class OverloadTables
 
     private static string Names(IReadOnlyList<string> names) => names.Count == 0 ? "none" : string.Join(", ", names);
 
-    private static void Table<T>(
-        TextWriter output, string title, Dictionary<string, T> bySystem, params (string Title, Func<T, T, string> Cell)[] rows)
-    {
-        if (bySystem.Count == 0)
-        {
-            return;
-        }
-
-        output.WriteLine();
-        Row(output, [title, .. bySystem.Keys]);
-        Row(output, Enumerable.Repeat("---", 1 + bySystem.Count));
-        foreach (var row in rows)
-        {
-            Row(output, [row.Title, .. bySystem.Values.Select(result => row.Cell(result, bySystem.Values.First()))]);
-        }
-    }
+    private static Table Compare<T>(
+        string section, string title, Dictionary<string, T> bySystem, params (string Title, Func<T, T, string> Cell)[] rows) => new(
+        section,
+        [title, .. bySystem.Keys],
+        rows.Select(row => bySystem.Values.Select(result => row.Cell(result, bySystem.Values.First())).Prepend(row.Title).ToArray()));
 }

@@ -7,21 +7,16 @@ namespace Paxos.Bench.Output;
 internal static class Panels
 {
     /// <summary>For each workload throughput against workers, and latency against throughput.</summary>
-    public static IEnumerable<Panel> OfRequests(Results results)
+    public static IEnumerable<Panel> OfRequests(IReadOnlyList<RunSamples> results)
     {
-        foreach (var runs in results.Requests.OrderBy(run => run.Key.Workers).GroupBy(run => run.Key.Workload))
+        foreach (var runs in results.OrderBy(result => result.Run.Workers).GroupBy(result => result.Run.Workload))
         {
             var name = runs.Key.ToString().ToLowerInvariant();
-            var throughput = Lines((run, sample) => (run.Workers, sample.PerSecond));
-            var latency = Lines((_, sample) => (sample.PerSecond, sample.MedianMilliseconds));
-            yield return new Panel($"{name}: requests a second by workers", throughput);
-            yield return new Panel($"{name}: p50 in ms by requests a second", latency);
+            yield return new($"{name}: requests a second by workers", Lines(it => (it.Run.Workers, it.Median.PerSecond)));
+            yield return new($"{name}: p50 in ms by requests a second", Lines(it => (it.Median.PerSecond, it.Median.MedianMilliseconds)));
 
-            (string, (double, double)[])[] Lines(Func<Run, Sample, (double, double)> point) =>
-            [
-                .. results.Systems.Select(system =>
-                    (system, runs.Select(run => point(run.Key, Sample.MedianOf(run.Value[system]))).ToArray())),
-            ];
+            (string, (double, double)[])[] Lines(Func<RunSamples, (double, double)> point) =>
+                [.. runs.GroupBy(result => result.System, point).Select(system => (system.Key, system.ToArray()))];
         }
     }
 

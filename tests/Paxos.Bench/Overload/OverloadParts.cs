@@ -1,12 +1,5 @@
 namespace Paxos.Bench.Overload;
 
-/// <summary>What the parts under memory limits have measured, by system.</summary>
-internal sealed record OverloadResults(
-    OverloadOptions Options,
-    Dictionary<string, AbsenceResult> Absence,
-    Dictionary<string, ListResults> Lists,
-    Dictionary<string, FloodResult> Flood);
-
 /// <summary>Runs the parts under memory limits, each on a new cluster of each system.</summary>
 internal sealed class OverloadParts(BenchArguments arguments, TextWriter progress)
 {
@@ -15,42 +8,38 @@ internal sealed class OverloadParts(BenchArguments arguments, TextWriter progres
 
     private readonly OverloadOptions options = arguments.Overload;
 
-    /// <summary>They need a cgroup and many gigabytes, so they run only when they are named.</summary>
-    public static IReadOnlyList<string> Names { get; } = ["absence", "lists", "flood"];
-
-    public OverloadResults Results { get; } = new(arguments.Overload, [], [], []);
-
     /// <exception cref="NotSupportedException">No cgroup can be made.</exception>
-    public async Task MeasureAsync(string part, IEnumerable<string> systems)
+    public async Task<Dictionary<string, AbsenceResult>> MeasureAbsenceAsync(IEnumerable<string> systems)
     {
-        if (part == "lists")
-        {
-            await MeasureListsAsync(systems);
-            return;
-        }
-
         // Only the layout apart has acceptors with a limit of their own.
-        foreach (var name in part == "absence" ? systems.Select(name => name == "combined" ? "apart" : name).Distinct() : systems)
+        var results = new Dictionary<string, AbsenceResult>();
+        foreach (var name in systems.Select(name => name == "combined" ? "apart" : name).Distinct())
         {
             await progress.WriteLineAsync($"{name}:");
-            await using var cluster = await (part == "absence"
-                ? LimitedCluster.StartAsync(name, arguments, isApart: true, Absence.QuotaMebibytes, Absence.LimitOf)
-                : StartAsync(name));
-            if (part == "absence")
-            {
-                Results.Absence[name] = await new Absence(options, progress).MeasureAsync(cluster);
-            }
-            else
-            {
-                Results.Flood[name] = await new Flood(options, arguments.Seconds ?? SecondsOfFlood).MeasureAsync(cluster);
-            }
+            await using var cluster =
+                await LimitedCluster.StartAsync(name, arguments, isApart: true, Absence.QuotaMebibytes, Absence.LimitOf);
+            results[name] = await new Absence(options, progress).MeasureAsync(cluster);
         }
+
+        return results;
     }
 
-    private Task<LimitedCluster> StartAsync(string name) =>
-        LimitedCluster.StartAsync(name, arguments, name == "apart", options.QuotaMebibytes, _ => options.LimitMebibytes);
+    /// <inheritdoc cref="MeasureAbsenceAsync"/>
+    public async Task<Dictionary<string, FloodResult>> MeasureFloodAsync(IEnumerable<string> systems)
+    {
+        var results = new Dictionary<string, FloodResult>();
+        foreach (var name in systems)
+        {
+            await progress.WriteLineAsync($"{name}:");
+            await using var cluster = await StartAsync(name);
+            results[name] = await new Flood(options, arguments.Seconds ?? SecondsOfFlood).MeasureAsync(cluster);
+        }
 
-    private async Task MeasureListsAsync(IEnumerable<string> systems)
+        return results;
+    }
+
+    /// <inheritdoc cref="MeasureAbsenceAsync"/>
+    public async Task<Dictionary<string, ListResults>> MeasureListsAsync(IReadOnlyList<string> systems)
     {
         var clusters = new List<LimitedCluster>();
         try
@@ -61,10 +50,7 @@ internal sealed class OverloadParts(BenchArguments arguments, TextWriter progres
             }
 
             var lists = new Lists(options, arguments.Rounds, arguments.Seconds ?? SecondsOfLists, progress);
-            foreach (var (name, results) in systems.Zip(await lists.MeasureAsync(clusters)))
-            {
-                Results.Lists[name] = results;
-            }
+            return systems.Zip(await lists.MeasureAsync(clusters)).ToDictionary();
         }
         finally
         {
@@ -74,4 +60,7 @@ internal sealed class OverloadParts(BenchArguments arguments, TextWriter progres
             }
         }
     }
+
+    private Task<LimitedCluster> StartAsync(string name) =>
+        LimitedCluster.StartAsync(name, arguments, name == "apart", options.QuotaMebibytes, _ => options.LimitMebibytes);
 }

@@ -18,14 +18,15 @@ internal sealed class Failover(int kills, TextWriter progress)
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     /// <summary>Measures.</summary>
-    /// <returns>The time of each kill, shortest first.</returns>
-    public async Task<IReadOnlyList<TimeSpan>> MeasureAsync(ISystem system)
+    /// <returns>The seconds of each kill, shortest first.</returns>
+    public async Task<IReadOnlyList<double>> MeasureAsync(Func<Task<ISystem>> start)
     {
-        var waits = new List<TimeSpan>();
+        await using var system = await start();
+        var waits = new List<double>();
         for (var kill = 1; kill <= kills; kill++)
         {
-            await system.WithoutLeaderAsync(async endpoints => waits.Add(await UntilWrittenAsync(endpoints)));
-            await progress.WriteLineAsync($"{system.Name}, kill {kill} of {kills}: {waits[^1].TotalMilliseconds:0} ms");
+            await system.WithoutLeaderAsync(async endpoints => waits.Add((await UntilWrittenAsync(endpoints)).TotalSeconds));
+            await progress.WriteLineAsync($"{system.Name}, kill {kill} of {kills}: {waits[^1] * 1_000:0} ms");
         }
 
         waits.Sort();

@@ -45,19 +45,14 @@ internal sealed class Memory(ILoadClient client, TextWriter progress)
             await channel.Etcd.Keys.RangeAsync(new RangeRequest { Key = ByteString.CopyFromUtf8("anything") });
         }
 
-        return new(fewKeys, manyKeys, perSecond, clock.Elapsed.TotalSeconds, ResidentMebibytes(system.ProcessIds.Except(before).Single()));
-    }
-
-    private static double ResidentMebibytes(int id)
-    {
-        using var process = Process.GetProcessById(id);
-        return process.WorkingSet64 / 1024.0 / 1024;
+        var restarted = ProcessUsage.ResidentMebibytes(system.ProcessIds.Except(before).Single());
+        return new(fewKeys, manyKeys, perSecond, clock.Elapsed.TotalSeconds, restarted);
     }
 
     private async Task<(double Mebibytes, double PerSecond)> FillAsync(ISystem system, int puts, int keys)
     {
         await progress.WriteLineAsync($"{system.Name}: {puts} puts over {keys} keys");
         var perSecond = await client.PutAsync(system, puts, keys);
-        return (system.ProcessIds.Average(ResidentMebibytes), perSecond);
+        return (system.ProcessIds.Average(ProcessUsage.ResidentMebibytes), perSecond);
     }
 }

@@ -2,6 +2,12 @@ using Paxos.Bench.Systems;
 
 namespace Paxos.Bench.Rounds;
 
+/// <summary>The samples of one system in one run, one for each round.</summary>
+internal sealed record RunSamples(Run Run, string System, List<Sample> Samples)
+{
+    public Sample Median => Sample.MedianOf(Samples);
+}
+
 /// <summary>
 /// Repeats every run on every system in turn, so that a machine that becomes slower or busier affects all of them. All that speak
 /// etcd's API have the same client, and the others are idle meanwhile.
@@ -12,12 +18,10 @@ namespace Paxos.Bench.Rounds;
 internal sealed class Requests(BenchArguments arguments, ILoadClient client, int seconds, TextWriter progress)
 {
     /// <summary>Measures.</summary>
-    /// <returns>The samples of each system, one a round, run by run.</returns>
-    public async Task<IReadOnlyDictionary<Run, IReadOnlyDictionary<string, IReadOnlyList<Sample>>>> MeasureAsync(
-        IReadOnlyList<ISystem> systems)
+    public async Task<IReadOnlyList<RunSamples>> MeasureAsync(IReadOnlyList<ISystem> systems)
     {
         var runs = arguments.Runs;
-        var samples = runs.ToDictionary(run => run, _ => systems.ToDictionary(system => system.Name, _ => new List<Sample>()));
+        RunSamples[] results = [.. runs.SelectMany(run => systems.Select(system => new RunSamples(run, system.Name, [])))];
         foreach (var system in systems)
         {
             await ClientOf(system).FillAsync(system);
@@ -31,16 +35,13 @@ internal sealed class Requests(BenchArguments arguments, ILoadClient client, int
                 foreach (var system in systems.Skip(round % systems.Count).Concat(systems.Take(round % systems.Count)))
                 {
                     var sample = await ClientOf(system).RunAsync(system, run, seconds);
-                    samples[run][system.Name].Add(sample);
+                    results.First(result => result.Run == run && result.System == system.Name).Samples.Add(sample);
                     await progress.WriteLineAsync($"Round {round + 1} of {arguments.Rounds}, {run}, {system.Name}: {sample}");
                 }
             }
         }
 
-        return samples.ToDictionary(
-            run => run.Key,
-            run => (IReadOnlyDictionary<string, IReadOnlyList<Sample>>)run.Value
-                .ToDictionary(system => system.Key, system => (IReadOnlyList<Sample>)system.Value));
+        return results;
     }
 
     private IRequestClient ClientOf(ISystem system) => system is ZooKeeperCluster ? new ZooKeeperClient() : client;

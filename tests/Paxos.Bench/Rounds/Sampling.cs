@@ -38,15 +38,6 @@ internal static class Sampling
     public static async Task<(TimeSpan Processor, double AllocatedBytes)> SpentAsync(ISystem system) =>
         (ProcessorTimeOf(system), await system.AllocatedBytesAsync());
 
-    public static TimeSpan ProcessorTimeOf(ISystem system)
-    {
-        var sum = TimeSpan.Zero;
-        foreach (var id in system.ProcessIds)
-        {
-            using var process = Process.GetProcessById(id);
-            sum += process.TotalProcessorTime;
-        }
-
-        return sum;
-    }
+    public static TimeSpan ProcessorTimeOf(ISystem system) =>
+        system.ProcessIds.Aggregate(TimeSpan.Zero, (sum, id) => sum + ProcessUsage.ProcessorTime(id));
 }

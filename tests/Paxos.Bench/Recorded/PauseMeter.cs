@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace Paxos.Writers;
+namespace Paxos.Bench.Recorded;
 
 /// <summary>
 /// Measures the longest time in which a counter stood still while this machine ran. If a virtual machine was stopped by its host, the gap

@@ -1,4 +1,6 @@
-namespace Paxos.Figures;
+using Paxos.Bench.Output;
+
+namespace Paxos.Bench.Goals;
 
 /// <summary>One measured number and the goal it is held against.</summary>
 /// <param name="Name">What was measured.</param>
@@ -14,6 +16,6 @@ internal sealed record Figure(
     public bool IsMet => !(Value < AtLeast) && !(Value > AtMost);
 
     /// <summary>The goal, for people.</summary>
-    public string Goal => AtLeast is { } least ? $"≥ {least:#,0.##} {Unit}".TrimEnd()
-        : AtMost is { } most ? $"≤ {most:#,0.##} {Unit}".TrimEnd() : "";
+    public string Goal => AtLeast is { } least ? Table.Text($"≥ {least:#,0.##} {Unit}").TrimEnd()
+        : AtMost is { } most ? Table.Text($"≤ {most:#,0.##} {Unit}").TrimEnd() : "";
 }

@@ -1,26 +1,25 @@
 using System.Diagnostics;
 using System.Globalization;
+using Paxos.Bench.Rounds;
+using Paxos.Bench.Systems;
 using Paxos.Processes;
 
-namespace Paxos.Figures;
+namespace Paxos.Bench.Goals;
 
 /// <summary>What a million keys cost: memory, the time of a snapshot beside the writes, and that until a cluster is ready again.</summary>
-/// <param name="progress">Reports progress.</param>
-internal sealed class ManyKeys(TextWriter progress)
+internal static class ManyKeys
 {
-    private const int Mebibytes = 256;
-    private const int ValueBytes = 256;
-    private const int Writers = 256;
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Measures.</summary>
-    public async Task<IReadOnlyList<Figure>> MeasureAsync(ProcessCluster cluster)
+    public static async Task<IReadOnlyList<Figure>> MeasureAsync()
     {
-        var learners = cluster.Of("learner");
+        await using var system = await PaxosCluster.StartApartAsync(new ClusterShape());
+        var (cluster, learners) = (system.Cluster, system.Cluster.Of("learner"));
         using var stopping = new CancellationTokenSource();
         var watching = Task.WhenAll(learners.Select(learner => LongestSnapshotAsync(learner, stopping.Token)));
         var clock = Stopwatch.StartNew();
-        await Filling.WriteAsync(cluster, Mebibytes, ValueBytes, Writers, progress);
+        await new BuiltInClient().PutAsync(system, Memory.ManyKeys, Memory.ManyKeys);
         var filled = clock.Elapsed;
         await cluster.UntilAsync("no learner makes a snapshot", async () =>
             (await Task.WhenAll(learners.Select(learner => learner.LookAsync()))).All(facts => facts?.SnapshotState == "Idle"));
@@ -34,8 +33,8 @@ internal sealed class ManyKeys(TextWriter progress)
         await cluster.UntilReadyAsync();
         return
         [
-            new Figure("resident memory of a learner with 1,048,576 keys of 256 bytes", memory, "MiB", Details: string.Create(
-                CultureInfo.InvariantCulture, $"written in {filled.TotalSeconds:0} s by {Writers} workers")),
+            new Figure("resident memory of a learner with a million keys", memory, "MiB", Details: string.Create(
+                CultureInfo.InvariantCulture, $"written in {filled.TotalSeconds:0} s by {Load.Writers} workers")),
             new Figure("its longest snapshot, beside the writes", snapshot.TotalSeconds, "s"),
             new Figure("all ten nodes ready after all were killed", clock.Elapsed.TotalSeconds, "s", Details: string.Create(
                 CultureInfo.InvariantCulture,

@@ -11,7 +11,7 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Observing;
 
-namespace Paxos.Figures.Operator;
+namespace Paxos.Bench.Goals;
 
 /// <summary>
 /// Pods that only say that they run, each at a loopback address of its own, where one server answers for all of them what a node of a

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Paxos.Bench.Systems;
 using Paxos.ControlPlane;
 using Paxos.ControlPlane.Client;
 using Paxos.ControlPlane.Faults;
@@ -7,7 +8,7 @@ using Paxos.ControlPlane.Hosts;
 using Paxos.Operator.Api.Reading;
 using Paxos.Processes;
 
-namespace Paxos.Figures.Operator;
+namespace Paxos.Bench.Goals;
 
 /// <summary>
 /// What the operator of the image takes with many clusters that have nothing to do, and what it writes to the API server meanwhile: nothing
@@ -96,7 +97,7 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
     private async Task<IReadOnlyList<Figure>> WatchAsync(FaultSwitch faults, Process process)
     {
         faults.ForgetRequests();
-        var before = ProcessUsage.CpuSeconds(process.Id);
+        var before = ProcessUsage.ProcessorTime(process.Id);
         var clock = Stopwatch.StartNew();
         var most = 0.0;
         while (clock.Elapsed < TimeSpan.FromMinutes(minutes))
@@ -105,7 +106,7 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
             most = Math.Max(most, ProcessUsage.ResidentMebibytes(process.Id));
         }
 
-        var percent = 100 * (ProcessUsage.CpuSeconds(process.Id) - before) / clock.Elapsed.TotalSeconds;
+        var percent = 100 * (ProcessUsage.ProcessorTime(process.Id) - before) / clock.Elapsed;
         var writes = faults.Requests.Where(request => request.IsWrite).ToLookup(request => request.Resource.Contains("leases"));
         var others = writes[false].GroupBy(request => $"{request.Verb} {request.Resource}")
             .Select(group => string.Create(CultureInfo.InvariantCulture, $"{group.Count()} {group.Key}"));

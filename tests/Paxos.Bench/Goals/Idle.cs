@@ -1,7 +1,7 @@
-using System.Globalization;
+using Paxos.Bench.Systems;
 using Paxos.Processes;
 
-namespace Paxos.Figures;
+namespace Paxos.Bench.Goals;
 
 /// <summary>What a node takes that has nothing to do.</summary>
 internal static class Idle
@@ -15,26 +15,20 @@ internal static class Idle
     public static async Task<IReadOnlyList<Figure>> MeasureAsync(ProcessCluster cluster)
     {
         await Task.Delay(Settling);
-        var before = cluster.Nodes.Select(node => ProcessUsage.CpuSeconds(node.ProcessId)).ToArray();
+        var before = cluster.Nodes.Select(node => ProcessUsage.ProcessorTime(node.ProcessId)).ToArray();
         await Task.Delay(Span);
         var usage = cluster.Nodes
             .Select((node, index) => (
                 node.Name,
-                Percent: 100 * (ProcessUsage.CpuSeconds(node.ProcessId) - before[index]) / Span.TotalSeconds,
+                Percent: 100 * (ProcessUsage.ProcessorTime(node.ProcessId) - before[index]) / Span,
                 Mebibytes: ProcessUsage.ResidentMebibytes(node.ProcessId)))
             .ToArray();
         var hungriest = usage.MaxBy(node => node.Mebibytes);
         var busiest = usage.MaxBy(node => node.Percent);
         return
         [
-            new Figure(
-                "resident memory of an idle node, most", hungriest.Mebibytes, "MiB", AtMost: MebibytesGoal,
-                Details: string.Join(", ", usage.Select(node => Text($"{node.Name} {node.Mebibytes:0}")))),
-            new Figure(
-                "processor of an idle node, most", busiest.Percent, "% of a core", AtMost: PercentGoal,
-                Details: string.Join(", ", usage.Select(node => Text($"{node.Name} {node.Percent:0.0}")))),
+            new("resident memory of an idle node, most", hungriest.Mebibytes, "MiB", AtMost: MebibytesGoal, Details: hungriest.Name),
+            new("processor of an idle node, most", busiest.Percent, "% of a core", AtMost: PercentGoal, Details: busiest.Name),
         ];
     }
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
+using Paxos.Bench.Systems;
 using Paxos.Processes;
 
-namespace Paxos.Figures;
+namespace Paxos.Bench.Goals;
 
 /// <summary>
 /// Measures how fast a learner catches up that was away while the acceptors trimmed their journals: it fetches a snapshot, and then the log
@@ -12,12 +13,8 @@ namespace Paxos.Figures;
 /// <param name="progress">Reports progress.</param>
 internal sealed class CatchUp(int mebibytes, TextWriter progress)
 {
-    /// <summary>With these settings one learner's snapshot is enough to trim.</summary>
-    public const string Settings = "trimCopies: 1";
-
     private const double MegabytesPerSecondGoal = 100;
     private const int ValueBytes = 256 * 1024;
-    private const int Writers = 8;
 
     // A snapshot is written in slices beside the other work, at most 20 MB/s.
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(4);
@@ -25,11 +22,15 @@ internal sealed class CatchUp(int mebibytes, TextWriter progress)
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Measures.</summary>
-    public async Task<IReadOnlyList<Figure>> MeasureAsync(ProcessCluster cluster)
+    public async Task<IReadOnlyList<Figure>> MeasureAsync()
     {
+        // One learner's snapshot must be enough to trim.
+        await using var system = await PaxosCluster.StartApartAsync(new ClusterShape(), "trimCopies: 1");
+        var cluster = system.Cluster;
         var (source, late) = (cluster["learner1"], cluster["learner2"]);
         await late.KillAsync();
-        await Filling.WriteAsync(cluster, mebibytes, ValueBytes, Writers, progress);
+        await progress.WriteLineAsync($"Writing {mebibytes} MiB.");
+        await Load.FillAsync(system, mebibytes, ValueBytes);
         await UntilTrimmedAsync(cluster, source);
         var target = (await source.LookAsync())!.AppliedTo;
 

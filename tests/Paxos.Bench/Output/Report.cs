@@ -1,0 +1,19 @@
+using Paxos.Bench.Goals;
+
+namespace Paxos.Bench.Output;
+
+/// <summary>What one part has measured.</summary>
+/// <param name="Samples">Every sample, for programs.</param>
+internal sealed record Report(object Samples, params IReadOnlyList<Table> Tables)
+{
+    /// <summary>The panels of its picture; none if it has no picture.</summary>
+    public IReadOnlyList<Panel> Panels { get; init; } = [];
+
+    /// <summary>The README's figures, if they are this part's.</summary>
+    public Headline? Headline { get; init; }
+
+    public bool MissesGoal => Samples is IEnumerable<Figure> figures && figures.Any(figure => !figure.IsMet);
+}
+
+/// <summary>The figures that the README states.</summary>
+internal sealed record Headline(double WritesPerSecond, double ReadsPerSecond, double FailoverSeconds);

@@ -1,0 +1,122 @@
+using Paxos.Bench.Changing;
+using Paxos.Bench.Goals;
+using Paxos.Bench.Growing;
+using Paxos.Bench.Rounds;
+using Paxos.Bench.Stages;
+using static Paxos.Bench.Output.Table;
+
+namespace Paxos.Bench.Output;
+
+/// <summary>The results for people.</summary>
+internal static class ResultTables
+{
+    private const string Latencies = "p50, p99, p99.9 ms";
+    private const string Costs = "µs, KiB";
+
+    public static Table Of(string part, IReadOnlyList<Figure> figures) => new(
+        part,
+        ["figure", "measured", "goal", "details"],
+        figures.Select(figure => Row(
+            figure.Name,
+            $"{(figure.Value >= 100 ? Text($"{figure.Value:#,0}") : Text($"{figure.Value:0.##}"))} {figure.Unit}".TrimEnd(),
+            figure.IsMet ? figure.Goal : $"{figure.Goal}: missed",
+            figure.Details)));
+
+    public static Table Of(IReadOnlyList<RunSamples> results) => new(
+        "requests",
+        ["run", "system", "/s", Latencies, Costs, $"ratio to {results[0].System}"],
+        results.GroupBy(result => result.Run).SelectMany(run => run.Select(result => Row(
+        [
+            result == run.First() ? $"{run.Key}" : "",
+            result.System,
+            .. Cells(result.Median),
+            result == run.First() ? "" : Text($"{result.Median.PerSecond / run.First().Median.PerSecond:0.00}"),
+        ]))));
+
+    public static Table Of(IReadOnlyList<PairedResult> results) => new(
+        "paired",
+        [$"a second (ratio to {results[0].System} ± standard error)", .. results.Select(result => result.System).Distinct()],
+        results.GroupBy(result => result.Run).Select(run => Row([run.Key, .. run.Select(result => Text($"{result.PerSecond.Average():#,0}")
+            + (result == run.First() ? "" : Text($" ({result.Ratios.Average():0.000} ± {result.Error:0.000})"))
+            + (result.Failed > 0 ? Text($", {result.Failed} failed") : ""))])));
+
+    public static Table Of(IReadOnlyDictionary<string, MemoryResult> bySystem)
+    {
+        (string Title, Func<MemoryResult, double> Of)[] figures =
+        [
+            (Text($"MiB after {Memory.PutsOverFewKeys:#,0} puts over {Load.Keys:#,0} keys"), result => result.FewKeys),
+            (Text($"MiB with {Memory.ManyKeys:#,0} keys"), result => result.ManyKeys),
+            ("puts/s while they are written", result => result.PutsPerSecond),
+            ("seconds of a restart with them", result => result.RestartSeconds),
+            ("MiB after it", result => result.Restarted),
+        ];
+        return new("memory", ["figure (ratio to the first)", .. bySystem.Keys], figures.Select(figure => Row(
+        [
+            figure.Title,
+            .. bySystem.Values.Select(it => Text($"{figure.Of(it):#,0.0} ({figure.Of(it) / figure.Of(bySystem.Values.First()):0.00})")),
+        ])));
+    }
+
+    public static Table Of(IReadOnlyDictionary<string, IReadOnlyList<double>> failovers) => new(
+        "failover",
+        ["ms until a write is answered after a kill of the leader", "kills", "p50", "p95", "most"],
+        failovers.Select(system => Spread(system.Key, system.Value.Select(seconds => seconds * 1_000))));
+
+    public static Table Of(Curve curve, IEnumerable<Point> points)
+    {
+        string[] beside = curve.Beside is { Title: var title } ? [title] : [];
+        return new(
+            $"growth-{curve.Name}",
+            [curve.Name, .. curve.Workloads.SelectMany(workload => Row([$"{workload} /s".ToLowerInvariant(), Latencies, Costs, .. beside]))],
+            points.GroupBy(point => point.At).Select(step => Row([curve.Label(step.Key), .. step.SelectMany(point =>
+                Cells(point.Median).Concat(beside.Select(_ => Text($"{curve.Beside!.Value.Of(point):#,0.#}"))))])));
+    }
+
+    public static Table Of(ChangeResults results) => new(
+        "acceptors",
+        ["ms", "samples", "p50", "p95", "most"],
+        [
+            Spread("longest pause of writes, with a change", results.Changes.Select(change => change.PauseMs)),
+            .. results.Changes.GroupBy(change => change.Kind, change => change.PauseMs).Select(kind => Spread($"… {kind.Key}", kind)),
+            Spread("… until the new epoch has started", results.Changes.Select(change => change.SwitchPauseMs)),
+            Spread("longest pause of writes, without a change", results.Changes.Select(change => change.PauseWithoutChangeMs)),
+            Spread("from the request to complete", results.Changes.Select(change => change.CompleteMs)),
+            Spread("from an emptied folder to a full voter, less replace-after", results.HealingMs),
+        ],
+        Text($"{results.Answered:#,0} writes were answered, and {results.Failed} failed."));
+
+    public static Table Of(SecurityResults results) => new(
+        "security",
+        [$"{SecurityCosts.Puts}", "/s", Latencies, Costs, "ratio in the same round: median (least to most)"],
+        results.Cases.Select(one => Row([one.Name, .. Cells(Sample.MedianOf(one.Samples)), RatioOf(one, results)])),
+        $"Logins of all rounds: {string.Join(", ", results.Logins.Select(end => Text($"{end.Value:#,0} {end.Key}")))}.");
+
+    public static Table Of(IReadOnlyList<Stage> stages) =>
+        new("stages", ["part", "alone, /s", "details"], stages.Select(it => Row(it.Name, Text($"{it.PerSecond:#,0}"), it.Details)));
+
+    /// <summary>The smallest value that this share of them does not exceed.</summary>
+    public static double Percentile(IReadOnlyList<double> sorted, double share) => sorted[(int)Math.Ceiling(share * sorted.Count) - 1];
+
+    private static string[] Row(params string[] cells) => cells;
+
+    private static string RatioOf(SecurityCase one, SecurityResults results)
+    {
+        var others = results.Cases.SingleOrDefault(other => other.Name == one.Baseline)?.Samples ?? [];
+        double[] ratios = [.. one.Samples.Zip(others, (own, other) => own.PerSecond / other.PerSecond).Order()];
+        return ratios is [] ? "" : Text($"{Percentile(ratios, 0.5):0.00} of {one.Baseline} ({ratios[0]:0.00} to {ratios[^1]:0.00})");
+    }
+
+    private static string[] Spread(string title, IEnumerable<double> values)
+    {
+        double[] sorted = [.. values.Order()];
+        double[] cells = [sorted.Length, Percentile(sorted, 0.5), Percentile(sorted, 0.95), sorted[^1]];
+        return [title, .. cells.Select(cell => Text($"{cell:#,0}"))];
+    }
+
+    private static string[] Cells(Sample sample) =>
+    [
+        Text($"{sample.PerSecond:#,0}") + (sample.Failed > 0 ? Text($", {sample.Failed} failed") : ""),
+        Text($"{sample.MedianMilliseconds:0.0}, {sample.SlowMilliseconds:0.0}, {sample.TailMilliseconds:0.0}"),
+        Text($"{sample.ProcessorMicroseconds:0}, {sample.AllocatedKibibytes:0.0}"),
+    ];
+}

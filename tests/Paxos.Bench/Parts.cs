@@ -1,0 +1,127 @@
+using Paxos.Bench.Changing;
+using Paxos.Bench.Goals;
+using Paxos.Bench.Growing;
+using Paxos.Bench.Output;
+using Paxos.Bench.Overload;
+using Paxos.Bench.Rounds;
+using Paxos.Bench.Stages;
+using Paxos.Bench.Systems;
+using Paxos.Processes;
+
+namespace Paxos.Bench;
+
+/// <summary>Measures a part by its name, on clusters that have done nothing before.</summary>
+internal sealed class Parts(BenchArguments arguments, TextWriter progress)
+{
+    private static readonly string[] Comparing = ["requests", "paired", "memory", "failover", "absence", "lists", "flood"];
+
+    private readonly ILoadClient client = arguments.Client is { } program ? new GoClient(program) : new BuiltInClient();
+    private readonly OverloadParts overload = new(arguments, progress);
+
+    /// <summary>The parts of the manual, in its order.</summary>
+    public static IReadOnlyList<string> OfManual { get; } =
+    [
+        "documented", "requests", "memory", "failover", "absence", "lists", "flood", "growth", "catch-up", "snapshots", "keys",
+        "acceptors", "security", "operator", "stages",
+    ];
+
+    /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
+    public async Task<string> DescribePeersAsync(string part)
+    {
+        var systems = Comparing.Contains(part) ? SystemsOf(part) : [];
+        return (systems.Contains("etcd") ? $"; {await EtcdCluster.ReadVersionAsync(arguments.Etcd)}" : "")
+            + (systems.Contains(ZooKeeperCluster.SystemName) ? $"; {ZooKeeperCluster.Version} with its C client" : "")
+            + (part is "requests" or "memory" ? $"; client: {client.Name}" : "");
+    }
+
+    /// <exception cref="NotSupportedException">The machine lacks something.</exception>
+    public async Task<Report> MeasureAsync(string part)
+    {
+        switch (part)
+        {
+            case "documented":
+                var (figures, headline) = await new Documented(Seconds(10), arguments.Kills, progress).MeasureAsync();
+                return Goals(figures) with { Headline = headline };
+            case "requests":
+                IReadOnlyList<RunSamples> runs = [];
+                var requests = new Requests(arguments, client, Seconds(5), progress);
+                await SystemStart.WithAllAsync(SystemsOf(part), arguments, async systems => runs = await requests.MeasureAsync(systems));
+                return new(runs, ResultTables.Of(runs)) { Panels = [.. Panels.OfRequests(runs)] };
+            case "paired":
+                return Tabled(await new Paired(arguments, progress).MeasureAsync(SystemsOf(part)), ResultTables.Of);
+            case "memory":
+                return Tabled(await OnEachAsync(part, new Memory(client, progress).MeasureAsync), ResultTables.Of);
+            case "failover":
+                return Tabled(await OnEachAsync(part, new Failover(arguments.Kills, progress).MeasureAsync), ResultTables.Of);
+            case "absence":
+                var absence = await overload.MeasureAbsenceAsync(SystemsOf(part));
+                return new(absence, OverloadTables.Of(absence, arguments.Overload));
+            case "lists":
+                var lists = await overload.MeasureListsAsync(SystemsOf(part));
+                return new(lists, OverloadTables.Of(lists, arguments.Overload));
+            case "flood":
+                var flood = await overload.MeasureFloodAsync(SystemsOf(part));
+                return new(flood, OverloadTables.Of(flood, arguments.Overload));
+            case "growth":
+                return await MeasureGrowthAsync();
+            case "catch-up":
+                return Goals(await new CatchUp(arguments.Mebibytes, progress).MeasureAsync());
+            case "snapshots":
+                return Goals(await new DuringSnapshots(Seconds(30)).MeasureAsync());
+            case "keys":
+                return Goals(await ManyKeys.MeasureAsync());
+            case "acceptors":
+                return Tabled(await new AcceptorChanges(arguments.Changes, progress).MeasureAsync(), ResultTables.Of);
+            case "security":
+                return Tabled(await new SecurityCosts(arguments.Rounds * 3, Seconds(3), progress).MeasureAsync(), ResultTables.Of);
+            case "operator":
+                return Goals(await new ManyClusters(Programs.FindRoot(), arguments.Clusters, arguments.Minutes, progress).MeasureAsync());
+            default:
+                return Tabled(StagesAlone.Measure(), ResultTables.Of);
+        }
+
+        Report Goals(IReadOnlyList<Figure> figures) => new(figures, ResultTables.Of(part, figures));
+    }
+
+    private static Report Tabled<T>(T results, Func<T, Table> tabulate)
+        where T : notnull => new(results, tabulate(results));
+
+    private int Seconds(int usual) => arguments.Seconds ?? usual;
+
+    // Memory can only be compared where each process holds the store.
+    private string[] SystemsOf(string part)
+    {
+        string[] able = part switch
+        {
+            "requests" => [.. BenchArguments.AllSystems],
+            "paired" => ["etcd", "combined", "apart", AnswerOnly.SystemName],
+            "memory" => ["etcd", "combined"],
+            _ => ["etcd", "combined", "apart"],
+        };
+        var named = arguments.Systems ?? (part is "requests" or "failover" ? ["etcd", "combined", "apart"] : ["etcd", "combined"]);
+        string[] systems = [.. able.Intersect(named), .. arguments.Other is null ? [] : new[] { SystemStart.Other }];
+        return systems is [] ? throw new NotSupportedException($"The part {part} takes some of {string.Join(", ", able)}.") : systems;
+    }
+
+    private async Task<IReadOnlyDictionary<string, T>> OnEachAsync<T>(string part, Func<Func<Task<ISystem>>, Task<T>> measure)
+    {
+        var results = new Dictionary<string, T>();
+        foreach (var name in SystemsOf(part))
+        {
+            results[name] = await measure(() => SystemStart.RunAsync(name, arguments.Other, arguments.Etcd));
+        }
+
+        return results;
+    }
+
+    private async Task<Report> MeasureGrowthAsync()
+    {
+        var curves = Curve.All.Where(curve => arguments.Curves.Contains(curve.Name))
+            .Select(curve => curve with { Steps = arguments.Steps ?? curve.Steps }).ToArray();
+        var points = await new Growth(curves, arguments.Rounds, Seconds(3), progress).MeasureAsync(CancellationToken.None);
+        return new(points, [.. curves.Select(curve => ResultTables.Of(curve, points.Where(point => point.Curve == curve.Name)))])
+        {
+            Panels = [.. Panels.OfGrowth(points)],
+        };
+    }
+}
