@@ -1,7 +1,7 @@
 # Sourced by test.sh: the programs that each tier needs beside the .NET SDK, whether they are there, and their installation.
 
-# Prints what a tier needs, one on each line: the programs of which one will do, with | between them, and then Debian's packages. In place of
-# packages, "artifacts" says that the program is fetched into that folder, because installing a server would start a service.
+# Prints what a tier needs, one on each line: the programs of which one will do, with | between them, and then Debian's packages. In place
+# of packages, "artifacts" says that the program is fetched into that folder, because installing a server would start a service.
 needs_of() {
   local name linker='clang|gcc gcc libc6-dev' engine=('dockerd docker.io' 'iptables iptables' 'curl curl' 'jq jq')
   case $1 in

@@ -149,9 +149,9 @@ internal class StoreGateway(
         }
 
         // A learner that does not know the operation has no users (rule U3).
-        var figures = Cast<FiguresResult>(
-            ToResult(await SendAsync(Credentials.Node, new FiguresOperation(), kind, deadline, cancellationToken)));
-        return new AccessResult(figures.Revision, AccessState.Initial, ClusterTime: 0);
+        var statistics = Cast<StatisticsResult>(
+            ToResult(await SendAsync(Credentials.Node, new StatisticsOperation(), kind, deadline, cancellationToken)));
+        return new AccessResult(statistics.Revision, AccessState.Initial, ClusterTime: 0);
     }
 
     /// <exception cref="RpcException">The result is a failure.</exception>
@@ -199,7 +199,7 @@ internal class StoreGateway(
     {
         var start = timeProvider.GetTimestamp();
         var readKind = credentials == Credentials.Node
-            || (kind == RequestKind.SerializableRead && operation is FiguresOperation or AuthorizeOperation)
+            || (kind == RequestKind.SerializableRead && operation is StatisticsOperation or AuthorizeOperation)
                 ? RequestKind.SerializableRead
                 : RequestKind.LinearizableRead;
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
@@ -304,7 +304,7 @@ internal class StoreGateway(
         AlarmResult alarm => alarm.Revision,
         HashResult hash => hash.Revision,
         AccessResult users => users.Revision,
-        FiguresResult figures => figures.Revision,
+        StatisticsResult statistics => statistics.Revision,
         ViewResult view => view.Revision,
         _ => 0,
     };

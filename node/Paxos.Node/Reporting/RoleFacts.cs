@@ -42,8 +42,8 @@ internal sealed record RoleFacts(
         var leaders = new[] { proposer?.Leader, client?.Leader, learner?.Leader, acceptor?.Leader };
         var chosenTo = Slot.Max(
             Slot.Max(proposer?.ChosenTo ?? Slot.None, acceptor?.ChosenTo ?? Slot.None), learner?.KnownChosenTo ?? Slot.None);
-        var alarms = learner?.Store.Read(new FiguresOperation()) is FiguresResult figures
-            ? figures.Alarms.Select(alarm => alarm.Kind).Distinct().ToList()
+        var alarms = learner?.Store.Read(new StatisticsOperation()) is StatisticsResult statistics
+            ? statistics.Alarms.Select(alarm => alarm.Kind).Distinct().ToList()
             : [];
 
         // A missing leader comes last: mostly other nodes are the cause, or another reason in this list.

@@ -181,18 +181,18 @@ internal sealed class StatusReporter : INodeStatusSource
 
     private string FormatConditions(RoleFacts facts, NodeCondition condition)
     {
-        var figures = new List<ReportedCondition>();
+        var statistics = new List<ReportedCondition>();
         if (memory.StoreBytes > 0)
         {
-            figures.Add(new StoreRoom(options.Name, memory.StoreBytes, memory.Limit.Source).ToCondition());
+            statistics.Add(new StoreRoom(options.Name, memory.StoreBytes, memory.Limit.Source).ToCondition());
         }
 
         if (diskFullIn is { } left)
         {
-            figures.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
+            statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
         }
 
-        return ReportedCondition.Format(CombineConditions(facts, condition), figures);
+        return ReportedCondition.Format(CombineConditions(facts, condition), statistics);
     }
 
     // A condition of the whole process comes before those of its roles.

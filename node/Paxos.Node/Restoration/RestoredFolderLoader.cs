@@ -43,14 +43,14 @@ internal sealed partial class RestoredFolderLoader(
         while (await Task.Factory.StartNew(parts.MoveNext, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default))
         {
             var result = await RunAsync(parts.Current, RequestKind.Write, cancellationToken);
-            if (result is FiguresResult { Alarms: [] })
+            if (result is StatisticsResult { Alarms: [] })
             {
                 return;
             }
 
-            if (result is FiguresResult figures && throttle.TryEnter(nameof(RestoredFolder), out _))
+            if (result is StatisticsResult statistics && throttle.TryEnter(nameof(RestoredFolder), out _))
             {
-                LogProgress(figures.Keys, folder.KeyCount);
+                LogProgress(statistics.Keys, folder.KeyCount);
             }
         }
     }
@@ -59,12 +59,13 @@ internal sealed partial class RestoredFolderLoader(
     {
         var all = new RangeOperation(new byte[] { 0 }, KeyRange.Unbounded, Limit: 0, folder.Revision, 0) { HasCountOnly = true };
         var found = await RunAsync(all, RequestKind.LinearizableRead, cancellationToken) as RangeResult;
-        var figures = (FiguresResult)await RunAsync(new FiguresOperation(), RequestKind.LinearizableRead, cancellationToken);
-        if (found?.Count != folder.KeyCount || figures.CompactRevision != folder.Revision)
+        var statistics = (StatisticsResult)await RunAsync(new StatisticsOperation(), RequestKind.LinearizableRead, cancellationToken);
+        if (found?.Count != folder.KeyCount || statistics.CompactRevision != folder.Revision)
         {
             throw new DataFolderException(
                 $"member/ has {folder.KeyCount} keys of revision {folder.Revision}, but the cluster did not begin with them; it has "
-                + $"{figures.Keys} keys at revision {figures.Revision}. To restore, stop all members and give each a new folder from the "
+                + $"{statistics.Keys} keys at revision {statistics.Revision}. "
+                + "To restore, stop all members and give each a new folder from the "
                 + "same snapshot. To go on with the cluster's data, delete member/.");
         }
 

@@ -95,6 +95,6 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
 
     // A learner that has not seen authentication enabled would confirm that any user is root.
     private bool NeedsNoLeader(Operation operation) =>
-        operation is FiguresOperation or ViewStep or AuthorizeOperation { Right: Right.AnyUser }
+        operation is StatisticsOperation or ViewStep or AuthorizeOperation { Right: Right.AnyUser }
         || (operation is AuthorizeOperation { Right: Right.Root } && state.Machine.Store.Access.State.IsEnabled);
 }

@@ -69,8 +69,8 @@ public sealed record CompactOperation(long Revision) : Operation;
 public sealed record AdvanceOperation(long Revision) : Operation;
 
 /// <summary>
-/// Loads a part of a backup with its own revisions and versions, and returns <see cref="FiguresResult"/>. It changes only a store that was
-/// never written to or is loading this backup, and repeating it is harmless. So several nodes may each send all parts, in their order.
+/// Loads a part of a backup with its own revisions and versions, and returns <see cref="StatisticsResult"/>. It changes only a store that
+/// was never written to or is loading this backup, and repeating it is harmless. So several nodes may each send all parts, in their order.
 /// Learners know it from version 0.3.0 on.
 /// </summary>
 /// <param name="Revision">The backup's revision, at which the store is compacted.</param>
@@ -197,4 +197,4 @@ public sealed record HashOperation(long Revision) : Operation;
 /// <param name="OmitsHistory">
 /// Whether the size is what would remain if all history were compacted. Only for reads: learners before 0.5.0 reject it as malformed.
 /// </param>
-public sealed record FiguresOperation(bool OmitsHistory = false) : Operation;
+public sealed record StatisticsOperation(bool OmitsHistory = false) : Operation;

@@ -118,7 +118,7 @@ public sealed record HashResult(long Revision, long HashRevision, long CompactRe
 /// <param name="Keys">The number of keys.</param>
 /// <param name="Bytes">The approximate memory of all versions.</param>
 /// <param name="Alarms">The active alarms.</param>
-public sealed record FiguresResult(long Revision, long CompactRevision, long Keys, long Bytes, IReadOnlyList<Alarm> Alarms)
+public sealed record StatisticsResult(long Revision, long CompactRevision, long Keys, long Bytes, IReadOnlyList<Alarm> Alarms)
     : OperationResult;
 
 /// <summary>The operation was rejected and changed nothing.</summary>

@@ -67,7 +67,7 @@ internal static class ResultTables
         string[] beside = curve.Beside is { Title: var title } ? [title] : [];
         return new(
             $"growth-{curve.Name}",
-            [curve.Name, .. curve.Workloads.SelectMany(workload => Row([$"{workload} /s".ToLowerInvariant(), Latencies, Costs, .. beside]))],
+            [curve.Name, .. curve.Workloads.SelectMany(kind => Row([$"{kind} /s".ToLowerInvariant(), Latencies, Costs, .. beside]))],
             points.GroupBy(point => point.At).Select(step => Row([curve.Label(step.Key), .. step.SelectMany(point =>
                 Cells(point.Median).Concat(beside.Select(_ => Text($"{curve.Beside!.Value.Of(point):#,0.#}"))))])));
     }

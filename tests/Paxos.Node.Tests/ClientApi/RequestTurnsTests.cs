@@ -175,7 +175,7 @@ public sealed class RequestTurnsTests
         var (delete, put) = (new DeleteRangeOperation(default, default), new PutOperation(default, default));
         Operation[] operations =
         [
-            new RenewLeaseOperation(1), new RevokeLeaseOperation(1), new FiguresOperation(),
+            new RenewLeaseOperation(1), new RevokeLeaseOperation(1), new StatisticsOperation(),
             delete, new CompactOperation(1), new TransactionOperation([], [delete], []),
             put, new TransactionOperation([], [delete, put], []), new TransactionOperation([], [delete], [put]),
         ];

@@ -24,7 +24,7 @@ internal static class StoreSamples
             new CompareAndSetOperation(Bytes("b"), Bytes("w"), 3),
             new DeleteRangeOperation(Bytes("a"), Bytes("b")) { ReturnsPrevious = true },
             new ChangesOperation(All, All, 2) { ReturnsPrevious = true }, new CompactOperation(3), new HashOperation(0), Everything,
-            new FiguresOperation(), new AdvanceOperation(50), Put("c"),
+            new StatisticsOperation(), new AdvanceOperation(50), Put("c"),
         ],
         [
             new GrantLeaseOperation(1, 60), new GrantLeaseOperation(2, 3), Put("a") with { Lease = 1 }, Put("b") with { Lease = 2 },

@@ -94,7 +94,7 @@ public sealed class LearnerAccessTests
     {
         learner.Do(2, Enable);
 
-        Ask(RequestKind.SerializableRead, new FiguresOperation().By(Ann), new AuthorizeOperation(Right.AnyUser).By(Ann));
+        Ask(RequestKind.SerializableRead, new StatisticsOperation().By(Ann), new AuthorizeOperation(Right.AnyUser).By(Ann));
         Ask(RequestKind.SerializableRead, new AuthorizeOperation(Right.Root).By(Root), new SecretsOperation("").By(Caller.Node));
 
         Assert.Equal(4, Results().Count(result => result is not FailedResult));

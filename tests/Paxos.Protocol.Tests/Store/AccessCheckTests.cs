@@ -38,7 +38,7 @@ public sealed class AccessCheckTests
         (new LeasesOperation(), "r:l:m r:m"),
         (new TimeToLiveOperation(1, HasKeys: false), ""),
         (new GrantLeaseOperation(3, 60), ""),
-        (new FiguresOperation(), ""),
+        (new StatisticsOperation(), ""),
         (new AuthorizeOperation(Right.AnyUser), ""),
         (new GetUserOperation("ann"), ""),
         (new GetRoleOperation("app"), ""),
@@ -181,7 +181,7 @@ public sealed class AccessCheckTests
         Assert.All(ends, end =>
         {
             var store = StoreWith();
-            var call = new FiguresOperation().By(store.LogIn("ann"));
+            var call = new StatisticsOperation().By(store.LogIn("ann"));
             Assert.Null(store.With(new GrantRoleOperation("ann", "other"), Enable).ErrorOf(call));
             AssertRefused(StoreError.InvalidToken, store.With(end), call);
         });

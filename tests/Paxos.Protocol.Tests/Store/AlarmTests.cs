@@ -19,7 +19,7 @@ public class AlarmTests
         Delete("a"),
     ];
 
-    private static readonly Operation[] Questions = [new FiguresOperation(), new HashOperation(0), new RenewLeaseOperation(1)];
+    private static readonly Operation[] Questions = [new StatisticsOperation(), new HashOperation(0), new RenewLeaseOperation(1)];
 
     private readonly KeyValueStore store = new();
 

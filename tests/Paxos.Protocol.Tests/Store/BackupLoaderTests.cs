@@ -112,7 +112,7 @@ public class BackupLoaderTests
     public void A_store_that_is_loaded_or_has_users_takes_none_from_a_backup(bool wasLoaded)
     {
         Load(wasLoaded ? Parts : []);
-        store.Apply(wasLoaded ? new FiguresOperation() : new AddUserOperation("root", default));
+        store.Apply(wasLoaded ? new StatisticsOperation() : new AddUserOperation("root", default));
         var (digest, table) = (store.Digest(), store.Access);
 
         Load([Users(key: 1, [], [new User("alice", default, Stamp: 0, [])]), .. Parts]);

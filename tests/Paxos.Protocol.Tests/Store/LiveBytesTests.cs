@@ -11,10 +11,10 @@ public class LiveBytesTests
     [Fact]
     public void The_question_has_a_kind_of_its_own_which_older_learners_reject()
     {
-        var bytes = OperationCodec.Encode(new FiguresOperation(OmitsHistory: true));
+        var bytes = OperationCodec.Encode(new StatisticsOperation(OmitsHistory: true));
 
         Assert.Equal([26], bytes.ToArray());
-        Assert.Equal(new FiguresOperation(OmitsHistory: true), OperationCodec.Decode(bytes));
+        Assert.Equal(new StatisticsOperation(OmitsHistory: true), OperationCodec.Decode(bytes));
     }
 
     [Theory]
@@ -34,7 +34,7 @@ public class LiveBytesTests
 
             // A deletion at the compacted revision itself stays.
             store.Apply(Put("last", "1"));
-            var told = ((FiguresResult)store.Read(new FiguresOperation(OmitsHistory: true))).Bytes;
+            var told = ((StatisticsResult)store.Read(new StatisticsOperation(OmitsHistory: true))).Bytes;
             store.Apply(new CompactOperation(store.Revision));
             store.Sweep();
 

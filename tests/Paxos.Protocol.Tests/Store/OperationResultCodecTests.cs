@@ -35,7 +35,7 @@ public class OperationResultCodecTests
         { new ChangesResult(3, 4, [new Change(Some, null), new Change(Some, Leased)]) { NextOrder = 5 },
             "0F06080502" + "0161027879040608" + "00" + "0161027879040608" + "01" + "01610004040105" },
         { new HashResult(1, 2, 3, 0x01020304), "1002040604030201" },
-        { new FiguresResult(1, 2, 3, 4, []), "110204060800" },
+        { new StatisticsResult(1, 2, 3, 4, []), "110204060800" },
         { new FailedResult(StoreError.NoCaller, ""), "061300" },
         { new FailedResult(StoreError.AccessLimit, ""), "062100" },
         { new ChangesResult(3, 4, []) { AccessVersion = 7 }, "12060800000E" },

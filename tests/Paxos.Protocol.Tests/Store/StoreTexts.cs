@@ -60,8 +60,9 @@ internal static class StoreTexts
         ChangesResult changes => $"changes {changes.Revision} next={changes.Next}.{changes.NextOrder}: "
             + string.Join(' ', changes.Changes.Select(change => Line(change.Current) + Was(change.Previous))),
         HashResult hash => $"hash {hash.Revision} {hash.HashRevision} {hash.CompactRevision} {hash.Hash:x8}",
-        FiguresResult figures => $"figures {figures.Revision} {figures.CompactRevision} {figures.Keys} {figures.Bytes}: "
-            + string.Join(' ', figures.Alarms),
+        StatisticsResult statistics =>
+            $"statistics {statistics.Revision} {statistics.CompactRevision} {statistics.Keys} {statistics.Bytes}: "
+            + string.Join(' ', statistics.Alarms),
         AccessResult access => $"access {access.Revision} {access.State.Revision}: {string.Join(' ', access.Names)}",
         FailedResult failed => $"failed {failed.Error}",
         _ => throw new InvalidOperationException($"A result of an unknown type: {result.GetType().Name}."),

@@ -114,8 +114,8 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
         var kind = isSerializable ? RequestKind.SerializableRead : RequestKind.LinearizableRead;
         try
         {
-            var figures = await store.RunAsync<FiguresResult>(Credentials.Node, new FiguresOperation(), kind, cancellationToken);
-            return figures.Alarms
+            var statistics = await store.RunAsync<StatisticsResult>(Credentials.Node, new StatisticsOperation(), kind, cancellationToken);
+            return statistics.Alarms
                 .Select(alarm => NodeStatus.NameOf(alarm.Kind))
                 .Where(alarm => !excluded.Contains(alarm, StringComparer.OrdinalIgnoreCase))
                 .Select(alarm => $"ALARM {alarm}")

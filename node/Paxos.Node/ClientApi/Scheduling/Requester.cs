@@ -40,7 +40,8 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
 
     private static RequestClass ClassOf(Operation operation) => operation switch
     {
-        RenewLeaseOperation or RevokeLeaseOperation or FiguresOperation or AuthorizeOperation or SecretsOperation => RequestClass.Liveness,
+        RenewLeaseOperation or RevokeLeaseOperation or StatisticsOperation or AuthorizeOperation or SecretsOperation =>
+            RequestClass.Liveness,
         DeleteRangeOperation or CompactOperation or AlarmOperation => RequestClass.Cleanup,
 
         // Kubernetes deletes by a transaction that reads the key otherwise.

@@ -31,7 +31,7 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// <summary>The detail of <see cref="StoreFull"/> on a learner whose room, and not the quota, is used up.</summary>
     public const string ForMemory = "memory";
 
-    // Nodes of every version show the first name as the member's state, so this one stands before figures alone.
+    // Nodes of every version show the first name as the member's state, so this one stands before statistics alone.
     private const string Alive = nameof(MemberState.Alive);
     private const string Separator = ", ";
     private static readonly int[] RoundingSteps = [1, 2, 5, 10, 20, 30, 50, 100, 1_000];
@@ -65,15 +65,15 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     public static string? Find(Member member, string name) =>
         Parse(member.Hints.Condition).Where(condition => condition.Name == name).Select(condition => condition.Detail).FirstOrDefault();
 
-    /// <summary>The conditions, followed by figures that say nothing against the member.</summary>
-    public static string Format(IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> figures)
+    /// <summary>The conditions, followed by statistics that say nothing against the member.</summary>
+    public static string Format(IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics)
     {
-        if (figures.Count == 0)
+        if (statistics.Count == 0)
         {
             return Format(conditions);
         }
 
-        var tail = Separator + string.Join(Separator, figures);
+        var tail = Separator + string.Join(Separator, statistics);
         var head = conditions.Count == 0 ? Alive : Format(conditions);
         return (head.Length + tail.Length <= GossipLimits.ConditionMax ? head : conditions[0].Name) + tail;
     }

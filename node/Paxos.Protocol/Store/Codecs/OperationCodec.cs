@@ -43,7 +43,7 @@ public static class OperationCodec
         LeasesOperation => writer.Byte(15),
         AlarmOperation it => writer.Byte(16).Fixed64(it.MemberId).Byte((byte)it.Kind).Boolean(it.IsRaised),
         HashOperation it => writer.Byte(18).SignedVarint(it.Revision),
-        FiguresOperation it => writer.Byte(it.OmitsHistory ? (byte)26 : (byte)19),
+        StatisticsOperation it => writer.Byte(it.OmitsHistory ? (byte)26 : (byte)19),
         AdvanceOperation it => writer.Byte(20).SignedVarint(it.Revision),
         LoadBackupOperation { Access: { } access } it => EncodeBackup(it, writer.Byte(25))
             .AccessState(access.State).List(access.Roles, AccessFields.UserRole).List(access.Users, AccessFields.User),
@@ -96,7 +96,7 @@ public static class OperationCodec
             16 => new AlarmOperation(reader.Fixed64(), Known((AlarmKind)reader.Byte()), reader.Boolean()),
             17 => DecodeChanges(ref reader),
             18 => new HashOperation(reader.SignedVarint()),
-            19 => new FiguresOperation(),
+            19 => new StatisticsOperation(),
             20 => new AdvanceOperation(reader.SignedVarint()),
             21 => DecodeBackup(ref reader),
             22 => throw new EncodingException("Only the outermost operation may name a caller. An inner one does."),
@@ -106,7 +106,7 @@ public static class OperationCodec
             {
                 Access = new(reader.AccessState(), reader.List(AccessFields.UserRole), reader.List(AccessFields.User)),
             },
-            26 => new FiguresOperation(OmitsHistory: true),
+            26 => new StatisticsOperation(OmitsHistory: true),
             27 => depth == 0
                 ? reader.ViewOperation(static (ref reader) => Decode(ref reader, depth: 1))
                 : throw new EncodingException("Only the outermost operation may be a view's. An inner one is."),

@@ -42,7 +42,7 @@ public static class OperationResultCodec
         AccessResult it => writer.Byte(19).AccessResult(it),
         HashResult it => writer.Byte(16).SignedVarint(it.Revision).SignedVarint(it.HashRevision).SignedVarint(it.CompactRevision)
             .Fixed32(it.Hash),
-        FiguresResult it => writer.Byte(17).SignedVarint(it.Revision).SignedVarint(it.CompactRevision).SignedVarint(it.Keys)
+        StatisticsResult it => writer.Byte(17).SignedVarint(it.Revision).SignedVarint(it.CompactRevision).SignedVarint(it.Keys)
             .SignedVarint(it.Bytes).Alarms(it.Alarms),
         ViewResult it => EncodeView(it, writer.Byte(20)),
         SliceResult it => writer.Byte(ViewFields.SliceKind).Fixed32((uint)it.Overhang).Raw(it.Bytes.Span),
@@ -85,7 +85,7 @@ public static class OperationResultCodec
             14 => new AlarmResult(reader.SignedVarint(), reader.Alarms()),
             15 => DecodeChanges(ref reader),
             16 => new HashResult(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()),
-            17 => new FiguresResult(
+            17 => new StatisticsResult(
                 reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Alarms()),
             18 => DecodeChanges(ref reader) with { AccessVersion = reader.SignedVarint() },
             19 => reader.AccessResult(),

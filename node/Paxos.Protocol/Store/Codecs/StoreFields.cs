@@ -2,7 +2,7 @@ using Paxos.Protocol.Encoding;
 
 namespace Paxos.Protocol.Store.Codecs;
 
-/// <summary>How keys with their values, alarms and the store's own figures are encoded, in results and in snapshots.</summary>
+/// <summary>How keys with their values, alarms and the store's own statistics are encoded, in results and in snapshots.</summary>
 internal static class StoreFields
 {
     /// <summary>

@@ -45,7 +45,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
         return own is not null && (own.IsRoot ? operation is not SecretsOperation : Allows(own, operation)) ? null : AccessFailures.Denied;
     }
 
-    private static bool AllowsNode(Operation operation) => operation is FiguresOperation or SecretsOperation or ChangesOperation
+    private static bool AllowsNode(Operation operation) => operation is StatisticsOperation or SecretsOperation or ChangesOperation
         or AlarmOperation or CompactOperation or TimeToLiveOperation { HasKeys: false } or LoadBackupOperation
         or RangeOperation { HasCountOnly: true };
 
@@ -75,7 +75,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
         GetUserOperation it => it.Name == own.User.Name,
         GetRoleOperation it => own.User.Roles.Contains(it.Name),
         AuthorizeOperation { Right: Right.Read } it => AllowsWatch(own, it.Range.From, it.Range.RangeEnd),
-        GrantLeaseOperation or FiguresOperation or AuthorizeOperation { Right: Right.AnyUser } => true,
+        GrantLeaseOperation or StatisticsOperation or AuthorizeOperation { Right: Right.AnyUser } => true,
         _ => false,
     };
 

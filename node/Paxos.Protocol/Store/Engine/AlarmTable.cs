@@ -53,7 +53,7 @@ internal sealed class AlarmTable
         }
 
         // Operators need these to log in and find the cause, and leases are renewed as in etcd. A backup is loaded under an alarm.
-        if (operation is AlarmOperation or FiguresOperation or HashOperation or RenewLeaseOperation or LoadBackupOperation
+        if (operation is AlarmOperation or StatisticsOperation or HashOperation or RenewLeaseOperation or LoadBackupOperation
             or AccessOperation)
         {
             return null;

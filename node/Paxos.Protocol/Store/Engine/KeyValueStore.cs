@@ -121,8 +121,8 @@ public sealed class KeyValueStore
             ChangesOperation changes => ReadChanges(changes),
             AccessOperation change => RunAccess(change),
             HashOperation hash => Current().Hash(hash.Revision),
-            FiguresOperation { OmitsHistory: true } => ReadFigures() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes },
-            FiguresOperation => ReadFigures(),
+            StatisticsOperation { OmitsHistory: true } => ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes },
+            StatisticsOperation => ReadStatistics(),
             ViewOperation => new FailedResult(StoreError.Malformed, "A view is read outside the log."),
             _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
         };
@@ -284,13 +284,13 @@ public sealed class KeyValueStore
         return new CompactedResult(Revision);
     }
 
-    private FiguresResult Load(LoadBackupOperation part)
+    private StatisticsResult Load(LoadBackupOperation part)
     {
         Restore(new BackupLoader(keys, leases, alarms).Load(part, Access, ClusterTime));
-        return ReadFigures();
+        return ReadStatistics();
     }
 
-    private FiguresResult ReadFigures() => new(Revision, CompactRevision, KeyCount, Bytes, alarms.Active);
+    private StatisticsResult ReadStatistics() => new(Revision, CompactRevision, KeyCount, Bytes, alarms.Active);
 
     private OperationResult Grant(GrantLeaseOperation grant)
     {

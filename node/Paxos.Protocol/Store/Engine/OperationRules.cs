@@ -32,14 +32,14 @@ public static class OperationRules
             ? CheckAdvance(part.Revision) ?? BackupLoader.Check(part.Access)
             : new FailedResult(StoreError.Malformed, "A backup has a key or a lease that no store can have had."),
         CompactOperation or RenewLeaseOperation or RevokeLeaseOperation or TimeToLiveOperation or LeasesOperation or AlarmOperation
-            or HashOperation or FiguresOperation or ViewStep => null,
+            or HashOperation or StatisticsOperation or ViewStep => null,
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
 
     /// <summary>Whether <paramref name="operation"/> can never change anything, so that a learner may answer it without the log.</summary>
     public static bool IsReadOnly(Operation operation) => operation switch
     {
-        RangeOperation or LeasesOperation or ChangesOperation or HashOperation or FiguresOperation or AccessQuery => true,
+        RangeOperation or LeasesOperation or ChangesOperation or HashOperation or StatisticsOperation or AccessQuery => true,
         CalledOperation called => IsReadOnly(called.Inner),
         TransactionOperation transaction => transaction.Then.All(IsReadOnly) && transaction.Else.All(IsReadOnly),
         _ => false,

@@ -19,7 +19,7 @@ public sealed class CompactionRuleTests
         for (var minute = 0; minute < 180; minute++)
         {
             if (rule.FindRevisionToCompact(
-                TimeSpan.FromMinutes(minute), Figures(revision: 2 + minute, compacted), () => true) is { } target)
+                TimeSpan.FromMinutes(minute), Statistics(revision: 2 + minute, compacted), () => true) is { } target)
             {
                 compactions.Add((minute, target));
                 compacted = target;
@@ -40,13 +40,13 @@ public sealed class CompactionRuleTests
 
         for (var second = 0; first == 0 && second < 300; second++)
         {
-            var figures = Figures(revision: 2 + second, compacted: 0);
+            var statistics = Statistics(revision: 2 + second, compacted: 0);
             if (second >= 50)
             {
-                Assert.Null(leader.FindRevisionToCompact(TimeSpan.FromSeconds(second - 50), figures, () => true));
+                Assert.Null(leader.FindRevisionToCompact(TimeSpan.FromSeconds(second - 50), statistics, () => true));
             }
 
-            first = others.FindRevisionToCompact(TimeSpan.FromSeconds(second), figures, () => false) is null ? 0 : second;
+            first = others.FindRevisionToCompact(TimeSpan.FromSeconds(second), statistics, () => false) is null ? 0 : second;
         }
 
         Assert.InRange(first, 120, 145);
@@ -57,11 +57,11 @@ public sealed class CompactionRuleTests
     {
         var rule = new RetentionRule(TimeSpan.Zero, revisions: 100);
 
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.Zero, Figures(revision: 101, compacted: 0), () => true));
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(299), Figures(revision: 500, compacted: 0), () => true));
-        Assert.Equal(400, rule.FindRevisionToCompact(TimeSpan.FromSeconds(300), Figures(revision: 500, compacted: 0), () => true));
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(600), Figures(revision: 500, compacted: 400), () => true));
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(900), Figures(revision: 900, compacted: 400), () => false));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.Zero, Statistics(revision: 101, compacted: 0), () => true));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(299), Statistics(revision: 500, compacted: 0), () => true));
+        Assert.Equal(400, rule.FindRevisionToCompact(TimeSpan.FromSeconds(300), Statistics(revision: 500, compacted: 0), () => true));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(600), Statistics(revision: 500, compacted: 400), () => true));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(900), Statistics(revision: 900, compacted: 400), () => false));
     }
 
     [Fact]
@@ -70,21 +70,22 @@ public sealed class CompactionRuleTests
         var rule = new RetentionRule(TimeSpan.Zero, revisions: 0);
 
         Assert.False(rule.IsEnabled);
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromDays(900), Figures(revision: 1_000_000, compacted: 0), () => true));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromDays(900), Statistics(revision: 1_000_000, compacted: 0), () => true));
     }
 
     [Fact]
     public void Old_history_is_compacted_first_and_recent_history_only_near_the_quota()
     {
         var rule = new QuotaRule(Quota);
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.Zero, Figures(revision: 101, compacted: 1, bytes: 5_000), () => true));
+        Assert.Null(rule.FindRevisionToCompact(TimeSpan.Zero, Statistics(revision: 101, compacted: 1, bytes: 5_000), () => true));
 
-        var half = rule.FindRevisionToCompact(TimeSpan.FromSeconds(6), Figures(revision: 150, compacted: 1, bytes: 6_500), () => true);
-        var most = rule.FindRevisionToCompact(TimeSpan.FromSeconds(7), Figures(revision: 160, compacted: 51, bytes: 7_500), () => true);
-        var all = rule.FindRevisionToCompact(TimeSpan.FromSeconds(8), Figures(revision: 170, compacted: 150, bytes: 8_001), () => false);
+        var half = rule.FindRevisionToCompact(TimeSpan.FromSeconds(6), Statistics(revision: 150, compacted: 1, bytes: 6_500), () => true);
+        var most = rule.FindRevisionToCompact(TimeSpan.FromSeconds(7), Statistics(revision: 160, compacted: 51, bytes: 7_500), () => true);
+        var all = rule.FindRevisionToCompact(TimeSpan.FromSeconds(8), Statistics(revision: 170, compacted: 150, bytes: 8_001), () => false);
 
         Assert.Equal([51, 150, 170], new[] { half, most, all });
-        Assert.Null(rule.FindRevisionToCompact(TimeSpan.FromSeconds(9), Figures(revision: 180, compacted: 170, bytes: 7_999), () => false));
+        Assert.Null(
+            rule.FindRevisionToCompact(TimeSpan.FromSeconds(9), Statistics(revision: 180, compacted: 170, bytes: 7_999), () => false));
     }
 
     // Otherwise a store that is nearly full of keys would lose its history each second, for nothing.
@@ -110,5 +111,5 @@ public sealed class CompactionRuleTests
         Assert.Equal(QuotaRule.IntervalMax, rule.DelayUntilNextCheck(TimeSpan.FromSeconds(4), 2_000));
     }
 
-    private static FiguresResult Figures(long revision, long compacted, long bytes = 0) => new(revision, compacted, 1, bytes, []);
+    private static StatisticsResult Statistics(long revision, long compacted, long bytes = 0) => new(revision, compacted, 1, bytes, []);
 }

@@ -42,7 +42,7 @@ public sealed class StoreCompactorTests
         var checks = 0;
         port.Role.Instead = (_, operation) =>
         {
-            Interlocked.Add(ref checks, operation is FiguresOperation { OmitsHistory: false } ? 1 : 0);
+            Interlocked.Add(ref checks, operation is StatisticsOperation { OmitsHistory: false } ? 1 : 0);
             return null;
         };
 

@@ -59,7 +59,7 @@ public sealed class WatchCompactionTests
         var answers = 0;
         var behind = new StoreRole();
         port.Role.Instead = (request, operation) =>
-            (operation, request.Kind) is (FiguresOperation, RequestKind.SerializableRead) && answers++ == 0
+            (operation, request.Kind) is (StatisticsOperation, RequestKind.SerializableRead) && answers++ == 0
                 ? behind.Take(request)[0]
                 : null;
 

@@ -46,14 +46,14 @@ internal sealed class QuotaRule(long quota)
     /// <summary>The revision to compact now; null for none.</summary>
     /// <param name="now">The time since any fixed moment.</param>
     /// <param name="isLeading">Whether this node compacts for the cluster. The others do so only before writes would be refused.</param>
-    public long? FindRevisionToCompact(TimeSpan now, FiguresResult figures, Func<bool> isLeading)
+    public long? FindRevisionToCompact(TimeSpan now, StatisticsResult statistics, Func<bool> isLeading)
     {
-        times.Record(now, figures.Revision);
+        times.Record(now, statistics.Revision);
         var last = lastRevision;
-        lastRevision = figures.Revision;
-        minimumBytes = Math.Min(minimumBytes, figures.Bytes);
-        var (bytes, compacted) = (figures.Bytes, figures.CompactRevision);
-        var target = IsExceeded(bytes) ? figures.Revision
+        lastRevision = statistics.Revision;
+        minimumBytes = Math.Min(minimumBytes, statistics.Bytes);
+        var (bytes, compacted) = (statistics.Bytes, statistics.CompactRevision);
+        var target = IsExceeded(bytes) ? statistics.Revision
             : !IsNear(bytes) || !isLeading() ? 0
             : bytes > Threshold(7) ? last
             : compacted + ((times.RevisionAt(now - RecentAge) - compacted + 1) / 2);

@@ -26,7 +26,7 @@ internal sealed class RetentionRule(TimeSpan time, int revisions)
     /// Whether this node compacts for the cluster. The others do so only when it is overdue, because a leader that has just started does
     /// not know how old the history is.
     /// </param>
-    public long? FindRevisionToCompact(TimeSpan now, FiguresResult figures, Func<bool> isLeading)
+    public long? FindRevisionToCompact(TimeSpan now, StatisticsResult statistics, Func<bool> isLeading)
     {
         if (!IsDue(now))
         {
@@ -34,11 +34,11 @@ internal sealed class RetentionRule(TimeSpan time, int revisions)
         }
 
         var target = 0L;
-        var compacted = figures.CompactRevision;
+        var compacted = statistics.CompactRevision;
         if (time > TimeSpan.Zero)
         {
             nextCheck = now + times.Interval;
-            times.Record(now, figures.Revision);
+            times.Record(now, statistics.Revision);
             var isNeeded = times.RevisionAt(now - time - (3 * times.Interval)) > compacted
                 || (times.RevisionAt(now - time - times.Interval) > compacted && isLeading());
             target = isNeeded ? times.RevisionAt(now - time) : 0;
@@ -46,7 +46,7 @@ internal sealed class RetentionRule(TimeSpan time, int revisions)
         else
         {
             nextCheck = now + CountInterval;
-            target = figures.Revision - revisions > compacted && isLeading() ? figures.Revision - revisions : 0;
+            target = statistics.Revision - revisions > compacted && isLeading() ? statistics.Revision - revisions : 0;
         }
 
         return target > compacted && target > KeyValueStore.FirstRevision ? target : null;

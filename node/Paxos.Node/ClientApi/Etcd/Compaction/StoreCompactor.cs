@@ -91,7 +91,7 @@ internal sealed partial class StoreCompactor(
 
         ReadLimit();
         var ended = space.Ended;
-        FiguresResult? figures = null;
+        StatisticsResult? statistics = null;
         try
         {
             if (!retention.IsDue(Now) && (isIdle || !quota.IsEnabled))
@@ -99,16 +99,16 @@ internal sealed partial class StoreCompactor(
                 return QuotaRule.IntervalMax;
             }
 
-            figures = await ReadFiguresAsync(cancellationToken);
-            if (retention.FindRevisionToCompact(Now, figures, IsLeading) is { } old)
+            statistics = await ReadStatisticsAsync(cancellationToken);
+            if (retention.FindRevisionToCompact(Now, statistics, IsLeading) is { } old)
             {
                 await CompactAsync(old, cancellationToken);
                 LogRetention(old);
-                figures = await SweepAsync(cancellationToken);
+                statistics = await SweepAsync(cancellationToken);
             }
 
-            figures = await KeepBelowQuotaAsync(figures, cancellationToken);
-            return quota.DelayUntilNextCheck(Now, figures.Bytes);
+            statistics = await KeepBelowQuotaAsync(statistics, cancellationToken);
+            return quota.DelayUntilNextCheck(Now, statistics.Bytes);
         }
         catch (RpcException)
         {
@@ -118,7 +118,7 @@ internal sealed partial class StoreCompactor(
         finally
         {
             checkedTotal = requests.Total;
-            space.Renew(ended, figures?.Bytes, limit, clientNodes);
+            space.Renew(ended, statistics?.Bytes, limit, clientNodes);
         }
     }
 
@@ -136,44 +136,45 @@ internal sealed partial class StoreCompactor(
         clientNodes = Math.Max(1, current.Members.Count(member => member.Roles.Contains("client") && member.AwayMilliseconds == 0));
     }
 
-    private async Task<FiguresResult> KeepBelowQuotaAsync(FiguresResult figures, CancellationToken cancellationToken)
+    private async Task<StatisticsResult> KeepBelowQuotaAsync(StatisticsResult statistics, CancellationToken cancellationToken)
     {
         // A learner before 0.5.0 does not tell it. Then it is only known after all history was compacted.
-        if (options.CompactsForQuota && quota.NeedsMinimum(figures.Bytes) && await ReadLiveFiguresAsync(cancellationToken) is { } live)
+        if (options.CompactsForQuota && quota.NeedsMinimum(statistics.Bytes)
+            && await ReadLiveStatisticsAsync(cancellationToken) is { } live)
         {
             quota.SetMinimum(live.Bytes);
         }
 
         for (var round = 0; options.CompactsForQuota && round < RoundsMax; round++)
         {
-            if (quota.FindRevisionToCompact(Now, figures, IsLeading) is not { } target)
+            if (quota.FindRevisionToCompact(Now, statistics, IsLeading) is not { } target)
             {
                 break;
             }
 
             await CompactAsync(target, cancellationToken);
-            ReportQuotaCompaction(target, figures.Bytes);
-            var isAll = target == figures.Revision;
-            figures = await SweepAsync(cancellationToken);
-            if (isAll && quota.IsNear(figures.Bytes))
+            ReportQuotaCompaction(target, statistics.Bytes);
+            var isAll = target == statistics.Revision;
+            statistics = await SweepAsync(cancellationToken);
+            if (isAll && quota.IsNear(statistics.Bytes))
             {
-                quota.SetMinimum(figures.Bytes);
+                quota.SetMinimum(statistics.Bytes);
             }
 
-            if (!quota.IsExceeded(figures.Bytes))
+            if (!quota.IsExceeded(statistics.Bytes))
             {
                 break;
             }
         }
 
-        if (quota.IsExceeded(figures.Bytes) && figures.Alarms.All(alarm => alarm.Kind != AlarmKind.StoreFull))
+        if (quota.IsExceeded(statistics.Bytes) && statistics.Alarms.All(alarm => alarm.Kind != AlarmKind.StoreFull))
         {
             var alarm = new AlarmOperation(store.Cluster.Self, AlarmKind.StoreFull, IsRaised: true);
             await store.RunAsync<AlarmResult>(Credentials.Node, alarm, RequestKind.Write, cancellationToken);
-            LogAlarm(figures.Bytes >> 10, limit.Describe());
+            LogAlarm(statistics.Bytes >> 10, limit.Describe());
         }
 
-        return figures;
+        return statistics;
     }
 
     private void ReportQuotaCompaction(long revision, long bytes)
@@ -191,36 +192,36 @@ internal sealed partial class StoreCompactor(
         return cluster.Leader == cluster.Self;
     }
 
-    private Task<FiguresResult> ReadFiguresAsync(CancellationToken cancellationToken) =>
-        store.RunAsync<FiguresResult>(Credentials.Node, new FiguresOperation(), RequestKind.SerializableRead, cancellationToken);
+    private Task<StatisticsResult> ReadStatisticsAsync(CancellationToken cancellationToken) =>
+        store.RunAsync<StatisticsResult>(Credentials.Node, new StatisticsOperation(), RequestKind.SerializableRead, cancellationToken);
 
-    private async Task<FiguresResult?> ReadLiveFiguresAsync(CancellationToken cancellationToken) => await store.TryRunAsync(
+    private async Task<StatisticsResult?> ReadLiveStatisticsAsync(CancellationToken cancellationToken) => await store.TryRunAsync(
         Credentials.Node,
-        new FiguresOperation(OmitsHistory: true),
+        new StatisticsOperation(OmitsHistory: true),
         RequestKind.SerializableRead,
         StoreGateway.DeadlineMaximum,
-        cancellationToken) as FiguresResult;
+        cancellationToken) as StatisticsResult;
 
     private Task<CompactedResult> CompactAsync(long revision, CancellationToken cancellationToken) =>
         store.RunAsync<CompactedResult>(Credentials.Node, new CompactOperation(revision), RequestKind.Write, cancellationToken);
 
     /// <summary>Waits until there is room again, or everything that was compacted is freed.</summary>
-    private async Task<FiguresResult> SweepAsync(CancellationToken cancellationToken)
+    private async Task<StatisticsResult> SweepAsync(CancellationToken cancellationToken)
     {
-        var figures = await ReadFiguresAsync(cancellationToken);
-        var batchesMax = KeyValueStore.SweepBatchesMax(figures.Bytes);
-        for (var batch = 1; batch <= batchesMax && quota.IsNear(figures.Bytes); batch++)
+        var statistics = await ReadStatisticsAsync(cancellationToken);
+        var batchesMax = KeyValueStore.SweepBatchesMax(statistics.Bytes);
+        for (var batch = 1; batch <= batchesMax && quota.IsNear(statistics.Bytes); batch++)
         {
             // Each batch of the log frees a slice. This operation changes nothing, and each one that is awaited makes a batch.
             await store.RunAsync<TimeToLiveResult>(
                 Credentials.Node, new TimeToLiveOperation(0, HasKeys: false), RequestKind.Write, cancellationToken);
             if (batch % BatchesBetweenChecks == 0 || batch == batchesMax)
             {
-                figures = await ReadFiguresAsync(cancellationToken);
+                statistics = await ReadStatisticsAsync(cancellationToken);
             }
         }
 
-        return figures;
+        return statistics;
     }
 
     [LoggerMessage(2301, LogLevel.Debug, "Revisions below {Revision} are older than the settings keep them, and are compacted.")]

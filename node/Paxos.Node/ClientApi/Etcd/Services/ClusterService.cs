@@ -19,7 +19,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         if (request.Linearizable)
         {
             // This read fails at a node that is cut off from the others and may have an old list.
-            await store.RunAsync<FiguresResult>(new FiguresOperation(), RequestKind.LinearizableRead, "members", context);
+            await store.RunAsync<StatisticsResult>(new StatisticsOperation(), RequestKind.LinearizableRead, "members", context);
             await RefreshAsync(context);
         }
 

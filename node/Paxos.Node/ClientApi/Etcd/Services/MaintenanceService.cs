@@ -26,18 +26,18 @@ internal sealed class MaintenanceService(
 
     public override async Task<StatusResponse> Status(StatusRequest request, ServerCallContext context)
     {
-        var figures = await ReadFiguresAsync(RequestKind.SerializableRead, context);
+        var statistics = await ReadStatisticsAsync(RequestKind.SerializableRead, context);
         var cluster = store.Cluster;
         var current = status.Current;
         var response = new StatusResponse
         {
-            Header = cluster.HeaderAt(figures.Revision),
+            Header = cluster.HeaderAt(statistics.Revision),
             Version = EtcdVersion.Server,
             StorageVersion = EtcdVersion.Cluster,
 
             // etcdctl divides by this value.
-            DbSize = Math.Max(1, figures.Bytes),
-            DbSizeInUse = Math.Max(1, figures.Bytes),
+            DbSize = Math.Max(1, statistics.Bytes),
+            DbSizeInUse = Math.Max(1, statistics.Bytes),
             DbSizeQuota = new StoreLimit(options.QuotaBytes, current.StoreRoom).Bytes,
             Leader = cluster.Leader,
             RaftTerm = cluster.Term,
@@ -51,7 +51,7 @@ internal sealed class MaintenanceService(
             response.Errors.Add(EtcdStatus.NoLeader.Detail);
         }
 
-        response.Errors.AddRange(figures.Alarms.Select(alarm => $"memberID:{alarm.MemberId} alarm:{NodeStatus.NameOf(alarm.Kind)} "));
+        response.Errors.AddRange(statistics.Alarms.Select(alarm => $"memberID:{alarm.MemberId} alarm:{NodeStatus.NameOf(alarm.Kind)} "));
         return response;
     }
 
@@ -65,11 +65,11 @@ internal sealed class MaintenanceService(
 
         if (request.Action == Action.Get || request.Alarm == AlarmType.None)
         {
-            var figures = await ReadFiguresAsync(RequestKind.LinearizableRead, context);
+            var statistics = await ReadStatisticsAsync(RequestKind.LinearizableRead, context);
             var alarms = request.Action == Action.Get
-                ? figures.Alarms.Where(alarm => request.Alarm == AlarmType.None || (int)alarm.Kind == (int)request.Alarm)
+                ? statistics.Alarms.Where(alarm => request.Alarm == AlarmType.None || (int)alarm.Kind == (int)request.Alarm)
                 : [];
-            return ToWire(figures.Revision, alarms);
+            return ToWire(statistics.Revision, alarms);
         }
 
         if (!Enum.IsDefined((AlarmKind)request.Alarm))
@@ -159,8 +159,8 @@ internal sealed class MaintenanceService(
         }
     }
 
-    private Task<FiguresResult> ReadFiguresAsync(RequestKind kind, ServerCallContext context) =>
-        store.RunAsync<FiguresResult>(new FiguresOperation(), kind, "figures", context);
+    private Task<StatisticsResult> ReadStatisticsAsync(RequestKind kind, ServerCallContext context) =>
+        store.RunAsync<StatisticsResult>(new StatisticsOperation(), kind, "statistics", context);
 
     // JSON leaves out a field that is 0, so an empty store would seem to have no hash.
     private async Task<HashResult> ReadHashAsync(long revision, ServerCallContext context)

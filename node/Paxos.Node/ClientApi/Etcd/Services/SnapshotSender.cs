@@ -91,7 +91,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
     {
         for (var attempt = 1; ; attempt++)
         {
-            var revision = (await ReadAsync<FiguresResult>(new FiguresOperation(), cancellationToken)).Revision;
+            var revision = (await ReadAsync<StatisticsResult>(new StatisticsOperation(), cancellationToken)).Revision;
             try
             {
                 return (revision, await views.OpenAsync(context, BackupKeys.ListScans(revision), opened: null, cancellationToken));

@@ -141,9 +141,9 @@ internal sealed class HistoryFeed(
     // may come from another learner, which has not compacted yet.
     private async Task OnCompactedAsync(Watcher watcher)
     {
-        var figures = await store.TryRunAsync(
-            Credentials.Node, new FiguresOperation(), RequestKind.SerializableRead, StoreGateway.DeadlineMaximum, watcher.Outbox.Ended);
-        if (figures is not FiguresResult { CompactRevision: var compactRevision } || compactRevision <= watcher.Position)
+        var statistics = await store.TryRunAsync(
+            Credentials.Node, new StatisticsOperation(), RequestKind.SerializableRead, StoreGateway.DeadlineMaximum, watcher.Outbox.Ended);
+        if (statistics is not StatisticsResult { CompactRevision: var compactRevision } || compactRevision <= watcher.Position)
         {
             return;
         }

@@ -81,10 +81,10 @@ internal sealed class WatchRegistry
     }
 
     /// <summary>
-    /// The store's figures. If no leader confirms them for longer than an election takes, they are those of a learner: as in etcd, a watch
-    /// at a node that is cut off begins with the state of that node. Waits until there is an answer.
+    /// The store's statistics. If no leader confirms them for longer than an election takes, they are those of a learner: as in etcd, a
+    /// watch at a node that is cut off begins with the state of that node. Waits until there is an answer.
     /// </summary>
-    public async Task<FiguresResult> ReadFiguresAsync(CancellationToken cancellationToken)
+    public async Task<StatisticsResult> ReadStatisticsAsync(CancellationToken cancellationToken)
     {
         var start = timeProvider.GetTimestamp();
         while (true)
@@ -93,10 +93,10 @@ internal sealed class WatchRegistry
             var kind = expectsLeader ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
             try
             {
-                var result = await store.TryRunAsync(Credentials.Node, new FiguresOperation(), kind, LeaderTimeout, cancellationToken);
-                if (result is FiguresResult figures)
+                var result = await store.TryRunAsync(Credentials.Node, new StatisticsOperation(), kind, LeaderTimeout, cancellationToken);
+                if (result is StatisticsResult statistics)
                 {
-                    return figures;
+                    return statistics;
                 }
             }
             catch (RpcException)

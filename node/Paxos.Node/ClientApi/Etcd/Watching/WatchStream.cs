@@ -34,7 +34,7 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
             }
 
             // Read after the requests arrived: a watch from now on begins after every write that was answered before the request.
-            var now = await registry.ReadFiguresAsync(outbox.Ended);
+            var now = await registry.ReadStatisticsAsync(outbox.Ended);
             foreach (var (request, right) in batch.Zip(await Task.WhenAll(batch.Select(AskRightAsync))))
             {
                 await HandleAsync(request, now, right);
@@ -78,7 +78,7 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
         ? await registry.Rights.AskAtStartAsync(credentials, WatchRange.FromRequest(create.Key, create.RangeEnd), outbox.Ended)
         : null;
 
-    private async Task HandleAsync(WatchRequest request, FiguresResult now, OperationResult? right)
+    private async Task HandleAsync(WatchRequest request, StatisticsResult now, OperationResult? right)
     {
         switch (request.RequestUnionCase)
         {
@@ -97,7 +97,7 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
         }
     }
 
-    private void Create(WatchCreateRequest request, FiguresResult now, OperationResult? right)
+    private void Create(WatchCreateRequest request, StatisticsResult now, OperationResult? right)
     {
         var range = WatchRange.FromRequest(request.Key, request.RangeEnd);
         var error = request.StartRevision < 0 ? EtcdStatus.Compacted.Detail
