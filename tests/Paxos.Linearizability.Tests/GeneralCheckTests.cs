@@ -57,11 +57,11 @@ public sealed class GeneralCheckTests
     {
         string[] lines =
         [
-            .. Enumerable.Range(1, 16).Select(number => $"p{number} 1 - write \"same\" = ?"),
+            .. Enumerable.Range(1, 12).Select(number => $"p{number} 1 - write \"same\" = ?"),
             "q 101 102 read = \"same\"", "q 103 104 read = \"other\"",
         ];
 
-        Assert.Equal(VerdictKind.Violation, Check("register", lines, stepsMax: 2_000_000).Kind);
+        Assert.Equal(VerdictKind.Violation, Check("register", lines, stepsMax: 100_000).Kind);
     }
 
     [Fact]

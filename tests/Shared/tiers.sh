@@ -7,7 +7,6 @@ readonly COMPILER=paxos-$$-tests
 readonly WITHOUT_AREA='Area!=node&Area!=kubernetes'
 # For what only computes: one collection for each 128 MiB. Nodes read these variables too, and must be tested without them.
 readonly FEW_COLLECTIONS=(DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000)
-readonly IN_TURN=(flock --close "$RESULTS/turn" nice -n 19 env "${FEW_COLLECTIONS[@]}")
 
 has_tier() {
   [[ " ${tiers[*]} " == *" $1 "* ]]
@@ -82,13 +81,20 @@ start_seeds() {
   start "$2-simulator-views" "${simulator[@]}" --seeds $(($1 * 10)) --first-seed 3000001
 }
 
-# Suites with servers mostly wait for timers. So those that only compute run beside them, at a lower priority and one after another.
+# The suites that are started next run at a low priority, one after another. Argument: the name of their queue.
+queue_in() {
+  priority=(flock --close "$RESULTS/$1.queue" nice -n 19 env "${FEW_COLLECTIONS[@]}")
+}
+
+# Suites with servers mostly wait for timers, so those that only compute run beside them. Two queues leave no core idle.
 test_quick() {
   local name
-  priority=("${IN_TURN[@]}")
-  for name in Operator Protocol Simulator Linearizability; do
+  queue_in first
+  for name in Operator Protocol Linearizability; do
     start_tests quick "Paxos.$name.Tests" "$WITHOUT_AREA"
   done
+  queue_in second
+  start_tests quick Paxos.Simulator.Tests
   start_seeds 1 quick
   start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   priority=()
@@ -145,7 +151,7 @@ test_areas() {
   ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
   priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
   ! has_tier packages || start packaging tests/packages/prepare.sh
-  priority=("${IN_TURN[@]}")
+  queue_in first
   ! has_tier node || start_seeds 6 node
   priority=()
   finish_all
