@@ -14,7 +14,7 @@ internal static class Machine
             .Select(line => line[(line.IndexOf(':', StringComparison.Ordinal) + 1)..].Trim())
             .FirstOrDefault(RuntimeInformation.OSArchitecture.ToString());
         var memory = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / (1024.0 * 1024 * 1024);
-        var kernel = File.ReadAllText("/proc/sys/kernel/osrelease").Trim();
+        var kernel = File.ReadAllText("/proc/sys/kernel/osrelease").Trim().Split('-')[0];
         return string.Create(
             CultureInfo.InvariantCulture,
             $"{Environment.ProcessorCount} cores ({model}), {memory:0.#} GiB, Linux {kernel}, "

@@ -2,11 +2,15 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Grpc.Core;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Paxos.ControlPlane.Hosts;
+using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Observing;
@@ -20,6 +24,8 @@ namespace Paxos.Bench.Goals;
 internal sealed class AnsweringPods : IPodRunner, IAsyncDisposable
 {
     private const int AddressesInBlock = 250;
+    private const string ClusterId = "00c0ffee00c0ffee";
+    private const string Leader = $"{NodeNames.Proposer}1";
 
     private readonly WebApplication application;
     private readonly Dictionary<string, IPAddress> addresses = [];
@@ -40,15 +46,19 @@ internal sealed class AnsweringPods : IPodRunner, IAsyncDisposable
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
+        builder.Services.AddGrpc();
         builder.WebHost.ConfigureKestrel(options =>
         {
             for (var number = 0; number < podsMax; number++)
             {
                 options.Listen(Address(number), NodeImage.WebPort);
+                options.Listen(Address(number), NodeImage.PeerPort, listen => listen.Protocols = HttpProtocols.Http2);
             }
         });
         var pods = new AnsweringPods(builder.Build());
-        pods.application.Run(context => context.Response.WriteAsync(pods.answers[context.Connection.LocalIpAddress!.MapToIPv4()]));
+        pods.application.MapGrpcService<SettledAcceptors>();
+        pods.application.MapGet(
+            "/status.json", context => context.Response.WriteAsync(pods.answers[context.Connection.LocalIpAddress!.MapToIPv4()]));
         await pods.application.StartAsync();
         return pods;
     }
@@ -80,12 +90,11 @@ internal sealed class AnsweringPods : IPodRunner, IAsyncDisposable
     {
         var role = (string)labels[ClusterLabels.Role]!;
         var name = (string?)labels[ClusterLabels.Node] ?? role + pod.Split('-')[^1];
-        const string Leader = $"{NodeNames.Proposer}1";
         return new NodeReport
         {
             Name = name,
             Version = (string)labels[ClusterLabels.Version]!,
-            ClusterId = "00c0ffee00c0ffee",
+            ClusterId = ClusterId,
             Epoch = 1,
             Leader = Leader,
             ChosenSlot = 7,
@@ -95,5 +104,21 @@ internal sealed class AnsweringPods : IPodRunner, IAsyncDisposable
             Acceptor = role == NodeNames.Acceptor ? new("d" + name, "Active", 0) : null,
             Learner = role == NodeNames.Learner ? new("d" + name, 7, 0) : null,
         };
+    }
+
+    private sealed class SettledAcceptors : Acceptors.AcceptorsBase
+    {
+        private static readonly string[] Names = [.. Enumerable.Range(1, 3).Select(number => $"{NodeNames.Acceptor}{number}")];
+
+        public override Task<AcceptorsState> GetAcceptors(GetAcceptorsRequest request, ServerCallContext context) =>
+            Task.FromResult(new AcceptorsState
+            {
+                Leader = Leader,
+                ClusterId = ClusterId,
+                Epoch = 1,
+                Names = { Names },
+                Phase = AcceptorsPhase.Complete,
+                Disks = { Names.Select(name => new AcceptorDiskState { Name = name, DiskId = $"d{name}", Answers = true, Needed = true }) },
+            });
     }
 }

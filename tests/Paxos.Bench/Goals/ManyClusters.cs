@@ -117,7 +117,7 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
                 Details: string.Create(
                     CultureInfo.InvariantCulture, $"{percent:0.0} % of a core; {clusters * PodsOfCluster} nodes are asked")),
             new Figure(
-                $"its writes to the API server in {minutes} minutes", writes[false].Count(), "", AtMost: 0,
+                $"its writes to the API server in {minutes} min", writes[false].Count(), "", AtMost: 0,
                 Details: string.Join(", ", [$"{writes[true].Count()} renewals of its lease apart", .. others])),
         ];
     }
