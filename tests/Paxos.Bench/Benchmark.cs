@@ -25,8 +25,12 @@ internal static class Benchmark
             var command = string.Join(' ', ["Paxos.Bench", part, .. arguments.Method]);
             var method = $"`{command}` on {Machine.Describe()}{await parts.DescribePeersAsync(part)}.";
             var report = await parts.MeasureAsync(part);
-            missesGoal |= report.MissesGoal;
             await output.WriteLineAsync($"{method}\n\n{string.Join('\n', report.Tables.Select(table => table.ToMarkdown()))}");
+            foreach (var figure in report.Missed)
+            {
+                missesGoal = true;
+                await output.WriteLineAsync($"Missed: {figure.Name} should be {figure.Goal}.\n");
+            }
 
             var file = Path.Combine(arguments.Output, part);
             await File.WriteAllTextAsync($"{file}.json", JsonSerializer.Serialize(new { method, report.Samples }, Json));

@@ -12,7 +12,7 @@ internal sealed record Report(object Samples, params IReadOnlyList<Table> Tables
     /// <summary>The README's figures, if they are this part's.</summary>
     public Headline? Headline { get; init; }
 
-    public bool MissesGoal => Samples is IEnumerable<Figure> figures && figures.Any(figure => !figure.IsMet);
+    public IEnumerable<Figure> Missed => (Samples as IEnumerable<Figure> ?? []).Where(figure => !figure.IsMet);
 }
 
 /// <summary>The figures that the README states.</summary>

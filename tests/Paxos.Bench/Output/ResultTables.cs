@@ -15,11 +15,10 @@ internal static class ResultTables
 
     public static Table Of(string part, IReadOnlyList<Figure> figures) => new(
         part,
-        ["figure", "measured", "goal", "details"],
+        ["figure", "measured", "details"],
         figures.Select(figure => Row(
             figure.Name,
             $"{(figure.Value >= 100 ? Text($"{figure.Value:#,0}") : Text($"{figure.Value:0.##}"))} {figure.Unit}".TrimEnd(),
-            figure.IsMet ? figure.Goal : $"{figure.Goal}: missed",
             figure.Details)));
 
     public static Table Of(IReadOnlyList<RunSamples> results) => new(
