@@ -87,12 +87,18 @@ build_image() {
 }
 
 # Fails if the swarm has several hosts and the image is in no registry, where the other hosts would find it. The engine notes a digest for
-# each registry that it pushed an image to or pulled it from.
+# each registry that it pushed an image to or pulled it from. With containerd's image store the id is such a digest anyway, so the registry
+# is asked.
 check_image_is_everywhere() {
-  local docker=$1 image=$2 hosts name=${2%:*} known
+  local docker=$1 image=$2 hosts name=${2%:*} id known
   hosts=$("$docker" node ls --quiet 2> /dev/null | wc -l) || hosts=1
   known=$("$docker" image inspect --format '{{range .RepoDigests}}{{println .}}{{end}}' "$image")
-  if [[ $hosts -le 1 || $'\n'$known == *$'\n'"$name@"* ]]; then
+  id=$("$docker" image inspect --format '{{.Id}}' "$image")
+  if [[ $hosts -le 1 ]]; then
+    return
+  elif grep -qxF "$name@$id" <<< "$known"; then
+    "$docker" pull --quiet "$name@$id" > /dev/null 2>&1 && return
+  elif [[ $'\n'$known == *$'\n'"$name@"* ]]; then
     return
   fi
   echo "This swarm has $hosts hosts, and $image is on this one only. The others take it from a registry:" >&2

@@ -30,7 +30,8 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
         }
 
         var repository = ImageName.Repository(image);
-        if (found.Skip(1).FirstOrDefault(digest => ImageName.Repository(digest) == repository) is { } known)
+        if (found.Skip(1).FirstOrDefault(digest => ImageName.Repository(digest) == repository) is { } known
+            && (ImageName.Digest(known) != found[0] || (hosts.All.Count > 1 && await IsInRegistryAsync(known, cancellationToken))))
         {
             return $"{image}@{ImageName.Digest(known)}";
         }
@@ -43,6 +44,20 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
         context.WriteWarning(
             $"{image} came from no registry, so each of the {hosts.All.Count} hosts must have it: docker push {image}, or load it there.");
         return image;
+    }
+
+    // With containerd's image store every image has its id as a digest, also one that was never pushed. Nothing is downloaded twice.
+    private async Task<bool> IsInRegistryAsync(string reference, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await docker.RunAsync(["pull", "--quiet", reference], cancellationToken, timeout: PullTimeout);
+            return true;
+        }
+        catch (CommandFailure)
+        {
+            return false;
+        }
     }
 
     // The first line is the image's id, and each further line one of its digests.

@@ -149,6 +149,24 @@ public sealed class UpgradeVerbTests : IDisposable
         Assert.Contains(docker.Calls, call => call.Contains(" --image r:5000/paxos-node:0.6.0@sha256:d3 ", StringComparison.Ordinal));
     }
 
+    // Docker 29 keeps images in containerd's store, where every one has such a digest.
+    [Theory]
+    [InlineData(1, false, "sha256:333")]
+    [InlineData(2, true, "r:5000/paxos-node:0.6.0@sha256:333")]
+    [InlineData(2, false, "r:5000/paxos-node:0.6.0")]
+    public async Task A_digest_that_equals_the_id_pins_only_what_a_registry_has(int hosts, bool isPushed, string pinned)
+    {
+        await using var client = await FakeClientNode.StartAsync();
+        docker.WriteHosts([.. Enumerable.Range(1, hosts).Select(number => FakeDocker.Host($"host{number}id", $"host{number}"))]);
+        docker.Run(FakeDocker.Documented(client.Port));
+        docker.Write("images", "r:5000/paxos-node:0.6.0 sha256:333 r:5000/paxos-node@sha256:333\n");
+        docker.Write("registry", isPushed ? "r:5000/paxos-node@sha256:333 sha256:333\n" : "");
+
+        await UpgradeAsync("r:5000/paxos-node:0.6.0");
+
+        Assert.Contains(docker.Calls, call => call.Contains($" --image {pinned} ", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task What_was_stopped_goes_on_where_it_was()
     {
