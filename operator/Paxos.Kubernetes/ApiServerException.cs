@@ -56,7 +56,8 @@ internal sealed class ApiServerException(string message, Exception? inner) : Exc
     private static ApiServerException From(
         string request, HttpStatusCode code, JsonObject? status, string text, TimeSpan? retryAfter, string hint = "")
     {
-        var message = ((string?)status?["message"] ?? text) + hint;
+        // After the sentence about an immutable field the server prints a diff of its own structures.
+        var message = (((string?)status?["message"])?.Split('\n')[0] ?? text) + hint;
         return new ApiServerException($"{request}: {(int)code} {code}: {message}", null)
         {
             Code = code,

@@ -36,6 +36,7 @@ public static class Planner
         ObjectRule.Apply(view, plan);
         LeftoverRule.Apply(view, plan);
         LostDiskRule.Apply(view, plan);
+        LostHostRule.Apply(view, plan);
         AcceptorChangeRule.Apply(view, plan);
         RetirementRule.Apply(view, plan);
         StoppedPodRule.Apply(view, plan);
@@ -45,6 +46,7 @@ public static class Planner
         AccessRule.Apply(view, plan);
         CertificateRule.AddMoveWait(view, plan);
         CapacityRule.Apply(view, plan);
+        ServiceRule.Apply(view, plan);
         return view.Cluster.Spec.Paused
             ? new Plan([], plan.Waits)
             {

@@ -36,7 +36,11 @@ public sealed record DeleteObject(IKubernetesObject<V1ObjectMeta> Target, string
 /// without caches, and the new plan must still contain this action.
 /// </summary>
 public sealed record DeletePod(string Node, string Pod, string Uid, string Reason)
-    : PlannedAction(Reason, $"Pod/{Pod}");
+    : PlannedAction(Reason, $"Pod/{Pod}")
+{
+    /// <summary>Whether its kubelet is not waited for.</summary>
+    public bool IsForced { get; init; }
+}
 
 /// <summary>Requests the leading proposer to transfer its leadership.</summary>
 /// <param name="Target">The node that should lead next.</param>

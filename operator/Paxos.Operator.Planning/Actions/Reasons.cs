@@ -36,7 +36,7 @@ public static class Reasons
     /// <summary>A claim is labelled as not needed.</summary>
     public const string ClaimRetired = "ClaimRetired";
 
-    /// <summary>An acceptor has been silent, or without a host, for longer than the spec allows.</summary>
+    /// <summary>A node's host is lost, or no host takes the node with its volume.</summary>
     public const string HostLost = "HostLost";
 
     /// <summary>A pod is replaced, because too few of the acceptors in its settings are still members.</summary>
@@ -182,6 +182,15 @@ public static class Reasons
     public const string ChangesPending = "ChangesPending";
 
     public const string QuorumLost = "QuorumLost";
+
+    /// <summary>The alarm NOSPACE stands.</summary>
+    public const string StoreFull = "StoreFull";
+
+    /// <summary>The alarm CORRUPT stands.</summary>
+    public const string StoreCorrupt = "StoreCorrupt";
+
+    /// <summary>A proposer leads, and the store takes no writes for want of another role or of disk space.</summary>
+    public const string NotServing = "NotServing";
 
     public const string NotFormed = "NotFormed";
 

@@ -25,6 +25,9 @@ public sealed record AcceptorLayout
     /// <summary>Whether an acceptor with an empty disk is forbidden to form a cluster.</summary>
     public bool IsJoinOnly { get; init; }
 
+    /// <summary>Whether a change of the acceptors is prepared or under way. It is complete only when learners have a snapshot.</summary>
+    public bool NeedsLearners { get; init; }
+
     /// <summary>Returns the layout of a new cluster.</summary>
     public static AcceptorLayout ForNew(PaxosCluster cluster)
     {

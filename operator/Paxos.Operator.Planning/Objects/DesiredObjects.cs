@@ -43,7 +43,7 @@ public static class DesiredObjects
             objects.Add(budget);
         }
 
-        objects.AddRange(SharedRoles.Select(role => DisruptionBudgets.Shared(cluster, role)));
+        objects.AddRange(SharedRoles.Select(role => DisruptionBudgets.Shared(cluster, role, layout)));
         objects.AddRange(layout.All.Select(identity => Workloads.Acceptor(cluster, identity, layout, stage)));
         objects.Add(Workloads.Shared(cluster, NodeNames.Proposer, cluster.Spec.Proposers.Replicas, layout, stage));
         objects.Add(Workloads.Shared(cluster, NodeNames.Learner, learners ?? cluster.Spec.Learners.Replicas, layout, stage));

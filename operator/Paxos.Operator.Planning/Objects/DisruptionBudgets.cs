@@ -25,11 +25,14 @@ internal static class DisruptionBudgets
         return budget;
     }
 
-    /// <summary>Returns the budget of another role: one pod at a time.</summary>
-    public static V1PodDisruptionBudget Shared(PaxosCluster cluster, string role)
+    /// <summary>
+    /// Returns the budget of another role: one pod at a time. No learner goes while a change needs them: it would wait for the end of a
+    /// drain, the drain for the acceptors' budget, and that for the change.
+    /// </summary>
+    public static V1PodDisruptionBudget Shared(PaxosCluster cluster, string role, AcceptorLayout layout)
     {
         var budget = Build(cluster, role);
-        budget.Spec.MaxUnavailable = 1;
+        budget.Spec.MaxUnavailable = role == NodeNames.Learner && layout.NeedsLearners ? 0 : 1;
         if (role is not NodeNames.Learner)
         {
             // A pod without a disk that is not ready is useless. But a learner that is not ready may be copying a snapshot.

@@ -9,6 +9,7 @@ internal static class NodeEnvironment
 {
     // Without the prefix of settings, because the node rejects settings that it does not know.
     private const string PodName = "POD_NAME";
+    private const string PodNamespace = "POD_NAMESPACE";
     private const string PodNumber = "POD_NUMBER";
 
     /// <summary>
@@ -17,7 +18,8 @@ internal static class NodeEnvironment
     public static string NameOf(PodIdentity identity) => identity.IsAcceptor ? identity.Name : $"{identity.Role}$({PodNumber})";
 
     /// <summary>Returns the variables. Those that others refer to come first, as Kubernetes requires.</summary>
-    public static List<V1EnvVar> Build(PaxosCluster cluster, PodIdentity identity, IReadOnlyList<int> seeds, bool isJoinOnly)
+    /// <param name="isForHash">Whether to leave out what only new pods need to have, so that it restarts none.</param>
+    public static List<V1EnvVar> Build(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, bool isForHash)
     {
         var variables = new List<V1EnvVar> { Field(PodName, "metadata.name") };
         if (!identity.IsAcceptor)
@@ -30,10 +32,19 @@ internal static class NodeEnvironment
 
         // The names are relative, because the cluster's domain need not be cluster.local.
         var domain = ObjectNames.PeerService(cluster);
+        var host = $"$({PodName}).{domain}";
+        if (identity.Role == NodeNames.Client && !isForHash)
+        {
+            // Applications in any namespace get this name from etcd's member list, and the server's certificate covers it.
+            variables.Add(Field(PodNamespace, "metadata.namespace"));
+            host += $".$({PodNamespace}).svc";
+        }
+
+        var seeds = isForHash ? AcceptorNumbers.First(layout.Founders) : layout.SeedsOf(identity);
         var acceptors = seeds.Select(number => new PodIdentity(cluster.Metadata.Name, NodeNames.Acceptor, number))
             .Select(acceptor => (acceptor.Name, $"{acceptor.Pod}.{domain}"));
-        var settings = NodeSettings.Variables(cluster, identity.Role, listen, $"$({PodName}).{domain}", acceptors);
-        if (isJoinOnly && identity.IsAcceptor)
+        var settings = NodeSettings.Variables(cluster, identity.Role, listen, host, acceptors);
+        if (layout.IsJoinOnly && identity.IsAcceptor && !isForHash)
         {
             settings = settings.Append(KeyValuePair.Create(NodeImage.VariableOf("join-only"), "true"));
         }

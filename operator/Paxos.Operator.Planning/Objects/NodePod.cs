@@ -55,9 +55,9 @@ internal static class NodePod
         List<V1EnvVar> further = [.. PodTls.Variables(cluster, identity, tls), .. extras.Env];
         // The hash is that of the template with which the cluster was formed. What follows it only matters to new pods, and restarts none.
         var (founders, seeds) = (AcceptorNumbers.First(layout.Founders), layout.SeedsOf(identity));
-        pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, founders, isJoinOnly: false), .. further];
+        pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, layout, isForHash: true), .. further];
         template.Metadata.Annotations[ObjectMetadata.TemplateHash] = ObjectJson.Hash(ObjectJson.Serialize(template));
-        pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, seeds, layout.IsJoinOnly), .. further];
+        pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, layout, isForHash: false), .. further];
         if (!seeds.SequenceEqual(founders))
         {
             template.Metadata.Annotations[ObjectMetadata.SeedsAnnotation] = AcceptorNumbers.Format(seeds);

@@ -10,11 +10,7 @@ namespace Paxos.Operator.Planning.Objects;
 /// </summary>
 internal static class Workloads
 {
-    /// <summary>
-    /// The size in the claim template of learners, which can never be changed. It is hardly ever used, because the operator creates each
-    /// claim before the pod, in the size of the spec. If a claim is lost while the operator does not run, the new one has this size and
-    /// grows later.
-    /// </summary>
+    /// <summary>In the place of the size that <see cref="FitClaimTemplate"/> sets, so that a growth changes no hash.</summary>
     private const string TemplateSize = "1Gi";
 
     public static V1StatefulSet Acceptor(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls) =>
@@ -43,14 +39,16 @@ internal static class Workloads
     }
 
     /// <summary>
-    /// Copies the storage class of the existing claim template. It may change in the spec before the cluster is formed, but an API server
-    /// rejects a StatefulSet with a changed template.
+    /// Gives a new claim template the size of the spec, and keeps class and size of an existing one, which an API server lets nobody
+    /// change. Kubernetes makes a deleted claim anew from it, often before the operator does, and a local volume cannot grow afterwards.
     /// </summary>
-    public static void KeepClaimTemplates(V1StatefulSet desired, V1StatefulSet present)
+    public static void FitClaimTemplate(PaxosCluster cluster, V1StatefulSet desired, V1StatefulSet? present)
     {
-        if (desired.Spec.VolumeClaimTemplates is [var template] && present.Spec.VolumeClaimTemplates is [var known])
+        if (desired.Spec.VolumeClaimTemplates is [var template])
         {
-            template.Spec.StorageClassName = known.Spec.StorageClassName;
+            template.Spec = present?.Spec.VolumeClaimTemplates is [var known]
+                ? Claims.BuildSpec(known.Spec.Resources.Requests["storage"].ToString(), known.Spec.StorageClassName)
+                : Claims.BuildSpec(cluster.Spec.Learners.Storage.Size.Text, template.Spec.StorageClassName);
         }
     }
 

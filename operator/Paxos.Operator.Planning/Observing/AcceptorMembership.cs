@@ -20,6 +20,7 @@ internal sealed class AcceptorMembership
     public AcceptorMembership(PaxosCluster cluster, ObservedState observed, string? clusterId, DateTimeOffset now)
     {
         (this.cluster, this.observed, this.now) = (cluster, observed, now);
+        Hosts = new LostHosts(cluster, observed, now);
         Objects = new AcceptorObjects(cluster.Metadata.Name, observed);
         var recorded = Objects.Claims.MaxBy(claim => claim.Epoch);
         var newest = observed.Reports.Where(report => report.KnownCluster == clusterId).Max(report => (long?)report.Epoch) ?? 0;
@@ -50,9 +51,12 @@ internal sealed class AcceptorMembership
             IsJoinOnly = isJoinOnly,
         };
         MayBeChanging = Report is null ? Layout.All.Count > members.Count || newest > epoch : !Report.IsComplete;
+        Layout = Layout with { NeedsLearners = MayBeChanging || Layout.All.Count > members.Count };
     }
 
     public AcceptorObjects Objects { get; }
+
+    public LostHosts Hosts { get; }
 
     public AcceptorLayout Layout { get; }
 
@@ -87,7 +91,8 @@ internal sealed class AcceptorMembership
             return null;
         }
 
-        var isStranded = pod.Status?.Conditions?.Any(condition => condition is { Type: "PodScheduled", Status: "False" }) == true
+        var scheduling = pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == "PodScheduled");
+        var isStranded = scheduling?.Status == "False"
             && Objects.NewestClaimOf(number) is { Claim.Status.Phase: "Bound", IsTerminating: false, IsRetired: false };
         var seemsToRun = pod.Status?.ContainerStatuses?.Any(container =>
             container is { Name: NodePod.Container, State.Running: not null, Started: not false }) == true;
@@ -96,12 +101,13 @@ internal sealed class AcceptorMembership
             return null;
         }
 
-        // The silence of an earlier pod says nothing about the host of this one.
+        // The silence of an earlier pod, or of this one while it had no host, says nothing about its host.
         var known = cluster.Status.Members.FirstOrDefault(member => member.Id == name)?.SilentSince;
-        return known is null || known < NodeView.ToUtc(pod.Metadata.CreationTimestamp) ? now : known;
+        var placed = (scheduling?.Status == "True" ? scheduling.LastTransitionTime : null) ?? pod.Metadata.CreationTimestamp;
+        return known is null || known < NodeView.ToUtc(placed) ? now : known;
     }
 
-    public bool HasLostHost(int number) => now >= SilentSince(number) + cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
+    public bool HasLostHost(int number) => now >= SilentSince(number) + Hosts.PatienceWith(Objects.PodOf(number));
 
     public bool IsAskedToMove(int number) => Objects.NewestClaimOf(number)?.Claim.GetAnnotation(ObjectMetadata.MoveAnnotation) == "true";
 

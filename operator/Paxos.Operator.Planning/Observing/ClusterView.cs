@@ -19,7 +19,7 @@ public sealed class ClusterView
         Now = now;
         ClusterIds = IdsOf(cluster, observed);
         Membership = new AcceptorMembership(cluster, observed, ClusterId, now);
-        Learners = LearnerScaling.Decide(cluster, observed, Membership.Layout);
+        Learners = LearnerScaling.Decide(cluster, observed, Membership);
         TlsStage = TlsMove.Decide(cluster, observed);
         Desired = DesiredObjects.Build(cluster, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);
         Nodes = Join();
@@ -145,6 +145,7 @@ public sealed class ClusterView
             IsWanted = !identity.IsAcceptor || layout.Wanted.Contains(identity.Number),
             IsVotingForLeader = Membership.Report?.Votes(identity.Name) == true,
             Epoch = layout.Epoch,
+            Now = Now,
             NeedsSeeds = pod is not null && !layout.AreEnough(seeds),
         };
     }

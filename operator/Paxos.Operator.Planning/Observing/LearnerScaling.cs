@@ -13,17 +13,29 @@ namespace Paxos.Operator.Planning.Observing;
 /// <param name="Obstacle">Why there are still more than in the spec; empty if nothing prevents the removal.</param>
 public sealed record LearnerScaling(int Replicas, string Obstacle)
 {
-    public static LearnerScaling Decide(PaxosCluster cluster, ObservedState observed, AcceptorLayout acceptors)
+    /// <summary>The learners that have no host, and for each of which there is one more than in the spec.</summary>
+    public IReadOnlyList<string> Stranded { get; private init; } = [];
+
+    internal static LearnerScaling Decide(PaxosCluster cluster, ObservedState observed, AcceptorMembership acceptors)
     {
-        var desired = cluster.Spec.Learners.Replicas;
+        var listed = cluster.Spec.Learners.Replicas;
         var workload = new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, 1).Workload;
-        if (observed.Find<V1StatefulSet>(workload)?.Spec?.Replicas is not { } current || current <= desired)
+        var current = observed.Find<V1StatefulSet>(workload)?.Spec?.Replicas ?? 0;
+
+        // A learner's claim is tied to its name, and the operator deletes no data. So another one stands in, under the next name.
+        var stranded = new List<string>();
+        for (var number = 1; acceptors.Hosts.AreReplaced && number <= listed + stranded.Count && stranded.Count < listed; number++)
         {
-            return new LearnerScaling(desired, "");
+            var learner = new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, number);
+            if (acceptors.Hosts.IsStranded(learner, isUrgent: acceptors.Layout.NeedsLearners))
+            {
+                stranded.Add(learner.Name);
+            }
         }
 
-        var obstacle = ObstacleTo(cluster, observed, acceptors, current);
-        return new LearnerScaling(obstacle.Length == 0 ? current - 1 : current, obstacle);
+        var desired = listed + stranded.Count;
+        var obstacle = current <= desired ? "" : ObstacleTo(cluster, observed, acceptors.Layout, current);
+        return new LearnerScaling(Math.Max(desired, obstacle.Length == 0 ? current - 1 : current), obstacle) { Stranded = stranded };
     }
 
     private static string ObstacleTo(PaxosCluster cluster, ObservedState observed, AcceptorLayout acceptors, int current)

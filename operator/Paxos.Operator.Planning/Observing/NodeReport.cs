@@ -38,6 +38,12 @@ public sealed partial record NodeReport
     /// <summary>Whether the cluster serves requests, from the node's point of view; null if its version does not report it.</summary>
     public ServiceReport? Service { get; init; }
 
+    /// <summary>The store's alarms: NOSPACE, CORRUPT.</summary>
+    public IReadOnlyList<string>? Alarms { get; init; }
+
+    /// <summary>The nodes that it knows by gossip.</summary>
+    public IReadOnlyList<MemberState>? Members { get; init; }
+
     public ProposerReport? Proposer { get; init; }
 
     public AcceptorReport? Acceptor { get; init; }
@@ -50,6 +56,9 @@ public sealed partial record NodeReport
     /// <summary>The cluster's id; null before the node knows it.</summary>
     [JsonIgnore]
     public string? KnownCluster => ClusterId.Length == 0 || ClusterId == UnknownCluster ? null : ClusterId;
+
+    public bool Hears(string node) =>
+        Members?.Any(member => member.Name == node && member.State is not ("Suspect" or "Dead" or "Left")) == true;
 
     /// <summary>Returns the leader's report. An old leader may not know yet that it was replaced, so the highest ballot counts.</summary>
     public static NodeReport? FindLeader(IEnumerable<NodeReport?> reports) =>
@@ -64,6 +73,8 @@ public sealed partial record NodeReport
     /// <param name="MayFail">How many nodes of any role may fail at once.</param>
     /// <param name="Sentence">The same for people, such as <c>serves, and 1 may fail</c>.</param>
     public sealed record ServiceReport(string State, int MayFail, string Sentence);
+
+    public sealed record MemberState(string Name, string State);
 
     /// <param name="State">Standby, Preparing or Leading.</param>
     /// <param name="Ballot">The ballot that it prepares or leads at.</param>

@@ -12,6 +12,11 @@ public sealed class NodeView(
     private const string BlankDisk = "Blank";
     private const string ReadyCondition = "Ready";
 
+    /// <summary>Most kubelets grow the file system under the running pod, at their next look at it. They look every 60 to 90 s.</summary>
+    private static readonly TimeSpan OnlineResizeMax = TimeSpan.FromMinutes(3);
+
+    public required DateTimeOffset Now { get; init; }
+
     public PodIdentity Identity => identity;
 
     public V1Pod? Pod { get; } = pod;
@@ -75,8 +80,8 @@ public sealed class NodeView(
     public bool HasDesiredTemplate { get; } = pod?.GetAnnotation(ObjectMetadata.TemplateHash) == desiredTemplate;
 
     /// <summary>Whether its disk has grown and the file system can grow only with a new pod.</summary>
-    public bool NeedsResize => Claim?.Status?.Conditions?.Any(condition =>
-        condition is { Type: "FileSystemResizePending", Status: "True" }) == true;
+    public bool NeedsResize => Claim?.Status?.Conditions?.Any(condition => condition is { Type: "FileSystemResizePending", Status: "True" }
+        && !(Now < ToUtc(condition.LastTransitionTime) + OnlineResizeMax)) == true;
 
     /// <summary>Whether a user requested a restart after its pod was created.</summary>
     public bool NeedsRestart => needsRestart;

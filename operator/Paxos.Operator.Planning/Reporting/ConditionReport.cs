@@ -135,6 +135,10 @@ public static class ConditionReport
                 $"Kubernetes calls all nodes ready, but {unresponsive} of {view.Nodes.Count} do not respond to the operator. "
                     + NetworkAdvice));
         }
+        else if (ServiceRule.FindReason(view) is { } reason)
+        {
+            found.Add(Ready, false, reason, ServiceSummary.PrependTo(view, $"All {view.Nodes.Count} nodes run."));
+        }
         else
         {
             found.Add(Ready, false, Reasons.ChangesPending, ServiceSummary.PrependTo(view, Progress(plan)));
@@ -147,7 +151,11 @@ public static class ConditionReport
         var counts = $"{voting} of {view.Acceptors.Count()} acceptors vote; {view.Majority} are needed";
         if (voting >= view.Majority && view.Leader is not null)
         {
-            found.Add(QuorumAvailable, true, Reasons.QuorumHealthy, ServiceSummary.PrependTo(view, $"{counts}."));
+            var refusal = ServiceRule.FindReason(view);
+            var reason = refusal is null ? Reasons.QuorumHealthy
+                : refusal == Reasons.NotServing && !HadQuorum(view) ? Reasons.NotFormed
+                : refusal;
+            found.Add(QuorumAvailable, refusal is null, reason, ServiceSummary.PrependTo(view, $"{counts}."));
         }
         else if (voting + CountUnresponsive(view, NodeNames.Acceptor) >= view.Majority
             && (voting < view.Majority || CountUnresponsive(view, NodeNames.Proposer) > 0))
@@ -195,6 +203,10 @@ public static class ConditionReport
         {
             found.Add(Degraded, true, Reasons.QuorumLost, "Too few acceptors vote: nothing can be written until some come back. If a "
                 + "majority of their disks is lost for good, paxosctl rescue plan shows what can be saved; the operator never runs it.");
+        }
+        else if (degraded.Count == 0 && HadQuorum(view) && ServiceRule.FindReason(view) is { } reason)
+        {
+            found.Add(Degraded, true, reason, ServiceSummary.PrependTo(view, "").TrimEnd());
         }
         else
         {

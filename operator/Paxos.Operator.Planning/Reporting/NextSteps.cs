@@ -56,6 +56,10 @@ public static class NextSteps
         [Reasons.LearnersStay] = $"Wait for the next snapshot of the remaining learners, or revert spec.learners.replicas: {Edit}.",
         [Reasons.QuorumLost] = $"Restore acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor -o wide. The data is on their "
             + "disks, so never delete their claims. If a majority of the disks is lost for good: paxosctl rescue plan.",
+        [Reasons.StoreFull] = $"Delete keys, compact, or raise spec.consensus.quotaMebibytes with the learners' memory: {Edit}. Then run "
+            + "paxosctl alarm disarm.",
+        [Reasons.StoreCorrupt] = "Save each learner's volume, and do not end the alarm yet: kubectl paxos report {cluster} -n {namespace}.",
+        [Reasons.NotServing] = $"Do what the message says; the pods are: kubectl get pods {Selector} -o wide.",
         [Reasons.ActionFailed] = "Remove the obstacle, such as a quota (kubectl get resourcequota -n {namespace}) or an object with the "
             + "same name that belongs to somebody else. The operator tries again by itself.",
         [Reasons.SecretsForbidden] = "Install the operator's chart with secrets: true. Nothing is changed until then.",

@@ -147,7 +147,7 @@ public static class StatusReport
             : Is(ConditionReport.Stalled) ? StalledPhase
             : Is(ConditionReport.Ready) ? "Ready"
             : conditions.Any(condition => condition.Reason == Reasons.NotFormed) ? "Forming"
-            : Is(ConditionReport.QuorumAvailable, "False") ? "QuorumLost"
+            : Is(ConditionReport.QuorumAvailable, "False") && ServiceRule.FindReason(view) is null ? "QuorumLost"
             : Is(ConditionReport.QuorumAvailable, "Unknown") ? "NotHeard"
             : Is(ConditionReport.Degraded) ? "Degraded"
             : BuildChange(view, plan) is not null ? "ChangingAcceptors"

@@ -71,14 +71,15 @@ internal static class ClaimRule
         var (size, present) = (SizeOf(desired), SizeOf(claim));
 
         // Compared in the present size: a storage class that cannot resize must not prevent other changes, such as that of the owner.
-        if (DriftCorrection.Plan(view, WithSize(desired, present), claim, Reasons.ClaimChanged, plan))
+        // A claim's class cannot change, and an apply without it would take it away.
+        if (DriftCorrection.Plan(view, WithSpec(desired, present, presentClass), claim, Reasons.ClaimChanged, plan))
         {
             return;
         }
 
         if (size.ToDecimal() > present.ToDecimal())
         {
-            plan.Actions.Add(new GrowClaim(desired, Reasons.StorageGrows));
+            plan.Actions.Add(new GrowClaim(WithSpec(desired, size, presentClass), Reasons.StorageGrows));
         }
         else if (claim.Status?.Capacity?.TryGetValue("storage", out var capacity) == true && capacity.ToDecimal() < size.ToDecimal())
         {
@@ -92,12 +93,12 @@ internal static class ClaimRule
         }
     }
 
-    private static V1PersistentVolumeClaim WithSize(V1PersistentVolumeClaim claim, ResourceQuantity size) => new()
+    private static V1PersistentVolumeClaim WithSpec(V1PersistentVolumeClaim claim, ResourceQuantity size, string? storageClass) => new()
     {
         ApiVersion = claim.ApiVersion,
         Kind = claim.Kind,
         Metadata = claim.Metadata,
-        Spec = Claims.BuildSpec(size.ToString(), claim.Spec.StorageClassName),
+        Spec = Claims.BuildSpec(size.ToString(), storageClass),
     };
 
     private static ResourceQuantity SizeOf(V1PersistentVolumeClaim claim) => claim.Spec.Resources.Requests["storage"];

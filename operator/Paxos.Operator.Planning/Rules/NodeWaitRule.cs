@@ -10,6 +10,9 @@ internal static class NodeWaitRule
     /// <summary>The reasons that mean a failure. The others also occur during changes.</summary>
     private static readonly string[] Failures = [Reasons.ImageNotPulled, Reasons.PodCrashes, Reasons.OutOfMemory, Reasons.AcceptorBlank];
 
+    /// <summary>So long a pod that stops or is silent is taken for one that restarts.</summary>
+    private static readonly TimeSpan RestartMax = TimeSpan.FromSeconds(30);
+
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
         var replaced = plan.Actions.OfType<DeletePod>().Select(action => action.Node).ToHashSet();
@@ -48,12 +51,14 @@ internal static class NodeWaitRule
     private static (string Reason, string Message) Describe(ClusterView view, NodeView node)
     {
         var (name, pod) = (node.Identity.Name, node.Identity.Pod);
+        var isRecent = view.Now < view.UnreadySinceOf(node) + RestartMax;
         return node switch
         {
             { Pod: null } => (Reasons.PodMissing,
                 $"{name} has no pod. kubectl describe statefulset {node.Identity.Workload} shows why, such as a quota."),
+            { IsTerminating: true } when isRecent => (Reasons.PodTerminating, $"The pod {pod} is stopping."),
             { IsTerminating: true } => (Reasons.PodTerminating,
-                $"The pod {pod} is stopping. Only if its host is permanently lost: kubectl delete pod {pod} --force."),
+                $"The pod {pod} does not finish stopping. Only if its host is permanently lost: kubectl delete pod {pod} --force."),
             { Waiting.Reason: "ImagePullBackOff" or "ErrImagePull" or "InvalidImageName" } => (Reasons.ImageNotPulled,
                 $"The image of {pod} cannot be pulled: {node.Waiting!.Message ?? node.Waiting.Reason}. Correct spec.image or "
                     + "spec.version; the pod is then replaced first."),
@@ -64,9 +69,10 @@ internal static class NodeWaitRule
             { Unschedulable: { } cause, Claim.Status.Phase: "Pending" } => (Reasons.ClaimNotBound,
                 $"The pod {pod} has no suitable host: {cause.TrimEnd('.')}. Its claim has no volume: "
                     + $"kubectl describe pvc {node.Identity.Claim} shows why, such as a storage class that does not exist."),
-            { Unschedulable: { } cause } => (Reasons.PodUnschedulable, $"The pod {pod} has no suitable host: {cause}"),
+            { Unschedulable: { } cause } => (Reasons.PodUnschedulable, $"The pod {pod} has no suitable host: {cause.TrimEnd('.')}."),
             { IsRunning: false } => (Reasons.PodStarting,
                 $"The pod {pod} starts{(node.Waiting?.Reason is { } waiting ? $": {waiting}" : "")}."),
+            { Report: null } when isRecent && !node.IsPodReady => (Reasons.PodStarting, $"{name} does not respond yet."),
             { Report: null } => (Reasons.NodeNotHeard,
                 $"{name} runs but does not respond to the operator{(node.IsPodReady ? ", though Kubernetes calls it ready" : "")}. A "
                     + "network policy, a service mesh or a firewall may block port 8000."),
@@ -75,7 +81,7 @@ internal static class NodeWaitRule
             { Report.Condition: "Blank" } when view.IsFormed => (Reasons.AcceptorBlank,
                 $"{name} has an empty disk though the cluster is formed. {DescribeAdmission(view, node)}"),
             { Report.Ready: true } => (Reasons.NodeNotReady, $"{name} reports that it is ready, but Kubernetes has not probed it yet."),
-            _ => (Reasons.NodeNotReady, $"{name} is {node.Report!.Condition}: {node.Report.Reason}"),
+            _ => (Reasons.NodeNotReady, $"{name} is not ready ({node.Report!.Condition}): {node.Report.Reason.TrimEnd('.')}."),
         };
     }
 }

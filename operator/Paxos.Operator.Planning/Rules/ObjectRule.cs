@@ -22,6 +22,11 @@ internal static class ObjectRule
 
             var present = view.Observed.Objects.FirstOrDefault(candidate =>
                 candidate.GetType() == desired.GetType() && candidate.Metadata.Name == desired.Metadata.Name);
+            if (desired is V1StatefulSet workload)
+            {
+                Workloads.FitClaimTemplate(view.Cluster, workload, (V1StatefulSet?)present);
+            }
+
             if (present is null)
             {
                 plan.Actions.Add(new ApplyObject(desired, IsNew: true, Reasons.ObjectMissing));
@@ -34,11 +39,6 @@ internal static class ObjectRule
             }
             else
             {
-                if (desired is V1StatefulSet workload)
-                {
-                    Workloads.KeepClaimTemplates(workload, (V1StatefulSet)present);
-                }
-
                 DriftCorrection.Plan(view, desired, present, Reasons.ObjectChanged, plan);
             }
         }

@@ -137,7 +137,11 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
 
     /// <summary>Deletes an object if it still has this uid and version.</summary>
     /// <returns>False when it did not exist.</returns>
-    public async Task<bool> DeleteAsync(IKubernetesObject<V1ObjectMeta> entity, CancellationToken cancellationToken)
+    public Task<bool> DeleteAsync(IKubernetesObject<V1ObjectMeta> entity, CancellationToken cancellationToken) =>
+        DeleteAsync(entity, isForced: false, cancellationToken);
+
+    /// <summary>The same; with <paramref name="isForced"/> a pod goes at once, without its kubelet.</summary>
+    public async Task<bool> DeleteAsync(IKubernetesObject<V1ObjectMeta> entity, bool isForced, CancellationToken cancellationToken)
     {
         var type = EntityType.Of(entity.GetType());
         var conditions = new JsonObject { ["uid"] = entity.Metadata.Uid, ["resourceVersion"] = entity.Metadata.ResourceVersion };
@@ -149,6 +153,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
                 ["kind"] = "DeleteOptions",
                 ["propagationPolicy"] = "Background",
                 ["preconditions"] = conditions,
+                ["gracePeriodSeconds"] = isForced ? 0 : null,
             },
         };
         leadership.ThrowIfNotLeading();

@@ -43,7 +43,7 @@ internal sealed class ActionRunner(
             }
             catch (Exception failure) when (failure is ApiServerException or ActionFailedException)
             {
-                failures.Add($"{action.Reason}: {failure.Message}");
+                failures.Add($"{action.Reason}: {failure.Message.TrimEnd('.')}.");
                 retryAfter = Longest(retryAfter, (failure as ApiServerException)?.RetryAfter);
             }
         }
@@ -106,8 +106,8 @@ internal sealed class ActionRunner(
 
     private async Task<bool> ReplacePodAsync(PaxosCluster cluster, DeletePod delete, CancellationToken cancellationToken) =>
         await PlanAgainAsync(cluster, cancellationToken) is var (observed, plan)
-        && plan.Actions.OfType<DeletePod>().Any(planned => planned.Uid == delete.Uid)
-        && await client.DeleteAsync(observed.Pods.First(pod => pod.Metadata.Uid == delete.Uid), cancellationToken);
+        && plan.Actions.OfType<DeletePod>().Any(planned => planned.Uid == delete.Uid && planned.IsForced == delete.IsForced)
+        && await client.DeleteAsync(observed.Pods.First(pod => pod.Metadata.Uid == delete.Uid), delete.IsForced, cancellationToken);
 
     private async Task<bool> TakeStepAsync(PaxosCluster cluster, AcceptorAction step, CancellationToken cancellationToken)
     {

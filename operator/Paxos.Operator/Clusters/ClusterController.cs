@@ -3,6 +3,7 @@ using Paxos.Kubernetes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning;
+using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Reporting;
 using Paxos.Operator.Runtime;
@@ -57,6 +58,7 @@ internal sealed partial class ClusterController(
         var view = new ClusterView(cluster, observed, time.GetUtcNow());
         var plan = Planner.Plan(view);
         var (done, failures, retryAfter) = await actions.RunAsync(cluster, observed, plan, cancellationToken);
+        LogSteps(ObjectKey.Of(entity).ToString(), done);
         await events.PublishActionsAsync(entity, done, cancellationToken);
         if (entity.Metadata.DeletionTimestamp is null)
         {
@@ -99,6 +101,22 @@ internal sealed partial class ClusterController(
         return false;
     }
 
+    // Events are gone after an hour, and who restarted a pod is asked later than that.
+    private void LogSteps(string cluster, IEnumerable<PlannedAction> done)
+    {
+        foreach (var action in done)
+        {
+            if (action is DeletePod delete)
+            {
+                LogReplaced(cluster, delete.Pod, delete.Reason);
+            }
+            else if (action is AcceptorAction step)
+            {
+                LogAcceptors(cluster, step.Message);
+            }
+        }
+    }
+
     private async Task<ReconciliationResult> ReportFailureAsync(
         ClusterResource entity, IReadOnlyList<string> failures, TimeSpan? retryAfter, CancellationToken cancellationToken)
     {
@@ -125,6 +143,12 @@ internal sealed partial class ClusterController(
             // The resource was deleted, or also created again, since it was read. If it exists, the next call updates its status.
         }
     }
+
+    [LoggerMessage(3503, LogLevel.Information, "{Cluster}: the pod {Pod} is replaced ({Reason}).")]
+    private partial void LogReplaced(string cluster, string pod, string reason);
+
+    [LoggerMessage(3504, LogLevel.Information, "{Cluster}: {Step}")]
+    private partial void LogAcceptors(string cluster, string step);
 
     [LoggerMessage(
         3501, LogLevel.Information, "{Cluster} is managed by the operator {Keeper}. This operator changes nothing while that one runs.")]

@@ -132,16 +132,21 @@ public sealed class PodExtrasTests
     }
 
     [Fact]
-    public void A_workloads_claim_templates_stay_as_they_were_made()
+    public void A_claim_template_is_made_in_the_size_of_the_spec_and_stays_as_it_was_made()
     {
-        var (present, wanted) = (Learners("fsat"), Learners("fast"));
+        var made = Learners("storageClassName: fsat, size: 20Gi", present: null);
 
-        global::Paxos.Operator.Planning.Objects.Workloads.KeepClaimTemplates(wanted, present);
+        var kept = Learners("storageClassName: fast, size: 30Gi", made).Spec.VolumeClaimTemplates[0].Spec;
 
-        Assert.Equal("fsat", wanted.Spec.VolumeClaimTemplates[0].Spec.StorageClassName);
+        Assert.Equal(("fsat", "20Gi"), (kept.StorageClassName, kept.Resources.Requests["storage"].ToString()));
 
-        static V1StatefulSet Learners(string storageClass) => Workloads(
-            With($"learners: {{storage: {{storageClassName: {storageClass}}}}}")).Single(one => one.Metadata.Name == "orders-learner");
+        static V1StatefulSet Learners(string storage, V1StatefulSet? present)
+        {
+            var cluster = With($"learners: {{storage: {{{storage}}}}}");
+            var workload = Workloads(cluster).Single(one => one.Metadata.Name == "orders-learner");
+            global::Paxos.Operator.Planning.Objects.Workloads.FitClaimTemplate(cluster, workload, present);
+            return workload;
+        }
     }
 
     private static PaxosCluster With(string lines) => Samples.Valid(Samples.With(lines));

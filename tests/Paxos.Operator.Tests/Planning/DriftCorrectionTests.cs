@@ -37,7 +37,7 @@ public sealed class DriftCorrectionTests
     public static TheoryData<string, string, string> Values => new()
     {
         { Workload, $"{Pod}.containers.0.image", "\"mirror.example/paxos-node:0.1.0\"" },
-        { Workload, $"{Pod}.containers.0.env.2.value", "\"somebody\"" },
+        { Workload, $"{Pod}.containers.0.env.3.value", "\"somebody\"" },
         { Workload, $"{Pod}.containers.0.args", """["--name", "somebody"]""" },
         { Workload, "spec.replicas", "7" },
         { "Service/paxos-client", "spec.selector", """{"app": "somebody"}""" },

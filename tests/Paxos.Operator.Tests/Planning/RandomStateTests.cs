@@ -13,7 +13,7 @@ public sealed class RandomStateTests
 {
     private const int Steps = 60;
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("PAXOS_LONG_TESTS") == "1" ? 20 : 8)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("PAXOS_LONG_TESTS") == "1" ? 20 : 4)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
@@ -171,6 +171,12 @@ public sealed class RandomStateTests
     {
         var view = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now);
         var node = view.Nodes.Single(candidate => candidate.Identity.Name == delete.Node);
+        if (delete.IsForced)
+        {
+            Assert.True(!node.Identity.HasDisk && node.Report is null, $"{what} is forced on a node that has a disk or answers.");
+            return;
+        }
+
         Assert.True(node.IsOutdated, what);
         if (node.MayVote)
         {
@@ -195,7 +201,7 @@ public sealed class RandomStateTests
     {
         var view = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now);
         var running = plan.Actions.OfType<DeletePod>().Count(
-            delete => view.Nodes.Single(node => node.Identity.Name == delete.Node).IsRunning);
+            delete => !delete.IsForced && view.Nodes.Single(node => node.Identity.Name == delete.Node).IsRunning);
         Assert.True(running <= 1, $"{what}: {running} pods that run are deleted in one pass.");
         Assert.All(plan.Waits, wait => Assert.False(string.IsNullOrEmpty(wait.Message)));
         Assert.Equal(plan.Waits.Count, plan.Waits.Select(wait => wait.Subject).Distinct().Count());

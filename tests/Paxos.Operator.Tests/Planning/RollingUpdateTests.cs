@@ -81,6 +81,7 @@ public sealed class RollingUpdateTests
     }
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public void No_healthy_pod_is_touched_while_another_is_not_ready()
     {
         foreach (var node in new[] { "client2", "learner1", "acceptor3", "proposer2" })

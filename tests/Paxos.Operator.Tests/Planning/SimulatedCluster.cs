@@ -62,6 +62,10 @@ internal sealed class SimulatedCluster
     /// <summary>What the nodes say of the whole cluster; null for nodes of older versions.</summary>
     public string? Sentence { get; set; }
 
+    public string ServiceState { get; set; } = "Serves";
+
+    public List<string> Alarms { get; } = [];
+
     /// <summary>How far acceptors have forgotten.</summary>
     public long TrimmedTo { get; set; }
 
@@ -312,7 +316,8 @@ internal sealed class SimulatedCluster
         Reason = Acceptors.FaultOf(pod) is not null ? "It does not vote." : pod.State == PodState.Ready ? "" : "No leader is known.",
         Ready = pod.State == PodState.Ready && Acceptors.FaultOf(pod) is null,
         Tls = Secrets.Report(pod),
-        Service = Sentence is null ? null : new("Serves", 1, Sentence),
+        Service = Sentence is null ? null : new(ServiceState, 1, Sentence),
+        Alarms = Alarms,
         Proposer = pod.Role == NodeNames.Proposer ? new(Leader == pod.Node ? "Leading" : "Standby", "0.7.1") : null,
         Acceptor = pod.Role == NodeNames.Acceptor
             ? new(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo, pod.DiskFullInSeconds)

@@ -33,6 +33,12 @@ internal enum PodState
 
     /// <summary>It is being deleted.</summary>
     Terminating,
+
+    /// <summary>Kubernetes has called it not ready for its kubelet, which is silent.</summary>
+    HostLost,
+
+    /// <summary>No host takes it, and a cordoned one is among the reasons.</summary>
+    Cordoned,
 }
 
 /// <summary>A pod of <see cref="SimulatedCluster"/>.</summary>
@@ -40,6 +46,7 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
 {
     private readonly DateTimeOffset created = created;
     private DateTimeOffset since = created;
+    private DateTimeOffset? scheduled;
 
     /// <summary>Its name.</summary>
     public string Name { get; } = name;
@@ -93,6 +100,7 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
     /// <summary>Changes how it is.</summary>
     public void Set(PodState state, DateTimeOffset now)
     {
+        scheduled = State is PodState.NoHost or PodState.Cordoned ? now : scheduled;
         State = state;
         since = now;
     }
@@ -116,11 +124,12 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
         {
             Phase = IsRunning ? "Running" : "Pending",
             Conditions = Conditions(hasGoodDisk),
-            ContainerStatuses = State == PodState.NoHost
-                ? null
-                : [new V1ContainerStatus { Name = "node", State = ContainerState(), LastState = new() { Terminated = LastEnd } }],
+            ContainerStatuses = State is PodState.NoHost or PodState.Cordoned ? null : [ContainerStatus()],
         },
     };
+
+    private V1ContainerStatus ContainerStatus() =>
+        new() { Name = "node", Ready = State == PodState.HostLost, State = ContainerState(), LastState = new() { Terminated = LastEnd } };
 
     private IList<V1Container> Containers() => DefaultMemoryLimit is not { } limit
         ? template.Spec.Containers
@@ -137,9 +146,14 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
                 LastTransitionTime = since.UtcDateTime,
             },
         };
-        if (State == PodState.NoHost)
+        if (State is PodState.NoHost or PodState.Cordoned)
         {
-            conditions.Add(new V1PodCondition { Type = "PodScheduled", Status = "False", Message = "0/3 nodes are available." });
+            var message = State == PodState.NoHost ? "0/3 nodes are available." : "0/3 nodes are available: 1 node(s) were unschedulable.";
+            conditions.Add(new V1PodCondition { Type = "PodScheduled", Status = "False", Message = message });
+        }
+        else
+        {
+            conditions.Add(new V1PodCondition { Type = "PodScheduled", Status = "True", LastTransitionTime = scheduled?.UtcDateTime });
         }
 
         return conditions;

@@ -1298,7 +1298,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: a46688c28358a899
+    paxos.dev/applied-hash: "205099113a29d017"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1356,12 +1356,17 @@ spec:
             fieldRef:
               apiVersion: v1
               fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.namespace
         - name: PAXOS_ROLE
           value: client
         - name: PAXOS_LISTEN_ADDRESS
           value: "::"
         - name: PAXOS_ADVERTISE_ADDRESS
-          value: "$(POD_NAME).paxos-peers"
+          value: "$(POD_NAME).paxos-peers.$(POD_NAMESPACE).svc"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=paxos-acceptor1-0.paxos-peers:7000,acceptor2=paxos-acceptor2-0.paxos-peers:7000,acceptor3=paxos-acceptor3-0.paxos-peers:7000"
         - name: PAXOS_HEARTBEAT_MILLISECONDS

@@ -1908,7 +1908,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "029e7f8186878da8"
+    paxos.dev/applied-hash: e16351a7b4cb0ff6
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1979,12 +1979,17 @@ spec:
             fieldRef:
               apiVersion: v1
               fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.namespace
         - name: PAXOS_ROLE
           value: client
         - name: PAXOS_LISTEN_ADDRESS
           value: "::"
         - name: PAXOS_ADVERTISE_ADDRESS
-          value: "$(POD_NAME).everything-peers"
+          value: "$(POD_NAME).everything-peers.$(POD_NAMESPACE).svc"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
         - name: PAXOS_HEARTBEAT_MILLISECONDS

@@ -1288,7 +1288,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e3bf086df6c1d5eb
+    paxos.dev/applied-hash: "065447f7aa5b5c2d"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1346,12 +1346,17 @@ spec:
             fieldRef:
               apiVersion: v1
               fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.namespace
         - name: PAXOS_ROLE
           value: client
         - name: PAXOS_LISTEN_ADDRESS
           value: "::"
         - name: PAXOS_ADVERTISE_ADDRESS
-          value: "$(POD_NAME).minimal-peers"
+          value: "$(POD_NAME).minimal-peers.$(POD_NAMESPACE).svc"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=minimal-acceptor1-0.minimal-peers:7000,acceptor2=minimal-acceptor2-0.minimal-peers:7000,acceptor3=minimal-acceptor3-0.minimal-peers:7000"
         - name: PAXOS_HEARTBEAT_MILLISECONDS

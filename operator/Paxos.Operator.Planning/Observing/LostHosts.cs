@@ -1,0 +1,64 @@
+using k8s.Models;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Objects;
+
+namespace Paxos.Operator.Planning.Observing;
+
+/// <summary>Tells from a pod that its host is lost, because the operator has no right to read hosts.</summary>
+internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
+{
+    /// <summary>A kubelet removes a pod within seconds of its grace period.</summary>
+    private static readonly TimeSpan RemovalMax = TimeSpan.FromMinutes(1);
+
+    /// <summary>How long a cordoned host is waited for.</summary>
+    private static readonly TimeSpan Maintenance = TimeSpan.FromMinutes(10);
+
+    /// <summary>Whether the operator may act on a loss, and not only report it.</summary>
+    public bool AreReplaced => cluster.Spec.Acceptors.OnDataLoss.Policy == DataLossPolicy.Replace && observed.Reports.Count > 0;
+
+    private TimeSpan Delay => cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
+
+    /// <summary>
+    /// How long a pod may be away. If the scheduler counts a cordoned host among its obstacles, that is most likely the pod's own, and
+    /// comes back after its maintenance.
+    /// </summary>
+    public TimeSpan PatienceWith(V1Pod? pod) =>
+        SchedulingFailureOf(pod)?.Message?.Contains("were unschedulable", StringComparison.Ordinal) == true
+        && Delay < Maintenance
+            ? Maintenance
+            : Delay;
+
+    /// <summary>
+    /// Since when Kubernetes has given up the pod's host, while nobody hears the node; null otherwise. Only for a silent host does it call
+    /// a pod not ready whose containers are.
+    /// </summary>
+    public DateTimeOffset? FindLoss(PodIdentity identity)
+    {
+        if (observed.FindPod(identity.Pod) is not { } pod || observed.ReportOf(identity.Name) is not null
+            || observed.Reports.Any(report => report.Hears(identity.Name)))
+        {
+            return null;
+        }
+
+        var ready = pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == "Ready");
+        var overdue = NodeView.ToUtc(pod.Metadata.DeletionTimestamp) + RemovalMax;
+        return ready?.Status == "False" && pod.Status!.ContainerStatuses is [_, ..] containers && containers.All(one => one.Ready)
+            ? NodeView.ToUtc(ready.LastTransitionTime)
+            : now >= overdue ? overdue : null;
+    }
+
+    public bool IsLost(PodIdentity identity) => now >= FindLoss(identity) + Delay;
+
+    /// <summary>Whether a learner's host is lost, or no host takes it with its volume.</summary>
+    /// <param name="isUrgent">Whether something waits for learners, so that not even a cordoned host is waited for.</param>
+    public bool IsStranded(PodIdentity learner, bool isUrgent)
+    {
+        var pod = observed.FindPod(learner.Pod);
+        return IsLost(learner) || (SchedulingFailureOf(pod) is not null
+            && observed.Find<V1PersistentVolumeClaim>(learner.Claim!) is { Status.Phase: "Bound", Metadata.DeletionTimestamp: null }
+            && now >= NodeView.ToUtc(pod!.Metadata.CreationTimestamp) + (isUrgent ? Delay : PatienceWith(pod)));
+    }
+
+    private static V1PodCondition? SchedulingFailureOf(V1Pod? pod) =>
+        pod?.Status?.Conditions?.FirstOrDefault(condition => condition is { Type: "PodScheduled", Status: "False" });
+}

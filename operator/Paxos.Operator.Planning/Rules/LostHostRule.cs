@@ -1,0 +1,49 @@
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Planning.Rules;
+
+/// <summary>
+/// Handles the pods of a lost host, which Kubernetes never replaces by itself. One without a disk is deleted by force: should it still run,
+/// it has nothing that another could contradict. A learner gets a stand-in from <see cref="LearnerScaling"/>, and acceptors are left to
+/// <see cref="LostDiskRule"/>.
+/// </summary>
+internal static class LostHostRule
+{
+    public static void Apply(ClusterView view, PlanBuilder plan)
+    {
+        var hosts = view.Membership.Hosts;
+        foreach (var node in view.Nodes.Where(node => !node.Identity.IsAcceptor))
+        {
+            var (since, hasStandIn) = (hosts.FindLoss(node.Identity), view.Learners.Stranded.Contains(node.Identity.Name));
+            if (!node.Identity.HasDisk && hosts.AreReplaced && hosts.IsLost(node.Identity)
+                && node.Pod!.Metadata.DeletionGracePeriodSeconds != 0)
+            {
+                plan.Actions.Add(PodReplacement.Delete(node, Reasons.HostLost) with { IsForced = true });
+            }
+
+            if (since is not null || hasStandIn)
+            {
+                var deadline = (since ?? view.UnreadySinceOf(node)) + PlannedWait.ProgressDeadline;
+                plan.AddWait(new PlannedWait(node.Identity.Name, Reasons.HostLost, Describe(view, node, hasStandIn), deadline)
+                {
+                    IsDegraded = true,
+                });
+            }
+        }
+    }
+
+    private static string Describe(ClusterView view, NodeView node, bool hasStandIn)
+    {
+        var (name, pod) = (node.Identity.Name, node.Identity.Pod);
+        var what = node.Unschedulable is null
+            ? $"{name} is on the host {node.Pod!.Spec?.NodeName}, which does not answer Kubernetes."
+            : $"No host takes {name} with its volume.";
+        var meanwhile = hasStandIn ? " Another learner stands in for it."
+            : view.Membership.Hosts.AreReplaced ? $" It is replaced after {view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay}."
+            : "";
+        var claim = node.Identity.Role == NodeNames.Learner ? $"kubectl delete pvc {node.Identity.Claim} --wait=false, and " : "";
+        return $"{what}{meanwhile} If the host stays away: {claim}kubectl delete pod {pod} --force.";
+    }
+}

@@ -1,0 +1,61 @@
+using System.Text.Json.Nodes;
+using Paxos.Operator.EndToEnd.Tests.Clusters;
+using Paxos.Operator.EndToEnd.Tests.Testbeds;
+
+namespace Paxos.Operator.EndToEnd.Tests;
+
+/// <summary>Hosts with local volumes are drained, cordoned and lost, as the real scheduler and controllers tell it.</summary>
+public sealed class HostTests : TestbedTests
+{
+    private const string Name = "orders";
+    private const string Learner = $"{Name}-learner-1";
+
+    [LocalFact]
+    public async Task A_drained_host_is_waited_for_and_every_role_of_a_lost_one_heals()
+    {
+        var cluster = new TestCluster(Testbed, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3)
+            .Replace("learners: {replicas: 1}", "learners: {replicas: 2}", StringComparison.Ordinal)
+            .Replace("replicas: 3", "replicas: 3\n    onDataLoss: {nodeLossDelay: 10s}", StringComparison.Ordinal));
+        await cluster.UntilReadyAsync();
+        await GrowWithoutHostsAsync(cluster);
+
+        var drained = await cluster.KubectlAsync("get", "pod", $"{Name}-acceptor2-0", "-o", "jsonpath={.spec.nodeName}");
+        await cluster.KubectlAsync("drain", drained.Trim(), "--delete-emptydir-data", "--timeout=4m");
+        await cluster.UntilAsync("the acceptor has been away for twice the delay", resource =>
+            DateTimeOffset.UtcNow - (DateTimeOffset?)MemberOf(resource, "acceptor2")["silentSince"] > TimeSpan.FromSeconds(20));
+        await cluster.KubectlAsync("uncordon", drained.Trim());
+        Assert.Equal(0, (int)(await cluster.UntilReadyAsync())["status"]!["epoch"]!);
+        Assert.DoesNotContain(await cluster.ClaimsAsync(), claim => claim.Contains("acceptor12", StringComparison.Ordinal));
+
+        // The scheduler gives each of the seven pods one of the eight hosts.
+        await Local.LoseHostOfAsync(Learner);
+        await Local.LoseHostOfAsync($"{Name}-client-1");
+        await Local.LoseHostOfAsync($"{Name}-proposer-1");
+        var healed = await cluster.UntilAsync("every role has its number again", resource =>
+            resource["status"]!["members"]!.AsArray().Any(member => (string?)member!["id"] == "learner3" && (bool?)member["ready"] == true)
+            && (string?)TestCluster.Condition(resource, "QuorumAvailable")?["status"] == "True");
+        var advice = (string?)TestCluster.Condition(healed, "Degraded")!["message"];
+        Assert.Contains($"kubectl delete pvc data-{Learner}", advice, StringComparison.Ordinal);
+
+        await cluster.KubectlAsync("delete", "pvc", $"data-{Learner}", "--wait=false");
+        await cluster.KubectlAsync("delete", "pod", Learner, "--force");
+        Assert.Equal("2/2", (string?)(await cluster.UntilReadyAsync())["status"]!["learners"]!["summary"]);
+    }
+
+    private static async Task GrowWithoutHostsAsync(TestCluster cluster)
+    {
+        var before = (await cluster.PodsAsync()).Select(pod => pod.Uid).ToList();
+        await cluster.KubectlAsync("cordon", "--selector", "kubernetes.io/hostname");
+        await cluster.PatchAsync("""{"acceptors": {"replicas": 5}}""");
+        await cluster.UntilAsync("the new acceptors wait for hosts", resource =>
+            resource["status"]!["conditions"]!.ToJsonString().Contains("has no suitable host", StringComparison.Ordinal));
+        await cluster.PatchAsync("""{"acceptors": {"replicas": 3}}""");
+        await cluster.UntilReadyAsync();
+        await cluster.KubectlAsync("uncordon", "--selector", "kubernetes.io/hostname");
+        Assert.Empty(before.Except((await cluster.PodsAsync()).Select(pod => pod.Uid)));
+    }
+
+    private static JsonNode MemberOf(JsonObject resource, string node) =>
+        resource["status"]!["members"]!.AsArray().First(member => (string?)member!["id"] == node)!;
+}

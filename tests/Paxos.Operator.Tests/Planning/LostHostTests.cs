@@ -1,0 +1,141 @@
+using k8s.Models;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Tests.Planning;
+
+/// <summary>Hosts that are lost, cordoned and drained, for every role.</summary>
+public sealed class LostHostTests
+{
+    [Theory]
+    [InlineData("proposer2")]
+    [InlineData("client1")]
+    public void A_pod_without_a_disk_is_deleted_by_force_after_the_delay(string node)
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Set(node, PodState.HostLost);
+
+        Assert.Equal(("HostLost", 0), (simulation.Condition("Degraded").Reason, simulation.Plan().Actions.Count));
+        simulation.RunTo(1, 2, 3);
+
+        var deleted = Assert.Single(simulation.Done.OfType<DeletePod>());
+        Assert.Equal((node, true), (deleted.Node, deleted.IsForced));
+    }
+
+    [Fact]
+    public void A_learner_has_a_stand_in_until_it_is_back_and_keeps_its_pod_and_claim()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Set("learner1", PodState.HostLost);
+
+        simulation.Run(5);
+
+        Assert.Equal(PodState.Ready, simulation.PodOf("learner3").State);
+        var message = simulation.Condition("Degraded").Message;
+        Assert.Contains("kubectl delete pvc data-paxos-learner-1", message, StringComparison.Ordinal);
+        Assert.Empty(simulation.Done.OfType<DeletePod>());
+
+        simulation.Set("learner1", PodState.Ready);
+        simulation.RunTo(1, 2, 3);
+        Assert.Equal(2, simulation.Pods.Values.Count(pod => pod.Role == "learner"));
+    }
+
+    [Fact]
+    public void The_policy_wait_replaces_no_role()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Edit(spec => spec with { Acceptors = spec.Acceptors with { OnDataLoss = new() { Policy = DataLossPolicy.Wait } } });
+        simulation.Set("learner1", PodState.HostLost);
+        simulation.Set("client1", PodState.HostLost);
+        simulation.Done.Clear();
+
+        simulation.Run(5);
+
+        Assert.Empty(simulation.Done);
+        Assert.Equal(["HostLost", "HostLost"], simulation.Plan().Waits.Select(wait => wait.Reason));
+    }
+
+    [Fact]
+    public void A_node_that_the_others_hear_is_not_lost_whatever_Kubernetes_says()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Set("client1", PodState.HostLost);
+        var observed = simulation.Observe();
+        observed = observed with { Reports = [.. observed.Reports.Select(report => report with { Members = [new("client1", "Alive")] })] };
+
+        Assert.Empty(Operator.Planning.Planner.Plan(simulation.Cluster, observed, simulation.Now + TimeSpan.FromHours(1)).Actions);
+    }
+
+    [Theory]
+    [InlineData("acceptor2")]
+    [InlineData("learner1")]
+    public void A_cordoned_host_is_waited_for_but_not_for_ever(string node)
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Pods.Remove(simulation.PodOf(node).Name);
+        simulation.MakePods();
+        simulation.Set(node, PodState.Cordoned);
+        simulation.PlanAndReport();
+
+        simulation.Now += TimeSpan.FromMinutes(9);
+        Assert.Empty(simulation.Plan().Actions);
+        simulation.Now += TimeSpan.FromMinutes(1);
+        Assert.NotEmpty(simulation.Plan().Actions);
+    }
+
+    [Fact]
+    public void An_acceptor_that_starts_on_its_uncordoned_host_has_the_whole_delay()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Set("acceptor2", PodState.Cordoned);
+        simulation.PlanAndReport();
+        simulation.Now += TimeSpan.FromMinutes(1);
+
+        simulation.Set("acceptor2", PodState.Silent);
+
+        Assert.Empty(simulation.Plan().Actions);
+    }
+
+    [Fact]
+    public void No_learner_is_evicted_during_a_change_and_one_that_was_evicted_before_gets_a_stand_in()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Acceptors.HeldIn = ChangePhase.Started;
+        simulation.Set("learner2", PodState.Cordoned);
+        simulation.AskToMove("paxos-acceptor2-g1");
+
+        simulation.Run(8);
+
+        Assert.Equal(("0", PodState.Ready), (Budget(), simulation.PodOf("learner3").State));
+        simulation.Acceptors.HeldIn = ChangePhase.Complete;
+        simulation.Set("learner2", PodState.Ready);
+        simulation.RunTo(1, 12, 3);
+        Assert.Equal("1", Budget());
+
+        string Budget() => simulation.Find<V1PodDisruptionBudget>("paxos-learner").Spec.MaxUnavailable.Value;
+    }
+
+    [Theory]
+    [InlineData(1, 3, false)]
+    [InlineData(3, 5, false)]
+    [InlineData(3, 5, true)]
+    [InlineData(3, 7, true)]
+    public void A_growth_that_finds_no_host_restarts_nobody(int from, int to, bool hasMoved)
+    {
+        var simulation = SimulatedClusters.Changeable(from);
+        if (hasMoved)
+        {
+            simulation.AskToMove("paxos-acceptor2-g1");
+            simulation.RunTo(1, 12, 3);
+        }
+
+        simulation.WithoutHost.Add($"acceptor{to}");
+        simulation.Resize(to);
+        simulation.Run(70);
+        simulation.Resize(from);
+        simulation.Run();
+
+        Assert.Empty(simulation.Done.OfType<DeletePod>());
+    }
+}
