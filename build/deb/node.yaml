@@ -204,8 +204,17 @@ autoCompactionRetention: 1h
 # Default: none.
 # webPasswordFile:
 
-# How long the token of a login is valid; read by the role client. Must be a whole number from 1 to 31536000.
+# How long a token is valid after its login, and at each client node after its last use there; read by the role
+# client. Must be a whole number from 1 to 31536000.
 # authTokenTtl: 86400
+
+# Whether a token ends auth-token-ttl after its login even while it is in use; the option alone means true. Must be
+# true or false.
+# authTokenFixed: false
+
+# Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0; the option alone means true.
+# Must be true or false.
+# anonymousMemberList: false
 
 # The cost of new password hashes; each step doubles the time of a login; read by the role client. Must be a whole
 # number from 4 to 31.

@@ -151,7 +151,7 @@ internal sealed class Paxosctl
             }
 
             // Scripts that were written for etcdctl choose their options by these lines.
-            await environment.Output.WriteLineAsync("etcdctl version: 3.6.0\nAPI version: 3.6");
+            await environment.Output.WriteLineAsync("etcdctl version: 3.7.1\nAPI version: 3.7");
             return PaxosctlExitCode.Done;
         });
         return command;

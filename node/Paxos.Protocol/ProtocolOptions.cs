@@ -21,6 +21,12 @@ public sealed record ProtocolOptions
     /// <summary>The longest such silence. Default 1,000; above the minimum, so that two proposers seldom start at once.</summary>
     public int ElectionMaximumMilliseconds { get; init; } = 1_000;
 
+    /// <summary>
+    /// In the place of <see cref="ElectionMinimumMilliseconds"/> at a start, when there may never have been a leader. A long election time
+    /// protects a leader that exists, and those that have heard of it still refuse the pre-election.
+    /// </summary>
+    public int FirstElectionMilliseconds => Math.Min(ElectionMinimumMilliseconds, Math.Max(500, 2 * HeartbeatMilliseconds));
+
     /// <summary>A leader without responses from a phase-2 quorum of acceptors steps down after this time. Default 500.</summary>
     public int QuorumTimeoutMilliseconds { get; init; } = 500;
 

@@ -76,6 +76,6 @@ static KubernetesClientConfiguration Connection(IReadOnlyList<FileInfo> files)
     }
 
     return KubernetesClientConfiguration.IsInCluster()
-        ? KubernetesClientConfiguration.InClusterConfig()
+        ? KubeconfigConnection.CreateInPod()
         : throw new KubeConfigException("there is no --kubeconfig, no $KUBECONFIG, no ~/.kube/config, and no account of a pod.");
 }

@@ -100,7 +100,7 @@ internal sealed class EndpointChannel : IDisposable
 
     /// <summary>Makes a call, and repeats it after a new login if the token is rejected: such a call was not executed.</summary>
     public Task<TResult> RunAsync<TResult>(Func<EndpointChannel, CallOptions, Task<TResult>> run, CallOptions options) =>
-        Endpoint.Settings.Credentials is { } credentials ? RunAsUserAsync(credentials, run, options) : run(this, options);
+        Endpoint.Settings.Credentials is { CanLogIn: true } credentials ? RunAsUserAsync(credentials, run, options) : run(this, options);
 
     /// <summary>Explains a failed call. Without a connection the request was not sent, even if there were connections before.</summary>
     public CallFailure ToCallFailure(RpcException exception) =>

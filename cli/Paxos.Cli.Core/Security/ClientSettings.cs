@@ -31,6 +31,9 @@ internal sealed class Credentials(string user, string password)
 
     public string Password => password;
 
+    /// <summary>False if only a token was given.</summary>
+    public bool CanLogIn => user.Length > 0;
+
     /// <summary>Null before a login; empty where the cluster has authentication switched off.</summary>
     public string? Token { get => token; set => token = value; }
 

@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Certificates;
 using Paxos.Cli.Output;
 using Paxos.Operator.Api.Certificates;
 
@@ -11,7 +11,6 @@ namespace Paxos.Cli.Security;
 /// <param name="authorities">The CAs that sign servers' certificates; null: the system's.</param>
 internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? certificate = null, SecretFile? key = null)
 {
-    private const string ServerUsage = "1.3.6.1.5.5.7.3.1";
     private const string NotGrpc = "it speaks TLS but not gRPC; is it a client port (6001, 6002)";
 
     private volatile TlsMaterial material = new(authorities, certificate, key);
@@ -92,14 +91,9 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
     private SslClientAuthenticationOptions CreateOptions(Action<string?> report)
     {
         var current = material = material.Refresh();
-        var policy = new X509ChainPolicy
-        {
-            TrustMode = current.Authorities is null ? X509ChainTrustMode.System : X509ChainTrustMode.CustomRootTrust,
-            RevocationMode = X509RevocationMode.NoCheck,
-            DisableCertificateDownloads = true,
-            ApplicationPolicy = { new Oid(ServerUsage) },
-        };
-        policy.CustomTrustStore.AddRange(current.Authorities ?? []);
+        var policy = CertificateChain.CreatePolicy();
+        policy.ApplicationPolicy.Add(CertificateChain.ServerUsage);
+        policy.TrustMode = current.Authorities is null ? X509ChainTrustMode.System : policy.TrustMode;
         return new()
         {
             CertificateChainPolicy = policy,
@@ -107,26 +101,36 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
 
             // A resumed session would keep the certificates that it began with.
             AllowTlsResume = false,
-            RemoteCertificateValidationCallback = (stream, shown, chain, errors) =>
+            RemoteCertificateValidationCallback = (stream, shown, chain, _) =>
             {
                 var problem = SkipsVerification ? null
                     : shown is not X509Certificate2 server || chain is null ? "it shows no certificate"
-                    : errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors) ? DescribeChain(new(server), chain)
-                    : CheckName(server, ServerName ?? ((SslStream)stream).TargetHostName);
+                    : CheckChain(server, chain, current.Authorities) ?? CheckName(server, ServerName ?? ((SslStream)stream).TargetHostName);
                 report(problem);
                 return problem is null;
             },
         };
     }
 
-    private string DescribeChain(CertificateFacts server, X509Chain chain)
+    // Without CAs of its own the handshake's chain counts, which was built with the system's.
+    private string? CheckChain(X509Certificate2 leaf, X509Chain shown, X509Certificate2Collection? trusted)
     {
-        var isUnknown = chain.ChainStatus.Any(s => s.Status is X509ChainStatusFlags.PartialChain or X509ChainStatusFlags.UntrustedRoot);
-        var problem = isUnknown
+        var (intermediates, usage) = (shown.ChainPolicy.ExtraStore, CertificateChain.ServerUsage);
+        var faults = trusted is null
+            ? shown.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, (all, status) => all | status.Status)
+            : CertificateChain.Find(leaf, intermediates, trusted, usage, DateTimeOffset.UtcNow).Faults;
+        if (faults == X509ChainStatusFlags.NoError)
+        {
+            return null;
+        }
+
+        const X509ChainStatusFlags Unknown =
+            X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot | X509ChainStatusFlags.NotSignatureValid;
+        var server = new CertificateFacts(leaf);
+        var problem = (faults & Unknown) != 0
             ? $"was issued by {Quote(server.Issuer)}, whose root is not in {material.AuthoritiesFile?.ToString() ?? "the system's CAs"}; "
                 + $"give the cluster's CA with {OptionPrefix}cacert"
-            : DescribeValidity(server)
-                ?? $"is not valid for a server: {string.Join(", ", chain.ChainStatus.Select(s => s.StatusInformation.Trim()))}";
+            : DescribeValidity(server) ?? $"is not valid for a server: {faults}";
         return $"its certificate ({Quote(server.Subject)}) {problem}";
     }
 

@@ -9,7 +9,7 @@ namespace Paxos.Cli.CommandLine;
 internal sealed class SecurityOptions
 {
     private readonly string prefix;
-    private readonly Option<string?> authority, certificate, key, user, password;
+    private readonly Option<string?> authority, certificate, key, user, password, token;
     private readonly Option<bool> skipVerification, plaintext;
 
     private SecurityOptions(string prefix, string whose, Option<string?> key)
@@ -20,11 +20,12 @@ internal sealed class SecurityOptions
         (key.Description, key.HelpName) = ($"The private key of {prefix}cert.", "FILE");
         user = new($"{prefix}user") { Description = $"Logs in at {whose}; asks for a missing password.", HelpName = "NAME[:PASSWORD]" };
         password = new($"{prefix}password") { Description = $"The password of {prefix}user.", HelpName = "PASSWORD" };
+        token = new($"{prefix}auth-jwt-token") { Description = $"A token of {whose}, in place of a login.", HelpName = "TOKEN" };
         skipVerification = new($"{prefix}insecure-skip-tls-verify") { Description = $"Uses TLS without verifying {whose}." };
         plaintext = new($"{prefix}insecure-transport") { Hidden = true, DefaultValueFactory = _ => true };
     }
 
-    public IReadOnlyList<Option> All => [authority, certificate, key, user, password, skipVerification, plaintext];
+    public IReadOnlyList<Option> All => [authority, certificate, key, user, password, token, skipVerification, plaintext];
 
     /// <summary>The key has a second name, because behind <c>write</c>, <c>read</c> and <c>cas</c> --key is the store's.</summary>
     public static SecurityOptions Global() => new("--", "the cluster", new("--key-file", "--key"));
@@ -51,7 +52,7 @@ internal sealed class SecurityOptions
         Require(values, password, user);
 
         // Whoever names an identity gets no part of the default one.
-        var identity = (values.Text(certificate) ?? values.Text(user)) is null ? defaults : null;
+        var identity = (values.Text(certificate) ?? values.Text(user) ?? values.Text(token)) is null ? defaults : null;
         var (trusted, own) = (Read(authority, defaults?.Authority), Read(certificate, identity?.Certificate));
         var skips = values.IsSet(skipVerification);
         var tls = (trusted ?? own) is null && !skips && values.IsSet(plaintext)
@@ -65,7 +66,7 @@ internal sealed class SecurityOptions
             values.Text(certificate) ?? identity?.Certificate,
             values.Text(key) ?? identity?.Key)
         {
-            User = credentials?.User,
+            User = credentials is { CanLogIn: true } ? credentials.User : null,
             PasswordFile = identity?.PasswordFile,
         };
         return new(tls, credentials) { Options = files.ToOptions() + (skips ? $" {skipVerification.Name}" : "") };
@@ -86,6 +87,14 @@ internal sealed class SecurityOptions
     private async Task<Credentials?> ReadCredentialsAsync(
         OptionValues values, CommandEnvironment environment, CancellationToken cancellationToken)
     {
+        // As in etcdctl, a token wins over a user.
+        if (values.Text(token) is { } given)
+        {
+            return given.All(letter => letter is >= ' ' and <= '~')
+                ? new("", "") { Token = given }
+                : throw CommandFailure.Usage($"{values.SourceOf(token)} must be one line of ASCII, as a login returns it.");
+        }
+
         if (values.Text(user) is not { } text)
         {
             return null;

@@ -64,7 +64,7 @@ internal sealed record ApiTarget(KubernetesClientConfiguration Connection, strin
 
     private static ApiTarget InPod(string? @namespace)
     {
-        var connection = KubernetesClientConfiguration.InClusterConfig();
+        var connection = KubeconfigConnection.CreateInPod();
         return new ApiTarget(connection, NamespaceOf(@namespace, connection.Namespace), null);
     }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
@@ -10,7 +11,7 @@ namespace Paxos.Cli.Verbs;
 internal static class NodesVerb
 {
     public static Command Create(VerbBinder binder) => binder.Bind(
-        new Command("nodes", "Lists all members of the cluster, and says whether it serves and how many may fail."),
+        new Command("nodes", "Lists all members, and says whether the cluster serves and how many may fail. Ends with 1 if it does not."),
         async (_, context, cancellationToken) =>
         {
             var response = await ServiceHealthOutput.AwaitResponseAsync(context.CallAsync(
@@ -38,6 +39,10 @@ internal static class NodesVerb
                         output.WriteLine($"No link: {PrintableText.FromText(refusal)}");
                     }
                 });
+            if (response.Service?.State == ServiceHealthOutput.DoesNotServe)
+            {
+                throw CommandFailure.Rejected("The cluster does not serve.");
+            }
         });
 
     private static JsonObject ToJson(NodeRecord node) => new()

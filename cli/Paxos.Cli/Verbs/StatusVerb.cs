@@ -10,8 +10,6 @@ namespace Paxos.Cli.Verbs;
 
 internal static class StatusVerb
 {
-    private const string DoesNotServe = "DoesNotServe";
-
     public static Command Create(VerbBinder binder) => binder.Bind(
         new Command(
             "status",
@@ -28,7 +26,7 @@ internal static class StatusVerb
                 Table.WriteFacts(output, Facts(status));
                 ServiceHealthOutput.Write(output, status.Service);
             });
-            if (status.Reason.Length > 0 || status.Service?.State == DoesNotServe)
+            if (status.Reason.Length > 0 || status.Service?.State == ServiceHealthOutput.DoesNotServe)
             {
                 throw CommandFailure.Rejected($"{status.Name} does not serve.");
             }
@@ -65,6 +63,8 @@ internal static class StatusVerb
 /// <summary>Prints whether the cluster serves. The sentence comes from the node.</summary>
 internal static class ServiceHealthOutput
 {
+    public const string DoesNotServe = "DoesNotServe";
+
     /// <summary>Awaits a call to a client node.</summary>
     /// <exception cref="CommandFailure">No node responds, or the request was rejected.</exception>
     public static async Task<TResponse> AwaitResponseAsync<TResponse>(Task<TResponse> call)

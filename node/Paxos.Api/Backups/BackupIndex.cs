@@ -16,6 +16,7 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
     private const long LeaseSecondsMax = 9_000_000_000;
 
     private readonly Dictionary<long, SnapshotLease> leases = [];
+    private readonly HashSet<long> endedLeases = [];
     private uint crc = uint.MaxValue;
 
     public SnapshotHead Head { get; } = new();
@@ -36,6 +37,9 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 
     public long AuthRevision { get; set; }
 
+    /// <summary>Whether a key stays when the file lacks its lease, as in etcd. In the first format such a lease had ended.</summary>
+    public bool KeepsOrphans { get; init; }
+
     /// <summary>Whether there is anything about users to restore.</summary>
     public bool HasUsers => RequiresLogin || Users.Count + Roles.Count > 0;
 
@@ -52,14 +56,39 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
     public uint Checksum => ~crc;
 
     /// <summary>Whether the key's lease had ended, so that the key was about to be deleted.</summary>
-    public bool IsExpired(SavedKey key) => key.Lease != 0 && !leases.ContainsKey(key.Lease);
+    public bool IsExpired(SavedKey key) => LacksLease(key) && (!KeepsOrphans || endedLeases.Contains(key.Lease));
 
-    public KeyValue Read(SavedKey key) => decode(key.Place.Read());
+    /// <summary>Sentences about keys that are not restored as they were saved.</summary>
+    public IEnumerable<string> DescribeOmissions()
+    {
+        if (Keys.Values.Count(IsExpired) is > 0 and var expired)
+        {
+            yield return $"{expired} keys of the snapshot are not restored, because their leases had ended.";
+        }
+
+        if (Keys.Values.Count(key => LacksLease(key) && !IsExpired(key)) is > 0 and var orphans)
+        {
+            yield return $"{orphans} keys name a lease that the snapshot lacks. As in etcd they are kept, and never expire.";
+        }
+    }
+
+    public KeyValue Read(SavedKey key)
+    {
+        var pair = decode(key.Place.Read());
+        pair.Lease = LacksLease(key) ? 0 : pair.Lease;
+        return pair;
+    }
+
+    /// <summary>The keys to restore, in their order.</summary>
+    public List<SavedKey> SortKeys() =>
+    [
+        .. Keys.Where(pair => !IsExpired(pair.Value))
+            .OrderBy(pair => pair.Key, Comparer<ByteString>.Create((one, other) => one.Span.SequenceCompareTo(other.Span)))
+            .Select(pair => pair.Value),
+    ];
 
     /// <summary>Reads the pairs to restore, in the order of their keys.</summary>
-    public IEnumerable<KeyValue> ReadPairs() => Keys.Where(pair => !IsExpired(pair.Value))
-        .OrderBy(pair => pair.Key, Comparer<ByteString>.Create((one, other) => one.Span.SequenceCompareTo(other.Span)))
-        .Select(pair => Read(pair.Value));
+    public IEnumerable<KeyValue> ReadPairs() => SortKeys().Select(Read);
 
     /// <exception cref="InvalidDataException">No store can have granted it.</exception>
     public void AddLease(SnapshotLease lease)
@@ -67,6 +96,11 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
         if (lease.Id == 0 || lease.GrantedSeconds > LeaseSecondsMax || (lease.GrantedSeconds > 0 && !leases.TryAdd(lease.Id, lease)))
         {
             throw new InvalidDataException($"lease {lease.Id:x} of {lease.GrantedSeconds} s is impossible or repeated");
+        }
+
+        if (lease.GrantedSeconds <= 0)
+        {
+            endedLeases.Add(lease.Id);
         }
     }
 
@@ -82,6 +116,8 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
             crc = BitOperations.Crc32C(crc, next);
         }
     }
+
+    private bool LacksLease(SavedKey key) => key.Lease != 0 && !leases.ContainsKey(key.Lease);
 
     private static int HashKey(ByteString key)
     {

@@ -16,7 +16,7 @@ public static class BackupReader
     /// <param name="advance">Takes the number of bytes that were just read.</param>
     public static BackupIndex Read(BoltReader file, Action<int> advance)
     {
-        var index = new BackupIndex(KeyValue.Parser.ParseFrom) { Bytes = file.Length };
+        var index = new BackupIndex(KeyValue.Parser.ParseFrom) { Bytes = file.Length, KeepsOrphans = true };
         using var note = new MemoryStream(file.ReadNote());
         index.Head.MergeDelimitedFrom(note);
         index.Head.Revision = 1;

@@ -44,6 +44,8 @@ internal class StoreGateway(
     /// </summary>
     public static readonly TimeSpan DeadlineMaximum = TimeSpan.FromSeconds(7);
 
+    public static readonly Status Expired = new(StatusCode.DeadlineExceeded, "context deadline exceeded");
+
     /// <summary>
     /// How long before the caller's deadline the node answers, but at most a fifth of the caller's time. Otherwise the caller would see
     /// only that its time is up, and no reason: its time began before the connection was made.
@@ -104,7 +106,7 @@ internal class StoreGateway(
 
         var start = timeProvider.GetTimestamp();
         var result = TryAddCaller(credentials, operation) is { } called
-            ? ToResult(await SendAsync(credentials, called, kind, deadline, cancellationToken))
+            ? Admit(credentials, called, await SendAsync(credentials, called, kind, deadline, cancellationToken))
             : credentials.Refusal;
         if (IsUnidentified(result))
         {
@@ -114,10 +116,6 @@ internal class StoreGateway(
         if (CallerStatus.Find(result) is { } refusal)
         {
             audit.RecordRefusal(credentials, refusal, operation);
-        }
-        else
-        {
-            credentials.Admit();
         }
 
         return result;
@@ -159,6 +157,7 @@ internal class StoreGateway(
         where TResult : OperationResult => result is FailedResult failed ? throw ToException(failed) : (TResult)result;
 
     /// <summary>How long the store may take for a call.</summary>
+    /// <exception cref="RpcException">The caller's time is up.</exception>
     public TimeSpan DeadlineOf(ServerCallContext context)
     {
         if (context.Deadline == DateTime.MaxValue)
@@ -167,6 +166,10 @@ internal class StoreGateway(
         }
 
         var given = context.Deadline - timeProvider.GetUtcNow().UtcDateTime;
+        if (given <= TimeSpan.Zero)
+        {
+            throw new RpcException(Expired);
+        }
 
         // In a cluster that serves, a caller with little time left needs all of it, and no reason but its own deadline.
         var left = given < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? given + ResponseMargin
@@ -204,7 +207,7 @@ internal class StoreGateway(
                 : RequestKind.LinearizableRead;
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
         return TryAddCaller(credentials, operation) is { } called
-            ? ToResult(await SendAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken))
+            ? Admit(credentials, called, await SendAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken))
             : credentials.Refusal;
     }
 
@@ -246,9 +249,21 @@ internal class StoreGateway(
     // Null if a caller is needed and there is none: strangers get nothing into the log.
     private Operation? TryAddCaller(Credentials credentials, Operation operation)
     {
-        var signer = access.Signer;
-        var caller = credentials.Identify(signer);
-        return caller is null && signer.State.IsEnabled ? null : Caller.Wrap(caller, operation);
+        var isEnabled = access.IsEnabled;
+        var caller = credentials.Identify(access);
+        return caller is null && isEnabled ? null : Caller.Wrap(caller, operation);
+    }
+
+    // Some failures come before anybody has looked at the caller.
+    private OperationResult Admit(Credentials credentials, Operation called, ClientResponse response)
+    {
+        var result = ToResult(response);
+        if (result is not FailedResult)
+        {
+            credentials.Admit(Caller.Unwrap(called).Caller, access.Uses);
+        }
+
+        return result;
     }
 
     private OperationResult ToResult(ClientResponse response)

@@ -69,6 +69,18 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
     public Task WaitForCloseAsync(CancellationToken cancellationToken) =>
         Task.WhenAny(closed.Task, Task.Delay(CloseTimeout, timeProvider, cancellationToken));
 
+    /// <summary>Closes the connections that are still open.</summary>
+    public void Abort()
+    {
+        ConnectionContext[] left;
+        lock (gate)
+        {
+            left = [.. open];
+        }
+
+        Array.ForEach(left, connection => connection.Abort(new ConnectionAbortedException("The node has stopped.")));
+    }
+
     private static void RequestClose(ConnectionContext connection) =>
         connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
 

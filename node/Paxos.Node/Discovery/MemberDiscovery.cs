@@ -1,6 +1,7 @@
 using System.Net.Security;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Paxos.Api.Certificates;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Tls;
@@ -88,10 +89,10 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
     private SslClientAuthenticationOptions CreateTls()
     {
         var tls = new SslClientAuthenticationOptions();
-        if (options.CaFile is { } cas)
+        tls.RemoteCertificateValidationCallback = (_, _, _, errors) => errors == SslPolicyErrors.None || options.SkipsVerification;
+        if (options.CaFile is { } cas && FileContent.Read(cas).ToCertificates() is var trusted && !options.SkipsVerification)
         {
-            tls.CertificateChainPolicy = TrustedCas.CreatePolicy();
-            tls.CertificateChainPolicy.CustomTrustStore.AddRange(FileContent.Read(cas).ToCertificates());
+            CertificateChain.TrustOnly(tls, trusted, timeProvider);
         }
 
         if (options.Pair is { } files)
@@ -101,7 +102,6 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
             tls.ClientCertificateContext = pair.Current.Context;
         }
 
-        tls.RemoteCertificateValidationCallback = (_, _, _, errors) => errors == SslPolicyErrors.None || options.SkipsVerification;
         return tls;
     }
 

@@ -19,6 +19,9 @@ internal static class LoggingSetup
         logging.AddFilter("Microsoft.AspNetCore", Higher(minimum, LogLevel.Warning));
         logging.AddFilter("Microsoft.Extensions", Higher(minimum, LogLevel.Warning));
 
+        // The host names every port as http://, because TLS ends before it, and names ports that are only inside the process.
+        logging.AddFilter("Microsoft.Hosting.Lifetime", Higher(minimum, LogLevel.Warning));
+
         // The host logs an exception that ends the start with its stack trace, before the node's own line that says what to do.
         logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.Critical);
         logging.AddFilter("Grpc", Higher(minimum, LogLevel.Warning));

@@ -5,10 +5,13 @@ namespace Paxos.Node.Monitoring;
 /// </summary>
 internal static class EtcdVersion
 {
-    public const string Minor = "3.6";
+    public const string Minor = "3.7";
 
-    public const string Server = $"{Minor}.5";
+    public const string Server = $"{Minor}.1";
 
-    /// <summary>The version of a cluster and of its storage, which have no patch level.</summary>
+    /// <summary>The version of a cluster, which has no patch level.</summary>
     public const string Cluster = $"{Minor}.0";
+
+    /// <summary>The format of snapshots. They have nothing that came with 3.7, and etcd 3.6 would refuse a file that names it.</summary>
+    public const string Storage = "3.6.0";
 }

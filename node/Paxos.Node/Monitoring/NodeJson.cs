@@ -15,6 +15,7 @@ namespace Paxos.Node.Monitoring;
     Converters = [typeof(UtcTimeConverter)])]
 [JsonSerializable(typeof(NodeStatus))]
 [JsonSerializable(typeof(AdvertisedMember))]
+[JsonSerializable(typeof(SortedDictionary<string, KnownMember>), TypeInfoPropertyName = "KnownMembers")]
 [JsonSerializable(typeof(LogPage))]
 [JsonSerializable(typeof(IReadOnlyList<LogLine>))]
 internal sealed partial class NodeJson : JsonSerializerContext
@@ -34,6 +35,14 @@ internal sealed partial class NodeJson : JsonSerializerContext
 /// of another version, and an old one has neither.
 /// </summary>
 internal sealed record AdvertisedMember(string? MemberName, IReadOnlyList<string>? ClientUrls);
+
+/// <summary>What etcd's list of members last showed of one.</summary>
+internal sealed record KnownMember(string Name, IReadOnlyList<string> PeerUrls, IReadOnlyList<string> ClientUrls)
+{
+    /// <summary>When this process last asked the member itself.</summary>
+    [JsonIgnore]
+    public long? ReadAt { get; set; }
+}
 
 /// <summary>Times as RFC 3339 in UTC with milliseconds, always 24 characters: as in the log on standard output.</summary>
 internal sealed class UtcTimeConverter : JsonConverter<DateTimeOffset>

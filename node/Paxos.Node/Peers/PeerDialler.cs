@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
@@ -75,6 +76,11 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
             : new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {
+            if (file is null && certificates.Options.LocalAddress is { } local)
+            {
+                socket.Bind(new IPEndPoint(local, 0));
+            }
+
             // The system's resolver cannot be cancelled, so the wait for it has the limit too.
             var opening = file is null ? socket.ConnectAsync(uri.IdnHost, uri.Port, limit.Token) : socket.ConnectAsync(file, limit.Token);
             await opening.AsTask().WaitAsync(limit.Token);

@@ -284,7 +284,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
         }
 
         // The kernel, or a ping without an answer for seconds, shows that the other end is gone.
-        LogLost(name, address, status.Detail);
+        LogLost(name, address);
+        LogUnreachable(name, address, status.Detail);
         context.OnLost(name);
         return StreamEnd.Lost;
     }
@@ -320,8 +321,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
     [LoggerMessage(2001, LogLevel.Debug, "Opened the stream to {Peer} at {Address}.")]
     private partial void LogOpened(string peer, string address);
 
-    [LoggerMessage(2002, LogLevel.Information, "The stream to {Peer} at {Address} broke: {Detail}")]
-    private partial void LogLost(string peer, string address, string detail);
+    [LoggerMessage(2002, LogLevel.Information, "The stream to {Peer} at {Address} broke: that node has ended, or cannot be reached.")]
+    private partial void LogLost(string peer, string address);
 
     [LoggerMessage(2003, LogLevel.Debug, "{Peer} at {Address} cannot be reached: {Detail}")]
     private partial void LogUnreachable(string peer, string address, string detail);

@@ -5,6 +5,7 @@ using Paxos.Node.Metering;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Protos;
 using Paxos.Node.Tls;
+using Paxos.Protocol;
 
 namespace Paxos.Node.Peers;
 
@@ -16,6 +17,7 @@ internal sealed partial class PeerService(
     NodeIdentity self,
     Inbox inbox,
     ClusterIdFilter clusterIdFilter,
+    FormerCluster former,
     SenderRegistry senders,
     AddressBook addresses,
     PeerEvents events,
@@ -42,10 +44,10 @@ internal sealed partial class PeerService(
         {
             // The sender considers the stream open when it receives these.
             await context.WriteResponseHeadersAsync(new Metadata { { LinkFeatures.Header, "1" } });
-            CheckToken(context);
+            var hasOtherToken = CheckToken(context);
             while (await requestStream.MoveNext(ending.Token))
             {
-                Receive(requestStream.Current, senderCheck, batches);
+                Receive(requestStream.Current, senderCheck, batches, hasOtherToken);
                 last = requestStream.Current;
             }
 
@@ -84,10 +86,15 @@ internal sealed partial class PeerService(
         }
     }
 
-    private void Receive(Frame frame, SenderCheck? senderCheck, OmittedBatches batches)
+    private void Receive(Frame frame, SenderCheck? senderCheck, OmittedBatches batches, bool hasOtherToken)
     {
         WireMapping.CheckHead(frame);
         senderCheck?.Check(frame);
+        if (former.Hides(frame))
+        {
+            return;
+        }
+
         CheckName(frame);
         addresses.Update(frame.Sender, frame.SenderAddress, AddressSource.Frame);
         var meter = meters.ForPeer(frame.Sender);
@@ -99,6 +106,10 @@ internal sealed partial class PeerService(
             if (clusterIdFilter.Rejects(envelope))
             {
                 isForeign = true;
+                if (envelope.To.Role == Role.Acceptor && !hasOtherToken)
+                {
+                    former.Add(frame);
+                }
             }
             else
             {
@@ -125,16 +136,18 @@ internal sealed partial class PeerService(
     }
 
     // Once this node has a cluster, the cluster's id keeps others away.
-    private void CheckToken(ServerCallContext context)
+    private bool CheckToken(ServerCallContext context)
     {
-        if (self.Token is { IsRequired: true } own && !clusterIdFilter.HasCluster
-            && context.RequestHeaders.GetValue(PeerLink.TokenHeader) is { } other && other != own.Hash)
+        var differs = self.Token is { } own && context.RequestHeaders.GetValue(PeerLink.TokenHeader) is { } other && other != own.Hash;
+        if (differs && self.Token!.IsRequired && !clusterIdFilter.HasCluster)
         {
             throw new FrameException(
                 StatusCode.FailedPrecondition,
                 $"'{self.Name}' forms a new cluster, and the sender has another --initial-cluster-token. If they belong together, give "
                     + $"them the same token, or start '{self.Name}' with --initial-cluster-state existing.");
         }
+
+        return differs;
     }
 
     private void CheckName(Frame frame)

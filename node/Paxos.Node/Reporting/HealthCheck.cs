@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Text;
 using Paxos.Api;
+using Paxos.Api.Certificates;
 using Paxos.Node.Settings;
 using Paxos.Node.Tls;
 
@@ -126,7 +127,7 @@ internal static class HealthCheck
             // Any certificate will do: the address is this machine's, and an expired one is no reason to kill a node.
             var options = new SslClientAuthenticationOptions
             {
-                CertificateChainPolicy = TrustedCas.CreatePolicy(),
+                CertificateChainPolicy = CertificateChain.CreatePolicy(),
                 RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null,
             };
             await tls.AuthenticateAsClientAsync(options, cancellationToken);

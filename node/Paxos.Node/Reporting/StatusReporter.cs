@@ -32,6 +32,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private readonly Membership membership;
     private readonly AddressBook addresses;
     private readonly PeerEvents peerEvents;
+    private readonly FormerCluster former;
     private readonly ClientRequests requests;
     private readonly NodeMeters meters;
     private readonly Client? client;
@@ -61,6 +62,7 @@ internal sealed class StatusReporter : INodeStatusSource
         Membership membership,
         AddressBook addresses,
         PeerEvents peerEvents,
+        FormerCluster former,
         ClientRequests requests,
         NodeMeters meters,
         EventLog eventLog,
@@ -73,6 +75,7 @@ internal sealed class StatusReporter : INodeStatusSource
         this.membership = membership;
         this.addresses = addresses;
         this.peerEvents = peerEvents;
+        this.former = former;
         this.requests = requests;
         this.meters = meters;
         client = Find<Client>()?.Role as Client;
@@ -231,7 +234,7 @@ internal sealed class StatusReporter : INodeStatusSource
         // A slot that another node has applied is chosen, even if this process does not know the newest slots itself.
         var chosen = Math.Max(facts.ChosenTo.Number, applied);
         var cluster = CreateClusterFacts(facts, condition, members);
-        var service = HealthEvaluator.Evaluate(cluster);
+        var service = former.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
         requests.Health = service;
         var room = ReportedRooms.FindLeast(cluster.Members);
         return new NodeStatus
@@ -279,6 +282,7 @@ internal sealed class StatusReporter : INodeStatusSource
 
         return peerEvents.DuplicateNameAddress is { } other
             ? (NodeCondition.NameConflict, $"another node named {options.Name} runs at {other}; stop or rename one of them")
+            : former.Obstacle is { } obstacle ? (NodeCondition.Forming, obstacle)
             : (facts.Condition, facts.Reason);
     }
 

@@ -13,6 +13,7 @@ namespace Paxos.Node.Restoration;
 /// <summary>What <c>etcdutl snapshot restore</c> has left in the data folder, as parts for the store.</summary>
 internal sealed class RestoredFolder : IDisposable
 {
+    private const string ClaimName = $"{EtcdFolder.Name}/loading";
     private const int PartBytes = 512 << 10;
     private const int LeasesPerPart = 10_000;
 
@@ -22,6 +23,7 @@ internal sealed class RestoredFolder : IDisposable
     private readonly string data;
     private readonly SafeFileHandle file;
     private readonly BackupIndex index;
+    private List<SavedKey> keys;
     private BackupAccess? access;
 
     private RestoredFolder(string data, SafeFileHandle file)
@@ -30,12 +32,22 @@ internal sealed class RestoredFolder : IDisposable
         var database = BoltReader.Open(new FileRegion(file, 0, RandomAccess.GetLength(file)));
         index = BackupReader.Read(database ?? throw new InvalidDataException("it is no bbolt file"), _ => { });
         access = index.HasUsers ? AuthBuckets.Decode(index) : null;
-        KeyCount = index.Keys.Values.Count(key => !index.IsExpired(key));
+        keys = index.SortKeys();
+        (KeyCount, Warnings) = (keys.Count, [.. index.DescribeOmissions()]);
+        index.Keys.Clear();
+        index.Keys.TrimExcess();
     }
 
     public long Revision => index.Head.Revision;
 
     public int KeyCount { get; }
+
+    public IReadOnlyList<string> Warnings { get; }
+
+    /// <summary>Whether a node has begun to load it into the data beside it.</summary>
+    public bool IsClaimed => File.Exists($"{data}/{ClaimName}");
+
+    public LoadBackupOperation LastPart => new(Revision, [], [], IsLast: true);
 
     /// <summary>Null if it has neither users nor roles.</summary>
     public AccessState? AccessState => access?.State;
@@ -49,8 +61,8 @@ internal sealed class RestoredFolder : IDisposable
         SafeFileHandle? file = null;
         try
         {
-            // Only a restore writes a snapshot of Raft in term 1. Its index is that of the database until etcd applies anything.
-            if (!options.IsEtcd || !Directory.Exists(folder) || Directory.GetFiles(folder, $"{1:x16}-*.snap") is not [var raft])
+            // The mark's index is that of the database until etcd applies anything.
+            if (!options.IsEtcd || EtcdFolder.FindRestoreMark(options.Data!) is not { } raft)
             {
                 return null;
             }
@@ -80,21 +92,35 @@ internal sealed class RestoredFolder : IDisposable
         }
     }
 
-    public IEnumerable<LoadBackupOperation> ReadParts()
+    public void Claim() => EtcdFolder.Note(data, ClaimName, "paxos-node loads this folder into the data beside it.");
+
+    /// <summary>The first parts; at least one.</summary>
+    public IEnumerable<LoadBackupOperation> ReadUsersAndLeases()
     {
-        var part = new LoadBackupOperation(Revision, [], [], IsLast: false);
+        var part = LastPart with { IsLast = false };
         IEnumerable<BackupAccess> users = access is null
             ? []
             : Split(access.Roles, SizeOf).Select(roles => new BackupAccess(access.State, roles, []))
                 .Concat(Split(access.Users, SizeOf).Select(some => new BackupAccess(access.State, [], some)));
-        var leases = index.Leases.Select(lease => new GrantLeaseOperation(lease.Id, lease.GrantedSeconds)).Chunk(LeasesPerPart);
-        var keys = Split(index.ReadPairs(), pair => pair.CalculateSize()).Select(pairs => pairs.ConvertAll(pair =>
-            new KeyValue(pair.Key.Memory, pair.Value.Memory, pair.CreateRevision, pair.ModRevision, pair.Version) { Lease = pair.Lease }));
-        return users.Select(some => part with { Access = some })
-            .Concat(leases.Select(some => part with { Leases = some }))
-            .Concat(keys.Select(some => part with { Keys = some }))
-            .Append(part with { IsLast = true });
+        return users.Select(some => part with { Access = some }).Concat(index.Leases.Chunk(LeasesPerPart).Select(leases => part with
+        {
+            Leases = [.. leases.Select(lease => new GrantLeaseOperation(lease.Id, lease.GrantedSeconds))],
+            SecondsLeft = leases.Any(lease => lease.LeftSeconds > 0) ? [.. leases.Select(lease => Math.Max(0, lease.LeftSeconds))] : [],
+        })).DefaultIfEmpty(part);
     }
+
+    /// <summary>The parts with the keys, in their order.</summary>
+    /// <param name="skip">How many of the first ones are left out.</param>
+    public IEnumerable<LoadBackupOperation> ReadKeys(int skip) =>
+        Split(keys.Skip(skip), key => (int)key.Place.Length).Select(some => LastPart with
+        {
+            IsLast = false,
+            Keys = [.. some.Select(index.Read).Select(pair =>
+                new KeyValue(pair.Key.Memory, pair.Value.Memory, pair.CreateRevision, pair.ModRevision, pair.Version)
+                {
+                    Lease = pair.Lease,
+                })],
+        });
 
     /// <summary>Renames etcd's files, so that neither this program nor etcd starts from them again, and frees the index.</summary>
     /// <returns>Their new folder.</returns>
@@ -103,6 +129,7 @@ internal sealed class RestoredFolder : IDisposable
         Dispose();
         var target = Enumerable.Range(1, int.MaxValue).Select(number => $"{data}/member.loaded-{number}").First(it => !Path.Exists(it));
         Directory.Move($"{data}/member", target);
+        EtcdFolder.Block(data);
         return target;
     }
 
@@ -110,8 +137,7 @@ internal sealed class RestoredFolder : IDisposable
     {
         file.Dispose();
         access = null;
-        index.Keys.Clear();
-        index.Keys.TrimExcess();
+        keys = [];
     }
 
     private static int SizeOf(string name) => Encoding.UTF8.GetByteCount(name) + OverheadBytes;
@@ -127,7 +153,7 @@ internal sealed class RestoredFolder : IDisposable
         foreach (var item in items)
         {
             var size = sizeOf(item);
-            if (bytes + size > PartBytes)
+            if (bytes + size > PartBytes && part.Count > 0)
             {
                 yield return part;
                 (part, bytes) = ([], 0);
@@ -149,7 +175,7 @@ internal sealed class RestoredFolder : IDisposable
                 + "with empty folders and run 'paxosctl snapshot restore --without-users FILE'.");
         }
 
-        foreach (var part in ReadParts())
+        foreach (var part in ReadUsersAndLeases().Concat(ReadKeys(skip: 0)))
         {
             var largest = part.Keys.Select(entry => entry.Key.Length + entry.Value.Length).DefaultIfEmpty().Max();
             if (largest > Math.Max(requestBytesMax, NodeOptions.DefaultMaxRequestBytes))

@@ -1,6 +1,7 @@
 using Paxos.Node.ClientApi;
 using Paxos.Node.Disk;
 using Paxos.Node.Logging;
+using Paxos.Node.Monitoring;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
@@ -8,13 +9,21 @@ using Paxos.Protocol.Store.Codecs;
 namespace Paxos.Node.Restoration;
 
 /// <summary>
-/// Loads a <see cref="RestoredFolder"/> into the new cluster through the log, while clients are held back. Every member sends its own copy,
-/// so none has to be chosen, and any may restart meanwhile.
+/// Loads a <see cref="RestoredFolder"/> into the new cluster through the log, while clients are held back. Every member can send its own
+/// copy, and goes on behind the keys that the store has. So any may restart meanwhile.
 /// </summary>
 internal sealed partial class RestoredFolderLoader(
-    ClientRequests requests, LogThrottle throttle, TimeProvider timeProvider, ILogger<RestoredFolderLoader> logger)
+    ClientRequests requests,
+    INodeStatusSource status,
+    ServiceManager systemd,
+    LogThrottle throttle,
+    TimeProvider timeProvider,
+    ILogger<RestoredFolderLoader> logger)
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>How long the leader may bring no keys before another member sends its own.</summary>
+    private static readonly TimeSpan StallTime = TimeSpan.FromSeconds(3);
 
     // Null until the store asks for one, because older learners cannot read it.
     private Caller? caller;
@@ -38,21 +47,55 @@ internal sealed partial class RestoredFolderLoader(
 
     private async Task SendPartsAsync(RestoredFolder folder, CancellationToken cancellationToken)
     {
-        // The first part with keys sorts all of them. The pool may have a single thread, which the node needs meanwhile.
-        using var parts = folder.ReadParts().GetEnumerator();
-        while (await Task.Factory.StartNew(parts.MoveNext, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default))
+        StatisticsResult? store = null;
+        foreach (var part in folder.ReadUsersAndLeases())
         {
-            var result = await RunAsync(parts.Current, RequestKind.Write, cancellationToken);
-            if (result is StatisticsResult { Alarms: [] })
+            store = await RunAsync(part, RequestKind.Write, cancellationToken) as StatisticsResult;
+        }
+
+        var advancedAt = timeProvider.GetTimestamp();
+        var isSender = false;
+        while (store is { Alarms.Count: > 0, Keys: var loaded } && loaded < folder.KeyCount && store.Revision == folder.Revision)
+        {
+            isSender |= status.Current.Leader == status.Current.Name || timeProvider.GetElapsedTime(advancedAt) > StallTime;
+            store = await (isSender ? SendKeysAsync(folder, (int)loaded, cancellationToken) : PollAsync(cancellationToken));
+            if (store?.Keys > loaded)
             {
+                advancedAt = timeProvider.GetTimestamp();
+                await ReportAsync(store.Keys, folder.KeyCount, cancellationToken);
+            }
+            else if (isSender)
+            {
+                // The store loads something else. It must not be opened, and the verification says what to do.
                 return;
             }
-
-            if (result is StatisticsResult statistics && throttle.TryEnter(nameof(RestoredFolder), out _))
-            {
-                LogProgress(statistics.Keys, folder.KeyCount);
-            }
         }
+
+        await RunAsync(folder.LastPart, RequestKind.Write, cancellationToken);
+    }
+
+    // The pool may have a single thread, which must not wait for a disk.
+    private async Task<StatisticsResult?> SendKeysAsync(RestoredFolder folder, int loaded, CancellationToken cancellationToken)
+    {
+        var part = await Task.Factory.StartNew(
+            () => folder.ReadKeys(loaded).First(), cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        return await RunAsync(part, RequestKind.Write, cancellationToken) as StatisticsResult;
+    }
+
+    private async Task<StatisticsResult?> PollAsync(CancellationToken cancellationToken)
+    {
+        await Task.Delay(RetryDelay, timeProvider, cancellationToken);
+        return await RunAsync(new StatisticsOperation(), RequestKind.LinearizableRead, cancellationToken) as StatisticsResult;
+    }
+
+    private Task ReportAsync(long keys, int total, CancellationToken cancellationToken)
+    {
+        if (throttle.TryEnter(nameof(RestoredFolder), out _))
+        {
+            LogProgress(keys, total);
+        }
+
+        return systemd.ExtendTimeoutAsync($"Loading the restored data: {keys} of {total} keys", cancellationToken);
     }
 
     private async Task VerifyAsync(RestoredFolder folder, CancellationToken cancellationToken)
@@ -66,7 +109,7 @@ internal sealed partial class RestoredFolderLoader(
                 $"member/ has {folder.KeyCount} keys of revision {folder.Revision}, but the cluster did not begin with them; it has "
                 + $"{statistics.Keys} keys at revision {statistics.Revision}. "
                 + "To restore, stop all members and give each a new folder from the "
-                + "same snapshot. To go on with the cluster's data, delete member/.");
+                + "same snapshot. To go on with the cluster's data, move member/ away.");
         }
 
         // Changes of users take no revision, so another member's snapshot may have the same keys and be open.

@@ -12,6 +12,7 @@ internal static class EnvironmentSettings
         var values = new List<SettingValue>();
         var names = environment.Keys
             .Where(name => name.StartsWith(Setting.EnvironmentPrefix, StringComparison.Ordinal) && !PaxosctlVariables.Contains(name))
+            .Where(name => !ServiceLinks.Contains(name, environment[name]))
             .Order(StringComparer.Ordinal);
         foreach (var name in names)
         {

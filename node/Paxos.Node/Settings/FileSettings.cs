@@ -1,6 +1,6 @@
 using Paxos.Api.Text;
+using Paxos.Api.Yaml;
 using YamlDotNet.Core;
-using YamlDotNet.RepresentationModel;
 
 namespace Paxos.Node.Settings;
 
@@ -10,11 +10,12 @@ internal static class FileSettings
     /// <summary>A settings file has some lines; this bounds what a wrong path can make us read.</summary>
     private const int BytesMax = 1 << 20;
 
-    public static IReadOnlyList<SettingValue> Read(string path, SettingErrors errors) =>
-        ReadMapping(Load(SettingTable.Config.Name, path, errors), path, errors);
+    /// <summary>Null if the file cannot be read as a mapping.</summary>
+    public static IReadOnlyList<SettingValue>? Read(string path, SettingErrors errors) =>
+        Load(SettingTable.Config.Name, path, errors) is { } mapping ? ReadMapping(mapping, path, errors) : null;
 
-    /// <summary>The one mapping of the file that <paramref name="setting"/> names; an empty one after an error.</summary>
-    public static YamlMappingNode Load(string setting, string path, SettingErrors errors)
+    /// <summary>The one mapping of the file that <paramref name="setting"/> names; null after an error.</summary>
+    public static DocumentMapping? Load(string setting, string path, SettingErrors errors)
     {
         // The limit ends the reading, not the length of the file: a pipe has none.
         var bytes = new byte[BytesMax + 1];
@@ -28,72 +29,73 @@ internal static class FileSettings
         {
             var reason = Directory.Exists(path) ? "that is a folder." : failure.Message;
             errors.Add($"{setting} must be a file that can be read. It is \"{path}\": {reason}");
-            return [];
+            return null;
         }
 
         if (length > BytesMax)
         {
             errors.Add($"{setting} must be a file of at most {BytesMax} bytes. '{path}' has more.");
-            return [];
+            return null;
         }
 
         if (!TextFile.TryRead(bytes.AsSpan(0, length), out var text, out var fault))
         {
             errors.Add($"{path}, line {fault.Line}, column {fault.Column}: {fault.Text}");
-            return [];
+            return null;
         }
 
         return Parse(text, path, errors);
     }
 
-    // What stands between two separators, or after the last one, may be nothing or a comment.
-    public static bool IsEmpty(YamlNode document) =>
-        document is YamlScalarNode { Style: ScalarStyle.Plain, Value: null or "" or "~" or "null" };
+    public static string FormatPosition(string path, DocumentNode node) => $"{path}, {node.Position}";
 
-    public static string FormatPosition(string path, Mark mark) => $"{path}, line {mark.Line}, column {mark.Column}";
-
-    private static YamlMappingNode Parse(string text, string path, SettingErrors errors)
+    private static DocumentMapping? Parse(string text, string path, SettingErrors errors)
     {
-        var stream = new YamlStream();
+        List<DocumentNode> documents;
         try
         {
-            stream.Load(new StringReader(text));
+            // What stands between two separators, or after the last one, may be nothing or a comment.
+            documents = [.. DocumentParser.Parse(text).Where(document => document is not DocumentScalar { IsEmpty: true })];
         }
         catch (YamlException failure)
         {
-            errors.Add($"{FormatPosition(path, failure.Start)}: this is not YAML: {failure.Message}");
-            return [];
+            errors.Add($"{path}, {DocumentParser.PositionOf(failure.Start)}: this is not YAML: {failure.Message}");
+            return null;
         }
 
-        var documents = stream.Documents.Where(document => !IsEmpty(document.RootNode)).ToList();
         switch (documents)
         {
             case []:
-                return [];
-            case [{ RootNode: YamlMappingNode mapping }]:
+                return new DocumentMapping(default, []);
+            case [DocumentMapping mapping]:
                 return mapping;
             case [var other]:
-                errors.Add($"{FormatPosition(path, other.RootNode.Start)}: the file must hold one mapping of settings.");
-                return [];
+                errors.Add($"{FormatPosition(path, other)}: the file must hold one mapping of settings.");
+                return null;
             default:
-                errors.Add($"{FormatPosition(path, documents[1].RootNode.Start)}: the file must hold one document.");
-                return [];
+                errors.Add($"{FormatPosition(path, documents[1])}: the file must hold one document.");
+                return null;
         }
     }
 
-    private static List<SettingValue> ReadMapping(YamlMappingNode mapping, string path, SettingErrors errors)
+    private static List<SettingValue> ReadMapping(DocumentMapping mapping, string path, SettingErrors errors)
     {
         var values = new List<SettingValue>();
-        foreach (var (key, value) in mapping.Children)
+        foreach (var (key, value) in mapping.Entries)
         {
-            var name = (key as YamlScalarNode)?.Value ?? string.Empty;
+            var name = (key as DocumentScalar)?.Text ?? string.Empty;
             var setting = SettingTable.All.FirstOrDefault(candidate => candidate.IsInFile && candidate.FileKey == name);
             if (setting is null)
             {
                 var known = SettingTable.All.Where(candidate => candidate.IsInFile).Select(candidate => candidate.FileKey);
-                errors.AddUnknown("key", name, known, FormatPosition(path, key.Start));
+                var visible = name.Replace("\u00A0", "<no-break space>", StringComparison.Ordinal);
+                errors.AddUnknown("key", visible, known, FormatPosition(path, key));
             }
-            else if (ReadValue(setting, value, FormatPosition(path, value.Start), errors) is { } read)
+            else if (values.Find(earlier => earlier.Setting == setting) is { } first)
+            {
+                errors.Add($"{FormatPosition(path, key)}: '{name}' must be given once. It is also at {first.Source}.");
+            }
+            else if (ReadValue(setting, value, FormatPosition(path, value), errors) is { } read)
             {
                 values.Add(read);
             }
@@ -102,14 +104,14 @@ internal static class FileSettings
         return values;
     }
 
-    private static SettingValue? ReadValue(Setting setting, YamlNode value, string source, SettingErrors errors)
+    private static SettingValue? ReadValue(Setting setting, DocumentNode value, string source, SettingErrors errors)
     {
         switch (value)
         {
-            case YamlScalarNode { Value: { } text }:
-                return SettingValue.Parse(setting, [text], source);
-            case YamlSequenceNode sequence when setting.IsList && sequence.Children.All(item => item is YamlScalarNode):
-                return new SettingValue(setting, [.. sequence.Children.Select(item => ((YamlScalarNode)item).Value!)], source);
+            case DocumentScalar scalar:
+                return SettingValue.Parse(setting, [scalar.Text], source);
+            case DocumentSequence sequence when setting.IsList && sequence.Items.All(item => item is DocumentScalar):
+                return new SettingValue(setting, [.. sequence.Items.Select(item => ((DocumentScalar)item).Text)], source);
             default:
                 var form = setting.IsList ? "a sequence of texts, or one text with commas" : "one text or number";
                 errors.Add($"{source}: '{setting.FileKey}' must be {form}.");

@@ -16,9 +16,14 @@ internal sealed class GivenSettings
         Merge(EnvironmentSettings.Read(environment, errors), errors);
         if (TryGet(SettingTable.Config, out var config))
         {
-            Merge(FileSettings.Read(config.Items[0], errors), errors);
+            var inFile = FileSettings.Read(config.Items[0], errors);
+            IsComplete = inFile is not null;
+            Merge(inFile ?? [], errors);
         }
     }
+
+    /// <summary>Whether all sources could be read, so that a setting which none has is really missing.</summary>
+    public bool IsComplete { get; } = true;
 
     /// <summary>Whether a source has the setting.</summary>
     public bool Has(Setting setting) => values.ContainsKey(setting);

@@ -16,6 +16,14 @@ internal sealed record NodeListener(EndPoint EndPoint, PortServices Services)
     /// <summary>A kind's name in settings, metrics and the log.</summary>
     public static string NameOf(PortKind port) => port.ToString().ToLowerInvariant();
 
+    /// <summary>Such as <c>https://10.0.0.1:2379 (client)</c>.</summary>
+    public string Describe()
+    {
+        var scheme = EndPoint is IPEndPoint ? "http" : "unix";
+        var url = TakesTls ? $"{scheme}s://{EndPoint}" : $"{scheme}://{EndPoint}";
+        return $"{url} ({NameOf(Kind)}{(TakesTls && TakesPlaintext ? ", also plaintext" : "")})";
+    }
+
     /// <summary>The same with TLS, if there is a pair for its kind.</summary>
     public NodeListener SecuredBy(TlsOptions tls) =>
         tls.PairOf(Kind) is null ? this : this with { TakesTls = true, TakesPlaintext = tls.AllowsPlain(Kind) };

@@ -1,3 +1,4 @@
+using System.Net;
 using Paxos.Node.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
@@ -102,6 +103,12 @@ internal sealed record NodeOptions
     /// <summary>How long the token of a login is valid.</summary>
     public TimeSpan AuthTokenTimeToLive { get; init; } = TimeSpan.FromSeconds(DefaultAuthTokenSeconds);
 
+    /// <summary>Whether use does not extend a token.</summary>
+    public bool HasFixedTokens { get; init; }
+
+    /// <summary>Whether etcd's member list needs no login.</summary>
+    public bool ListsMembersToAnybody { get; init; }
+
     /// <summary>The cost of new password hashes.</summary>
     public int BcryptCost { get; init; } = DefaultBcryptCost;
 
@@ -114,6 +121,12 @@ internal sealed record NodeOptions
 
     /// <summary>Whether the node was started with etcd's flags.</summary>
     public bool IsEtcd { get; init; }
+
+    /// <summary>The address that connections to other nodes come from; null: the system chooses.</summary>
+    public IPAddress? LocalAddress { get; init; }
+
+    /// <summary>Whether the peer port is meant for other machines or members, and not only there by default.</summary>
+    public bool ExpectsPeers { get; init; }
 
     /// <summary>Whether the peer address of every member is the name of a Unix socket.</summary>
     public bool HasPeerSockets { get; init; }

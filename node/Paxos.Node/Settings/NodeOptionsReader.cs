@@ -29,7 +29,7 @@ internal static class NodeOptionsReader
     public static NodeOptions? Read(GivenSettings settings, SettingErrors errors)
     {
         Setting[] required = [SettingTable.Name, SettingTable.Role, SettingTable.Acceptors];
-        foreach (var setting in required.Where(setting => !settings.Has(setting)))
+        foreach (var setting in required.Where(setting => settings.IsComplete && !settings.Has(setting)))
         {
             errors.Add($"{setting.Name} is missing: give {setting.OptionName}, {setting.EnvironmentName}, or "
                 + $"'{setting.FileKey}' in the settings file. It must be {setting.Rule.Requirement}.");
@@ -80,8 +80,11 @@ internal static class NodeOptionsReader
             Listeners = [.. Listeners(settings).Select(listener => listener.SecuredBy(tls))],
             Tls = tls,
             AuthTokenTimeToLive = TimeSpan.FromSeconds(settings.Number(SecuritySettings.AuthTokenTtl)),
+            HasFixedTokens = settings.Text(SecuritySettings.AuthTokenFixed) == "true",
+            ListsMembersToAnybody = settings.Text(SecuritySettings.AnonymousMemberList) == "true",
             BcryptCost = settings.Number(SecuritySettings.BcryptCost),
             PeerAddress = $"{host}:{settings.Number(SettingTable.PeerPort)}",
+            ExpectsPeers = !IPAddress.IsLoopback(IPAddress.Parse(settings.Text(SettingTable.ListenAddress))),
             WebAddress = $"{host}:{settings.Number(SettingTable.WebPort)}",
             ClientAddress = settings.HasRole(Role.Client) ? ClientAddress(settings, host) : "",
             AdvertiseClientUrls = ClientUrls(settings, host, tls),

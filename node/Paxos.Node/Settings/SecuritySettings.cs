@@ -18,7 +18,7 @@ internal static class SecuritySettings
         "client-cert-auth",
         "word",
         "false",
-        SettingRule.OneOf("true", "false"),
+        SettingRule.Boolean,
         "Whether a client must show a certificate, whose common name is the user of calls without a token; the option alone means true")
     {
         IsSwitch = true,
@@ -28,7 +28,7 @@ internal static class SecuritySettings
         "client-cert-optional",
         "word",
         "false",
-        SettingRule.OneOf("true", "false"),
+        SettingRule.Boolean,
         "Whether client-cert-auth also admits clients without a certificate, which log in by password; the option alone means true")
     {
         IsSwitch = true,
@@ -97,7 +97,27 @@ internal static class SecuritySettings
         "seconds",
         $"{NodeOptions.DefaultAuthTokenSeconds}",
         SettingRule.Number(1, 31_536_000),
-        "How long the token of a login is valid; read by the role client");
+        "How long a token is valid after its login, and at each client node after its last use there; read by the role client");
+
+    public static Setting AuthTokenFixed { get; } = new(
+        "auth-token-fixed",
+        "word",
+        "false",
+        SettingRule.Boolean,
+        "Whether a token ends auth-token-ttl after its login even while it is in use; the option alone means true")
+    {
+        IsSwitch = true,
+    };
+
+    public static Setting AnonymousMemberList { get; } = new(
+        "anonymous-member-list",
+        "word",
+        "false",
+        SettingRule.Boolean,
+        "Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0; the option alone means true")
+    {
+        IsSwitch = true,
+    };
 
     public static Setting BcryptCost { get; } = new(
         "bcrypt-cost",
@@ -114,7 +134,10 @@ internal static class SecuritySettings
     ];
 
     public static IReadOnlyList<Setting> All { get; } =
-        [.. Pairs, ClusterName, MinVersion, MaxVersion, CipherSuites, AllowPlain, WebPasswordFile, AuthTokenTtl, BcryptCost];
+    [
+        .. Pairs, ClusterName, MinVersion, MaxVersion, CipherSuites, AllowPlain, WebPasswordFile, AuthTokenTtl, AuthTokenFixed,
+        AnonymousMemberList, BcryptCost,
+    ];
 
     /// <summary>What to do instead of a flag of etcd that is no setting, spelled as option, variable or key; else null.</summary>
     public static string? FindAdvice(string name) =>

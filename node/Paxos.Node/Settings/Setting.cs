@@ -46,6 +46,8 @@ internal sealed record SettingValue(Setting Setting, IReadOnlyList<string> Items
     /// <summary>A value from a source that writes lists with commas.</summary>
     public static SettingValue Parse(Setting setting, IEnumerable<string> texts, string source) => new(
         setting,
-        setting.IsList ? [.. texts.SelectMany(text => text.Split(',')).Select(item => item.Trim())] : [.. texts],
+        setting.IsList
+            ? [.. texts.SelectMany(text => text.Split(',')).Select(item => item.Trim())]
+            : [.. texts.Select(setting.Rule.Normalize)],
         source);
 }

@@ -14,6 +14,8 @@ internal sealed record SettingRule(string Requirement, Func<string, bool> IsVali
 
     public static SettingRule NotEmpty { get; } = new("a text that is not empty", text => text.Length > 0);
 
+    public static SettingRule Boolean { get; } = OneOf("true", "false") with { Normalize = Spellings.ToBoolean };
+
     public static SettingRule Name { get; } = new(
         $"1 to {NameCharactersMax} lower-case letters, digits and hyphens, without a hyphen at either end", IsName);
 
@@ -45,6 +47,9 @@ internal sealed record SettingRule(string Requirement, Func<string, bool> IsVali
     /// <summary>The ends of a rule for numbers.</summary>
     public (int Low, int High) Range { get; private init; }
 
+    /// <summary>Brings a value into the one spelling that <see cref="IsValid"/> takes.</summary>
+    public Func<string, string> Normalize { get; private init; } = text => text;
+
     /// <summary>A duration in a range, its ends included.</summary>
     public static SettingRule Duration(string low, string high) => new(
         $"a duration from {low} to {high}, such as 5s or 1m30s",
@@ -58,6 +63,7 @@ internal sealed record SettingRule(string Requirement, Func<string, bool> IsVali
             && number <= high)
     {
         Range = (low, high),
+        Normalize = Spellings.ToWholeNumber,
     };
 
     public static SettingRule OneOf(params IReadOnlyList<string> words) => new(

@@ -113,7 +113,7 @@ internal static class SettingTable
         "join-only",
         "word",
         "false",
-        SettingRule.OneOf("true", "false"),
+        SettingRule.Boolean,
         "Whether an acceptor with an empty data folder only joins a formed cluster and never forms one; the option alone means true")
     {
         IsSwitch = true,
@@ -177,7 +177,7 @@ internal static class SettingTable
         "trim-with-fewer-copies",
         "word",
         "false",
-        SettingRule.OneOf("true", "false"),
+        SettingRule.Boolean,
         "Whether one learner's snapshot will do when full disks are about to stop all writes; if that learner's disk is lost too, so is "
             + "what was trimmed; read by the role proposer");
 
@@ -203,7 +203,7 @@ internal static class SettingTable
         "quota-compaction",
         "word",
         "true",
-        SettingRule.OneOf("true", "false"),
+        SettingRule.Boolean,
         "Whether the oldest revisions are compacted before the store reaches its quota; false keeps them, and the alarm stops "
             + "the writes; read by the role client");
 

@@ -1,6 +1,7 @@
 using Paxos.Api;
 using Paxos.Node.Discovery;
 using Paxos.Node.Monitoring;
+using Paxos.Node.Restoration;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Tls;
@@ -43,7 +44,8 @@ internal static class EtcdCommand
         var options = EtcdOptionsReader.Read(flags, environment);
 
         // Without OpenSSL the start below says what is missing.
-        if (options is not null && discovery is not null && MembersFile.Read(options.Data!, []).Count == 0 && OpenSsl.IsAvailable)
+        if (options is not null && discovery is not null && MembersFile.Read(options.Data!, []).Count == 0 && OpenSsl.IsAvailable
+            && EtcdFolder.ReadMembers(options.Data!) is not { Count: > 1 })
         {
             flags = new GivenFlags(arguments, environment);
             await DiscoverAsync(flags, discovery, options);

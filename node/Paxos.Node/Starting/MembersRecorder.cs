@@ -1,28 +1,39 @@
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
+using Paxos.Node.Monitoring;
 using Paxos.Node.Peers;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
+using Paxos.Protocol;
 using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Starting;
 
-/// <summary>Keeps the <see cref="MembersFile"/> of a node that was started with etcd's flags up to date.</summary>
+/// <summary>
+/// Keeps in the data folder what a restart must know of the other members without hearing from them: the <see cref="MembersFile"/> of a
+/// node with etcd's flags, and the <see cref="MemberAttributes"/> of any client node.
+/// </summary>
 internal sealed partial class MembersRecorder(
     NodeOptions options,
     RoleReader roles,
+    RoleFactory factory,
     AddressBook addresses,
+    EtcdStore store,
+    INodeStatusSource status,
+    MemberAttributes attributes,
     LogThrottle throttle,
     TimeProvider timeProvider,
     ILogger<MembersRecorder> logger)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
-    private string[] saved = [];
+    private string saved = "";
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        while (options.IsEtcd)
+        while (options.Data is not null && options.Roles.Contains(Role.Client))
         {
             await Task.Delay(Interval, timeProvider, cancellationToken);
             await SaveAsync(cancellationToken);
@@ -31,22 +42,31 @@ internal sealed partial class MembersRecorder(
 
     private async Task SaveAsync(CancellationToken cancellationToken)
     {
-        var configuration = await roles.ReadAsync(
-            all => all.FirstOrDefault(role => role is Client { NotReadyReason: "" })?.Configuration, cancellationToken);
+        var (configuration, processes) = await roles.ReadAsync(
+            all => (all.FirstOrDefault(role => role is Client { NotReadyReason: "" })?.Configuration,
+                string.Concat(factory.Membership.Members.Select(member => member.Details))),
+            cancellationToken);
         string[] members = [.. (configuration?.Acceptors.Select(acceptor => acceptor.Name) ?? [])
             .Where(name => FindAddress(name) is not null)
             .Select(name => $"{name}={FindAddress(name)}")];
-        if (members.Length == 0 || members.SequenceEqual(saved))
+        var state = string.Join(',', members) + processes;
+        if (members.Length == 0 || state == saved)
         {
             return;
         }
 
         try
         {
-            // The pool may have a single thread, which must not wait for a disk.
-            await Task.Factory.StartNew(
-                () => MembersFile.Write(options.Data!, members), cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-            saved = members;
+            if (options.IsEtcd)
+            {
+                await WriteAsync(() => MembersFile.Write(options.Data!, members), cancellationToken);
+            }
+
+            await status.ReadFreshAsync(cancellationToken);
+            await attributes.DescribeAsync(store.Cluster.Members);
+            var path = Path.Combine(options.Data!, MemberAttributes.FileName);
+            await WriteAsync(() => MembersFile.Replace(path, attributes.Serialize()), cancellationToken);
+            saved = state;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -56,6 +76,10 @@ internal sealed partial class MembersRecorder(
             }
         }
     }
+
+    // The pool may have a single thread, which must not wait for a disk.
+    private static Task WriteAsync(Action write, CancellationToken cancellationToken) =>
+        Task.Factory.StartNew(write, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     private string? FindAddress(string name) => name == options.Name ? options.PeerAddress : addresses.Find(name);
 

@@ -98,19 +98,20 @@ internal static partial class NodeApplication
     private static async Task StartAndServeAsync(WebApplication app, NodeOptions options, ILogger logger)
     {
         using var restored = RestoredFolder.Open(options);
-        StartChecks.Run(options, isRestored: restored is not null);
+        StartChecks.Run(options, restored);
         app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
-        app.Services.GetRequiredService<ClientRequests>().IsHeld = restored is not null;
-        foreach (var warning in options.Warnings)
+        foreach (var warning in options.Warnings.Concat(restored?.Warnings ?? []))
         {
             LogSetting(logger, warning);
         }
 
         LogMemory(logger, options.MemoryLimit);
-        var runtime = app.Services.GetRequiredService<NodeRuntime>();
+        var runtime = OpenDataFolder(app.Services, options, restored);
         UseRouting(app, options);
         MapEndpoints(app, options);
         await app.StartAsync();
+        var ports = string.Join(", ", options.Listeners.Select(listener => listener.Describe()));
+        LogPorts(logger, ports);
         runtime.Start();
         try
         {
@@ -123,12 +124,31 @@ internal static partial class NodeApplication
         }
     }
 
+    private static NodeRuntime OpenDataFolder(IServiceProvider services, NodeOptions options, RestoredFolder? restored)
+    {
+        var wasEmpty = options.Data is { } data && !StartChecks.WasUsed(data);
+        restored?.Claim();
+        services.GetRequiredService<ClientRequests>().IsHeld = restored is not null;
+        services.GetRequiredService<FormerCluster>().IsRestoring = restored is not null;
+        var runtime = services.GetRequiredService<NodeRuntime>();
+        services.GetRequiredService<FormerClusterGuard>().Prepare(wasEmpty);
+        if (options.IsEtcd)
+        {
+            EtcdFolder.Block(options.Data!);
+        }
+
+        return runtime;
+    }
+
     /// <summary>Does the work beside the roles until the node is to stop.</summary>
     private static async Task ServeAsync(IServiceProvider services, RestoredFolder? restored)
     {
         using var serving = new CancellationTokenSource();
         var removal = RunUntilRemovedAsync(services, restored, serving.Token);
-        var work = Task.WhenAll(removal, services.GetRequiredService<MembersRecorder>().RunAsync(serving.Token));
+        var work = Task.WhenAll(
+            removal,
+            services.GetRequiredService<FormerClusterGuard>().RunAsync(serving.Token),
+            services.GetRequiredService<MembersRecorder>().RunAsync(serving.Token));
         await Task.WhenAny(services.GetRequiredService<SignalLifetime>().Requested, removal);
         await serving.CancelAsync();
         try
@@ -146,7 +166,10 @@ internal static partial class NodeApplication
         if (restored is not null)
         {
             await services.GetRequiredService<RestoredFolderLoader>().LoadAsync(restored, cancellationToken);
+            services.GetRequiredService<FormerCluster>().IsRestoring = false;
         }
+
+        await services.GetRequiredService<FormerClusterGuard>().Cleared.WaitAsync(cancellationToken);
 
         // A removed member may never become ready.
         var removal = services.GetRequiredService<RemovalMonitor>().WaitAsync(cancellationToken);
@@ -225,7 +248,7 @@ internal static partial class NodeApplication
         var pages = app.Services.GetRequiredService<PageGuard>();
 
         // Where a port serves both these pages and etcd's, /metrics and /readyz are etcd's.
-        WebEndpoints.Map(
+        var web = WebEndpoints.Map(
             pages.Guard(app, isOn: options.Tls.GuardsPage),
             app.Services.GetRequiredService<INodeStatusSource>(),
             app.Services.GetRequiredService<LogRing>(),
@@ -239,6 +262,7 @@ internal static partial class NodeApplication
         app.MapGrpcService<RescueService>().WithMetadata(grpcPorts);
         if (options.Roles.Contains(Role.Client))
         {
+            web.Add(ActivatorUtilities.CreateInstance<AuditGuard>(app.Services).Guard);
             var clientPorts = new ServedPorts(PortServices.Grpc);
             app.MapGrpcService<StoreService>().WithMetadata(clientPorts);
             app.MapGrpcService<ClientNodeService>().WithMetadata(clientPorts);
@@ -258,6 +282,9 @@ internal static partial class NodeApplication
 
     [LoggerMessage(3219, LogLevel.Information, "The memory limit is {Limit}.")]
     private static partial void LogMemory(ILogger logger, MemoryLimit limit);
+
+    [LoggerMessage(3221, LogLevel.Information, "The node listens on {Ports}.")]
+    private static partial void LogPorts(ILogger logger, string ports);
 
     [LoggerMessage(3210, LogLevel.Warning, "{Warning}")]
     private static partial void LogSetting(ILogger logger, string warning);

@@ -45,6 +45,7 @@ internal sealed partial class NodeRuntime : IDisposable
     private readonly LeaderRequirement leaders;
     private readonly PeerEvents peerEvents;
     private readonly ClusterIdFilter clusterIdFilter;
+    private readonly FormerCluster former;
     private readonly EventLog eventLog;
     private readonly NodeFailure failure;
     private readonly ILogger<NodeRuntime> logger;
@@ -76,6 +77,7 @@ internal sealed partial class NodeRuntime : IDisposable
         LeaderRequirement leaders,
         PeerEvents peerEvents,
         ClusterIdFilter clusterIdFilter,
+        FormerCluster former,
         EventLog eventLog,
         SecurityReporter security,
         NodeFailure failure,
@@ -93,6 +95,7 @@ internal sealed partial class NodeRuntime : IDisposable
         this.leaders = leaders;
         this.peerEvents = peerEvents;
         this.clusterIdFilter = clusterIdFilter;
+        this.former = former;
         this.eventLog = eventLog;
         this.failure = failure;
         this.logger = logger;
@@ -108,7 +111,7 @@ internal sealed partial class NodeRuntime : IDisposable
         ReturnFreeMemory();
         requests.OnDisksRead();
         reporter = new StatusReporter(
-            options, roles, membership, addresses, peerEvents, requests, meters, eventLog, security, timeProvider);
+            options, roles, membership, addresses, peerEvents, former, requests, meters, eventLog, security, timeProvider);
         var heartbeat = TimeSpan.FromMilliseconds(options.Protocol.HeartbeatMilliseconds);
         host = new NodeHost(roles, inbox, router, OnEvent, heartbeat, timeProvider) { AfterTick = AfterTick };
         thread = new Thread(Run) { Name = "node", IsBackground = true };
@@ -151,6 +154,7 @@ internal sealed partial class NodeRuntime : IDisposable
         }
 
         await links.FlushAsync(cancellationToken);
+        connections.Abort();
         LogStopped(options.Name);
     }
 
@@ -209,6 +213,10 @@ internal sealed partial class NodeRuntime : IDisposable
             if (hosted.Role is Proposer proposer)
             {
                 leadership.Observe(proposer.Activity == ProposerActivity.Leading);
+            }
+            else if (hosted.Role is Acceptor acceptor)
+            {
+                former.SetRecorded(acceptor.Disk.Identity?.Configuration?.ClusterId ?? 0);
             }
             else if (hosted.Role is Client client)
             {

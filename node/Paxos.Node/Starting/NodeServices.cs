@@ -4,6 +4,7 @@ using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
 using Paxos.Node.Metering;
+using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Peers;
 using Paxos.Node.Rescuing;
@@ -26,6 +27,8 @@ internal static class NodeServices
         services.AddSingleton<EventLog>();
         services.AddSingleton<NodeFailure>();
         services.AddSingleton<RoleFactory>();
+        services.AddSingleton<ServiceManager>();
+        services.AddSingleton<FormerClusterGuard>();
         services.AddSingleton<RestoredFolderLoader>();
         services.AddSingleton<NodeRuntime>();
         services.AddSingleton(provider => provider.GetRequiredService<NodeRuntime>().Status);
@@ -40,6 +43,7 @@ internal static class NodeServices
         services.AddSingleton<IReadOnlyList<NodeId>>([.. options.Roles.Select(role => new NodeId(options.Name, role))]);
         services.AddSingleton<PeerEvents>();
         services.AddSingleton<ClusterIdFilter>();
+        services.AddSingleton<FormerCluster>();
         services.AddSingleton<SenderRegistry>();
         services.AddSingleton<PeerDialler>();
         services.AddSingleton<PeerRefusals>();

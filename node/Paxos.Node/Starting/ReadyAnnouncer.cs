@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-using System.Text;
 using Paxos.Node.Loop;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Settings;
@@ -9,7 +7,12 @@ namespace Paxos.Node.Starting;
 
 /// <summary>Tells whoever started the node that it serves: systemd by sd_notify(3), and tools by the line of etcd's log.</summary>
 internal sealed partial class ReadyAnnouncer(
-    NodeOptions options, INodeStatusSource status, RoleReader roles, TimeProvider timeProvider, ILogger<ReadyAnnouncer> logger)
+    NodeOptions options,
+    INodeStatusSource status,
+    RoleReader roles,
+    ServiceManager systemd,
+    TimeProvider timeProvider,
+    ILogger<ReadyAnnouncer> logger)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
@@ -36,32 +39,12 @@ internal sealed partial class ReadyAnnouncer(
             LogReady(options.Name, addresses);
         }
 
-        if (Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is { Length: > 0 } path)
-        {
-            await NotifyAsync(path, cancellationToken);
-        }
+        await systemd.AnnounceReadyAsync(cancellationToken);
     }
 
     private static bool IsSettled(NodeStatus current) => current.Ready
         && current.Acceptors.All(acceptor => current.Members.Any(member => member.Name == acceptor.Name && member.PeerAddress.Length > 0));
 
-    private async Task NotifyAsync(string path, CancellationToken cancellationToken)
-    {
-        try
-        {
-            using var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
-            var target = new UnixDomainSocketEndPoint(path is ['@', .. var abstractName] ? $"\0{abstractName}" : path);
-            await socket.SendToAsync(Encoding.ASCII.GetBytes("READY=1"), target, cancellationToken);
-        }
-        catch (Exception failure) when (failure is SocketException or ArgumentException)
-        {
-            LogNotifyFailed(path, failure.Message);
-        }
-    }
-
     [LoggerMessage(3211, LogLevel.Information, "{Name} is ready to serve client requests on {Addresses}.")]
     private partial void LogReady(string name, string addresses);
-
-    [LoggerMessage(3212, LogLevel.Warning, "systemd cannot be told that the node is ready. NOTIFY_SOCKET is {Path}: {Reason}")]
-    private partial void LogNotifyFailed(string path, string reason);
 }

@@ -17,10 +17,10 @@ internal static class StartChecks
     private static readonly (string Store, string Path)[] OtherStores =
         [("ZooKeeper", "version-2"), ("Consul", "raft"), ("PostgreSQL", "PG_VERSION")];
 
-    /// <param name="isRestored">Whether etcd's files are a <see cref="RestoredFolder"/>.</param>
+    /// <param name="restored">Null unless etcd's files are from a restore.</param>
     /// <exception cref="DataFolderException">The data folder is another store's.</exception>
     /// <exception cref="IOException">A port cannot be opened.</exception>
-    public static void Run(NodeOptions options, bool isRestored)
+    public static void Run(NodeOptions options, RestoredFolder? restored)
     {
         foreach (var socket in options.Listeners.Select(listener => listener.EndPoint).OfType<UnixDomainSocketEndPoint>())
         {
@@ -32,8 +32,19 @@ internal static class StartChecks
             return;
         }
 
-        // In etcd's place this holds at every start: etcd may have run on the folder in between, and then has the newer data.
-        if (!isRestored && (options.IsEtcd || !WasUsed(data)) && (Path.Exists($"{data}/member/snap") || Path.Exists($"{data}/member/wal")))
+        // In etcd's place this holds at every start: etcd or a restore may have come in between, and then has the newer data.
+        var hasEtcdData = Path.Exists($"{data}/member/snap") || Path.Exists($"{data}/member/wal");
+        if (options.IsEtcd && hasEtcdData && WasUsed(data) && restored?.IsClaimed != true)
+        {
+            throw new DataFolderException(
+                $"The data folder {data} has this node's data, and beside it member/ from "
+                + $"{(restored is null ? "an etcd that was started there" : "a restore")}. Nothing was changed. To go on with the node's "
+                + "data, move member/ away. " + (restored is null
+                    ? "Whatever applications wrote to that etcd is only in member/."
+                    : "To restore, stop all members, and give each a folder that has only member/."));
+        }
+
+        if (restored is null && hasEtcdData && !WasUsed(data))
         {
             throw new DataFolderException(
                 $"The data folder {data} has data of etcd (member/), which this node cannot read. Nothing was changed. To move in: stop "
@@ -59,6 +70,9 @@ internal static class StartChecks
         }
     }
 
+    public static bool WasUsed(string data) =>
+        new[] { data, $"{data}/acceptor", $"{data}/learner" }.Any(folder => File.Exists($"{folder}/{SuperblockFile.Name}"));
+
     // A killed process leaves its socket's file behind. A file with content, or one that somebody listens on, is not that.
     private static void RemoveIfStale(UnixDomainSocketEndPoint endpoint)
     {
@@ -80,9 +94,6 @@ internal static class StartChecks
             // There is no such file, or opening the port will say what is wrong with it.
         }
     }
-
-    private static bool WasUsed(string data) =>
-        new[] { data, $"{data}/acceptor", $"{data}/learner" }.Any(folder => File.Exists($"{folder}/{SuperblockFile.Name}"));
 
     private static void CheckPort(EndPoint endpoint)
     {

@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Certificates;
 using Paxos.Node.Logging;
 using Paxos.Node.Settings;
 
@@ -35,7 +36,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
 
         // This only asks for a certificate; Judge decides whether a caller may come without.
         ClientCertificateRequired = (Cas ?? OperatorCas) is not null,
-        CertificateChainPolicy = TrustedCas.CreatePolicy(),
+        CertificateChainPolicy = CertificateChain.CreatePolicy(),
         RemoteCertificateValidationCallback = Validate,
 
         // A resumed session would keep what was trusted when it began.
@@ -57,8 +58,8 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         var names = hosts.Where(host => Uri.CheckHostName(host) == UriHostNameType.Dns);
         var lookups = names.Select(async name =>
             (await Dns.GetHostAddressesAsync(name, cancellationToken)).Any(found => AuditLog.From(found) == from));
-        async Task<bool> ReverseAsync() => !hosts.All(host => IPAddress.IsValid(host))
-            && shown.IsValidFor((await Dns.GetHostEntryAsync(from, cancellationToken)).HostName);
+        async Task<bool> ReverseAsync() => !hosts.All(host => IPAddress.IsValid(host)) && IPAddress.TryParse(from, out var caller)
+            && (await new AddressNames().FindAsync(caller, cancellationToken)).Any(shown.IsValidFor);
         await foreach (var lookup in Task.WhenEach(lookups.Append(ReverseAsync())).WithCancellation(cancellationToken))
         {
             if (lookup.Exception?.InnerException is not (SocketException or ArgumentException) && await lookup)
@@ -84,7 +85,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         var uris = NodeUri.ReadAll(leaf);
         var isOperator = OperatorCas is not null && uris.Any(uri => uri.Cluster == tls.ClusterName && uri.Role == NodeUri.OperatorRole);
         var refusal = (isOperator ? OperatorCas! : cas).Verify(
-            leaf, intermediates, TrustedCas.ClientUsage, certificates.TimeProvider.GetUtcNow(), out var chain);
+            leaf, intermediates, CertificateChain.ClientUsage, certificates.TimeProvider.GetUtcNow(), out var chain);
         shown = leaf;
         Identity = new RemoteIdentity
         {

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Certificates;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.Tls;
@@ -83,7 +84,7 @@ internal sealed class NodeCertificates
 
     // etcd starts with such a certificate, and clients that verify nothing work with it.
     private string? FindServerFault(X509Certificate2 leaf) => !Options.IsEtcd && leaf.Extensions.OfType<X509EnhancedKeyUsageExtension>()
-        .Any(usages => usages.EnhancedKeyUsages.Cast<Oid>().All(usage => usage.Value != TrustedCas.ServerUsage.Value))
+        .Any(usages => usages.EnhancedKeyUsages.Cast<Oid>().All(usage => usage.Value != CertificateChain.ServerUsage.Value))
         ? $"The certificate '{leaf.Subject}' lacks the extended key usage serverAuth. Give the server's certificate, not a client's."
         : null;
 
@@ -99,8 +100,8 @@ internal sealed class NodeCertificates
         }
 
         // Nodes trust the same CAs, so the others would refuse what this one refuses.
-        return Options.IsEtcd ? null : (PeerCas!.Verify(leaf, intermediates, TrustedCas.ServerUsage, now: null, out _)
-            ?? PeerCas.Verify(leaf, intermediates, TrustedCas.ClientUsage, now: null, out _))?.Text;
+        return Options.IsEtcd ? null : (PeerCas!.Verify(leaf, intermediates, CertificateChain.ServerUsage, now: null, out _)
+            ?? PeerCas.Verify(leaf, intermediates, CertificateChain.ClientUsage, now: null, out _))?.Text;
     }
 
     private TrustedCas? WatchCas(PortKind port, PairOptions pair) => pair.CaFile is { } file

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Certificates;
 using Paxos.Node.Logging;
 using Paxos.Node.Settings;
 
@@ -23,7 +24,7 @@ internal sealed class PeerHandshake : Handshake
             EnabledSslProtocols = SslProtocols.Tls13,
             ApplicationProtocols = [SslApplicationProtocol.Http2],
             ClientCertificateContext = certificates.Dialling!.Current.Context,
-            CertificateChainPolicy = TrustedCas.CreatePolicy(),
+            CertificateChainPolicy = CertificateChain.CreatePolicy(),
             RemoteCertificateValidationCallback = Validate,
             AllowTlsResume = false,
         };
@@ -55,7 +56,7 @@ internal sealed class PeerHandshake : Handshake
 
         VerifiedChain? chain = null;
         var refusal = certificates.PeerCas?.Verify(
-            leaf, intermediates, TrustedCas.ServerUsage, certificates.TimeProvider.GetUtcNow(), out chain);
+            leaf, intermediates, CertificateChain.ServerUsage, certificates.TimeProvider.GetUtcNow(), out chain);
         var (uris, cluster) = (NodeUri.ReadAll(leaf), certificates.Options.Tls.ClusterName);
         Identity = new RemoteIdentity
         {

@@ -7,7 +7,7 @@ namespace Paxos.Node.Users;
 /// <summary>Writes the calls of applications into the <see cref="AuditLog"/>.</summary>
 internal sealed class CallAudit(AuditLog log, KnownAccess access)
 {
-    public string NameOf(Credentials credentials) => credentials.Identify(access.Signer)?.Name ?? string.Empty;
+    public string NameOf(Credentials credentials) => credentials.Identify(access)?.Name ?? string.Empty;
 
     public void Record(Credentials credentials, string outcome, Operation? operation = null, string? user = null) =>
         log.Write(user ?? NameOf(credentials), AuditLog.From(credentials.Address), credentials.Call, outcome, RangeOf(operation));

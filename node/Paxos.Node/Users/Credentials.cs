@@ -13,7 +13,9 @@ internal sealed class Credentials
 
     private string? token;
     private string? certificateUser;
-    private volatile bool isAdmitted;
+    private Credentials? stream;
+    private volatile Caller? admitted;
+    private volatile bool hasAdmittedWatch;
 
     /// <summary>For the node's own work.</summary>
     public static Credentials Node { get; } = new();
@@ -50,8 +52,9 @@ internal sealed class Credentials
     }
 
     /// <summary>The caller for the store; null if there is none, or none is needed. Learners without users could not read one.</summary>
-    public Caller? Identify(TokenSigner signer)
+    public Caller? Identify(KnownAccess access)
     {
+        var signer = access.Signer;
         if (this == Node)
         {
             return signer.State.IsInitial ? null : Caller.Node;
@@ -62,14 +65,41 @@ internal sealed class Credentials
             return null;
         }
 
-        return token is null ? certificateUser is null ? null : new Caller(CallerKind.Certificate, certificateUser)
+        return token is null ? certificateUser is null ? null : new Caller(CallerKind.Name, certificateUser)
+            : admitted is not null ? admitted with { Kind = CallerKind.Name }
             : signer.Verify(token) is not { } caller ? null
-            : isAdmitted ? caller with { EndsAt = 0 }
+            : stream?.hasAdmittedWatch == true || access.Uses.IsInUse(token) ? caller with { EndsAt = 0 }
             : caller;
     }
 
-    /// <summary>Lets the rest of the call outlast its token, because etcd's clients take the refusal of a stream for final.</summary>
-    public void Admit() => isAdmitted = true;
+    /// <summary>
+    /// Notes that the store has taken the caller. The rest of the call then lasts as long as the user's rights, whatever becomes of the
+    /// token or the password, because etcd's clients take the refusal of a stream for final.
+    /// </summary>
+    public void Admit(Caller? caller, TokenUses uses)
+    {
+        if (caller is not { Kind: CallerKind.Token })
+        {
+            return;
+        }
+
+        // An old stream may have shown a token that has expired, which must not come back to life.
+        if (stream?.hasAdmittedWatch != true)
+        {
+            uses.Add(token!);
+        }
+
+        admitted = caller;
+        stream?.hasAdmittedWatch = true;
+    }
+
+    /// <summary>For a further watch on this stream. Its token may have expired since, but the password must be the same.</summary>
+    public Credentials ForNewWatch()
+    {
+        var own = (Credentials)MemberwiseClone();
+        (own.stream, own.admitted) = (this, null);
+        return own;
+    }
 }
 
 /// <summary>The statuses of refused callers. Every API has etcd's, by which clients know when to log in again.</summary>

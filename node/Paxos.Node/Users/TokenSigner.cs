@@ -76,12 +76,14 @@ internal sealed class TokenSigner(AccessState state)
 /// The newest state of authentication that this client node has seen. It may be old: the learner then refuses the caller, and the node
 /// reads the state again. May be used from any thread.
 /// </summary>
-internal sealed class KnownAccess
+internal sealed class KnownAccess(TokenUses? uses = null)
 {
     private readonly Lock gate = new();
     private volatile TokenSigner signer = new(AccessState.Initial);
 
     public TokenSigner Signer => signer;
+
+    public TokenUses Uses { get; } = uses ?? TokenUses.None;
 
     public bool IsEnabled => signer.State.IsEnabled;
 

@@ -13,7 +13,7 @@ namespace Paxos.Protocol.Accepting;
 internal sealed class ClusterFormation(string name, IReadOnlyList<string> initialNames, ulong pinnedClusterId, bool joinOnly = false)
 {
     private const string Remedy =
-        "If none of the initial acceptors is active, nothing is stored yet: stop them all and empty their data folders.";
+        "If none of the initial acceptors is active, nothing is stored yet: stop them all and empty their data folders, or restore them.";
 
     private readonly SortedDictionary<string, IdentityResponse> identities = new(StringComparer.Ordinal);
 

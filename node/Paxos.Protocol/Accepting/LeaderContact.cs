@@ -70,7 +70,8 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     {
         var isNominated = nomination is { } nominated && nominated.Ballot == promised && nominated.Successor == request.Owner
             && !node.Now.HasReached(nominationEndsAt);
-        var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= node.Options.ElectionMinimumMilliseconds;
+        var patience = name.Length == 0 ? node.Options.FirstElectionMilliseconds : node.Options.ElectionMinimumMilliseconds;
+        var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= patience;
         var response = new PreElectionResponse(request.Nonce, disk, isNominated || isLeaderless, promised);
         node.SendAtOnce(from, response);
     }

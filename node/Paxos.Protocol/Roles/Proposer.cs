@@ -86,6 +86,8 @@ public sealed class Proposer : AdoptingNode
 
     internal Slot ReportedChosenTo { get; set; }
 
+    internal bool HasKnownLeader { get; private set; }
+
     internal bool IsStopping { get; private set; }
 
     /// <summary>Rounds go on rising across epochs, because etcd's clients see them as terms.</summary>
@@ -115,6 +117,7 @@ public sealed class Proposer : AdoptingNode
             Leader = name;
             if (name.Length > 0)
             {
+                HasKnownLeader = true;
                 Report(new LeaderChanged(name, ballot));
             }
         }

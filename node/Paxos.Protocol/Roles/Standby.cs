@@ -75,8 +75,14 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     // Proposers that gossip believes alive wait longer the later their name comes, so that usually one moves first.
     private long NextElectionDelay()
     {
-        var random = Proposer.Random.Next(
-            Proposer.Options.ElectionMinimumMilliseconds, Proposer.Options.ElectionMaximumMilliseconds);
+        var (minimum, maximum) = (Proposer.Options.ElectionMinimumMilliseconds, Proposer.Options.ElectionMaximumMilliseconds);
+        var random = (long)Proposer.Random.Next(minimum, maximum);
+        if (!Proposer.HasKnownLeader)
+        {
+            // It doubles with each attempt, so that a slow network gets its time.
+            random = random * Math.Min(minimum, (long)Proposer.Options.FirstElectionMilliseconds << Math.Min(missedTimeouts, 8)) / minimum;
+        }
+
         return random + (random * Rank() / 4);
     }
 

@@ -17,7 +17,7 @@ public sealed record Caller(CallerKind Kind, string Name)
     /// <summary>Of a token: the <see cref="AccessState.KeyRevision"/> of the key that verified it.</summary>
     public long KeyRevision { get; init; }
 
-    /// <summary>Of a token: the cluster time at which it expires, in milliseconds; 0 for a stream, which outlasts its token.</summary>
+    /// <summary>Of a token: the cluster time at which it expires, in milliseconds; 0 for one that is in use.</summary>
     public long EndsAt { get; init; }
 
     /// <summary>The operation in the name of <paramref name="caller"/>; without one it stays as it is.</summary>
@@ -35,8 +35,8 @@ public enum CallerKind
     /// <summary>By a token from a login.</summary>
     Token = 1,
 
-    /// <summary>By the common name of a client certificate.</summary>
-    Certificate = 2,
+    /// <summary>By the name alone: that of a client certificate, or of a token that was taken earlier in the same call.</summary>
+    Name = 2,
 
     /// <summary>It is the client node itself.</summary>
     Node = 3,

@@ -84,6 +84,12 @@ public sealed record LoadBackupOperation(
     /// enabled before there is a key. Learners know them from version 0.4.0 on.
     /// </summary>
     public BackupAccess? Access { get; init; }
+
+    /// <summary>
+    /// For each lease the seconds that it had left, or 0 for all of them. None unless the backup has a checkpoint of a lease, because
+    /// learners know them from version 0.5.0 on. A part has these or <see cref="Access"/>.
+    /// </summary>
+    public IReadOnlyList<long> SecondsLeft { get; init; } = [];
 }
 
 /// <summary>Roles and users of a backup.</summary>

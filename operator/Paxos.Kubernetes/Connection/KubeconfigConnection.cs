@@ -5,6 +5,7 @@ using k8s;
 using k8s.Authentication;
 using k8s.Exceptions;
 using k8s.KubeConfigModels;
+using Paxos.Api.Certificates;
 
 namespace Paxos.Kubernetes.Connection;
 
@@ -45,6 +46,13 @@ internal static class KubeconfigConnection
         }
     }
 
+    /// <summary>The connection of a pod to the Kubernetes that it runs in.</summary>
+    public static KubernetesClientConfiguration CreateInPod()
+    {
+        var connection = KubernetesClientConfiguration.InClusterConfig();
+        return SetUpHandler(connection, connection.SslCaCerts, proxy: null);
+    }
+
     private static KubernetesClientConfiguration CreateForServer(string name, ContextDetails details, ClusterEndpoint cluster)
     {
         var connection = KubernetesClientConfiguration.BuildConfigFromConfigObject(new K8SConfiguration
@@ -60,25 +68,23 @@ internal static class KubeconfigConnection
             throw new KubeConfigException("certificate-authority, or its data, must hold a certificate as PEM. It holds none.");
         }
 
-        // The package's own validation of certificates does not check the server's name.
+        return SetUpHandler(connection, authorities, proxy);
+    }
+
+    // The package's own validation of certificates does not check the server's name, and takes no intermediate as a CA.
+    private static KubernetesClientConfiguration SetUpHandler(
+        KubernetesClientConfiguration connection, X509Certificate2Collection? authorities, WebProxy? proxy)
+    {
         connection.SslCaCerts = null;
         connection.FirstMessageHandlerSetup = handler =>
         {
             handler.Proxy = proxy ?? handler.Proxy;
-            handler.SslOptions.CertificateChainPolicy = authorities is null ? null : TrustOnly(authorities);
+            if (authorities is not null)
+            {
+                CertificateChain.TrustOnly(handler.SslOptions, authorities, TimeProvider.System);
+            }
         };
         return connection;
-    }
-
-    private static X509ChainPolicy TrustOnly(X509Certificate2Collection authorities)
-    {
-        var policy = new X509ChainPolicy
-        {
-            TrustMode = X509ChainTrustMode.CustomRootTrust,
-            RevocationMode = X509RevocationMode.NoCheck,
-        };
-        policy.CustomTrustStore.AddRange(authorities);
-        return policy;
     }
 
     private static WebProxy CreateProxy(string address) =>

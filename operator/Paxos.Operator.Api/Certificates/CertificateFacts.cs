@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Certificates;
 
 namespace Paxos.Operator.Api.Certificates;
 
@@ -50,26 +51,21 @@ public sealed class CertificateFacts(X509Certificate2 certificate)
     }
 
     /// <summary>Tells whether signatures lead from this certificate to one of the CAs. Validity periods are not checked.</summary>
-    /// <param name="authorities">Root CAs, as PEM.</param>
+    /// <param name="authorities">The trusted CAs, as PEM.</param>
     /// <param name="intermediates">Certificates that may complete the chain, as PEM.</param>
     public bool IsIssuedBy(string authorities, string intermediates = "")
     {
         using var leaf = X509Certificate2.CreateFromPem(Pem);
-        using var chain = new X509Chain();
-        var policy = chain.ChainPolicy;
-        policy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        policy.RevocationMode = X509RevocationMode.NoCheck;
-        policy.DisableCertificateDownloads = true;
-        policy.VerificationFlags = X509VerificationFlags.IgnoreNotTimeValid | X509VerificationFlags.IgnoreNotTimeNested;
+        X509Certificate2Collection trusted = [], others = [];
         try
         {
-            policy.CustomTrustStore.ImportFromPem(authorities);
-            policy.ExtraStore.ImportFromPem(intermediates);
-            return chain.Build(leaf);
+            trusted.ImportFromPem(authorities);
+            others.ImportFromPem(intermediates);
+            return CertificateChain.Find(leaf, others, trusted, usage: null, now: null).IsValid;
         }
         finally
         {
-            Dispose([.. policy.CustomTrustStore, .. policy.ExtraStore, .. chain.ChainElements.Select(element => element.Certificate)]);
+            Dispose([.. trusted, .. others]);
         }
     }
 

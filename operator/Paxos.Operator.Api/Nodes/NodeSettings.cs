@@ -34,6 +34,8 @@ public static class NodeSettings
     public static IEnumerable<KeyValuePair<string, string>> Variables(
         PaxosCluster cluster, string role, string listenAddress, string host, IEnumerable<(string Name, string Host)> acceptors)
     {
+        var listsToAnybody = role == NodeNames.Client && cluster.Spec.Auth.AnonymousMemberList == true
+            && NodeVersion.IsAtLeast(cluster, NodeVersion.AnonymousMemberList);
         (string Setting, string? Value)[] settings =
         [
             ("role", role),
@@ -41,6 +43,7 @@ public static class NodeSettings
             ("advertise-address", host),
             ("data", NodeNames.HasDisk(role) ? NodeImage.DataFolder : null),
             ("acceptors", string.Join(',', acceptors.Select(acceptor => $"{acceptor.Name}={acceptor.Host}:{NodeImage.PeerPort}"))),
+            ("anonymous-member-list", listsToAnybody ? "true" : null),
             .. For(cluster),
         ];
         return settings.Where(one => one.Value is not null)
@@ -69,6 +72,8 @@ public static class NodeVersion
 
     /// <summary>The first version that refuses writes before the store outgrows a learner's memory.</summary>
     public const string MemoryBudget = "0.5.0";
+
+    public const string AnonymousMemberList = "0.5.0";
 
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
     public static bool CanReconfigure(string version) => NumbersOf(version).CompareTo(NumbersOf(Reconfiguration)) >= 0;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Paxos.Api.Yaml;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Yaml;
 
 namespace Paxos.Operator.Api.Reading;
 

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Paxos.Api.Yaml;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
-using Paxos.Operator.Api.Yaml;
 
 namespace Paxos.Operator.Api.Reading;
 
@@ -126,8 +126,8 @@ internal sealed class FieldBinder(FindingCollector findings)
             case FieldType.Number when scalar.IsPlain
                 && int.TryParse(scalar.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number):
                 return field.Accepts(number) ? (number, null) : (null, "range");
-            case FieldType.Boolean when scalar is { IsPlain: true, Text: "true" or "false" }:
-                return (scalar.Text == "true", null);
+            case FieldType.Boolean when scalar?.Boolean is { } truth:
+                return (truth, null);
             case FieldType.Quantity when !scalar.IsFraction:
                 return Quantity.TryParse(scalar.Text, out var quantity) ? (quantity, null) : (null, "pattern");
             case FieldType.Text when scalar.IsText && !field.Accepts(scalar.Text):

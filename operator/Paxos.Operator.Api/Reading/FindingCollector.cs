@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Paxos.Api.Text;
+using Paxos.Api.Yaml;
 using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Api.Validation;
-using Paxos.Operator.Api.Yaml;
 
 namespace Paxos.Operator.Api.Reading;
 

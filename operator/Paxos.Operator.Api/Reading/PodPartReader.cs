@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Paxos.Api.Yaml;
 using Paxos.Operator.Api.Schema;
-using Paxos.Operator.Api.Yaml;
 
 namespace Paxos.Operator.Api.Reading;
 
@@ -33,7 +33,7 @@ internal sealed class PodPartReader(FindingCollector findings)
         PodPartKind.Number when scalar.IsPlain
             && long.TryParse(scalar.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) =>
             JsonValue.Create(number),
-        PodPartKind.Boolean when scalar is { IsPlain: true, Text: "true" or "false" } => JsonValue.Create(scalar.Text == "true"),
+        PodPartKind.Boolean when scalar?.Boolean is { } truth => JsonValue.Create(truth),
         PodPartKind.Quantity when Quantity.TryParse(scalar.Text, out _) => JsonValue.Create(scalar.Text),
         _ => null,
     };

@@ -1,7 +1,7 @@
 using Paxos.Api.Text;
+using Paxos.Api.Yaml;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
-using Paxos.Operator.Api.Yaml;
 
 namespace Paxos.Operator.Api.Reading;
 

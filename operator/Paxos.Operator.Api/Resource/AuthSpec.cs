@@ -13,6 +13,9 @@ public sealed record AuthSpec
     [Field("Whether every call needs a user with the right to it. Needs spec.tls.")]
     public bool Enabled { get; init; }
 
+    [Field("Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0. Nodes from 0.5.0 on.")]
+    public bool? AnonymousMemberList { get; init; }
+
     [Field("Roles that are kept as they are listed here. Other roles are left alone.", Key = "name", ItemsMax = 64)]
     public IReadOnlyList<AuthRole> Roles { get; init; } = [];
 

@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Yaml;
+using Paxos.Api.Yaml;
 
 namespace Paxos.Operator.Api.Validation;
 

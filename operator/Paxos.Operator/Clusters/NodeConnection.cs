@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Grpc.Net.Client;
 using k8s.Models;
+using Paxos.Api.Certificates;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Api.Nodes;
@@ -74,13 +75,7 @@ internal sealed class NodeConnection : IDisposable
         var pinned = isPeer ? [] : secrets.Trusted(ClusterSecrets.ServersKey);
         var uri = CertificateProfile.UriOf(secrets.Names.Cluster, pod.GetLabel(ClusterLabels.Role), NodeOf(pod));
         options.AllowTlsResume = false;
-        // Keeps the runtime from loading the system's CAs and from downloading intermediates.
-        options.CertificateChainPolicy = new X509ChainPolicy
-        {
-            TrustMode = X509ChainTrustMode.CustomRootTrust,
-            RevocationMode = X509RevocationMode.NoCheck,
-            DisableCertificateDownloads = true,
-        };
+        options.CertificateChainPolicy = CertificateChain.CreatePolicy();
         options.RemoteCertificateValidationCallback = (_, shown, chain, _) =>
         {
             if (shown is not X509Certificate2 certificate)

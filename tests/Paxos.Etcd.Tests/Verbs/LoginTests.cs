@@ -30,6 +30,20 @@ public sealed class LoginTests
     }
 
     [Fact]
+    public async Task A_given_token_takes_the_place_of_a_login()
+    {
+        await using var node = await EtcdServer.StartForUsersAsync(isNode: true);
+        await RunningVerb.OutputOfAsync(node.Endpoint, "user add root:secret");
+        await RunningVerb.OutputOfAsync(node.Endpoint, "auth enable");
+        using var connection = new Differential.EtcdConnection(node.Endpoint);
+        await connection.SendAsync(new Node.Protos.Etcd.AuthenticateRequest { Name = "root", Password = "secret" });
+        await using var forged = new RunningVerb(node.Endpoint, "--auth-jwt-token=forged get a");
+
+        Assert.Equal("OK", await RunningVerb.OutputOfAsync(node.Endpoint, $"--auth-jwt-token={connection.Token} put a b"));
+        Assert.Contains("invalid auth token", await forged.Error.ReadAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_mirror_logs_in_when_users_are_switched_on_and_again_when_its_token_is_invalid()
     {
         await using var source = await StartEtcdAsync();

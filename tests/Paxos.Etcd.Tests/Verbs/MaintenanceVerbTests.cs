@@ -64,7 +64,7 @@ public sealed class MaintenanceVerbTests(BothStores stores)
             new() { Input = Stream.Null, Output = output, Error = output, ReadVariable = _ => null, ProgramPath = "bin/etcdctl" });
 
         Assert.Equal(0, await program.RunAsync(["version"], CancellationToken.None));
-        Assert.Equal("etcdctl version: 3.6.0\nAPI version: 3.6\n", output.ToString());
+        Assert.Equal("etcdctl version: 3.7.1\nAPI version: 3.7\n", output.ToString());
     }
 
     [LongFact]

@@ -82,7 +82,7 @@ public sealed class NodeVerbTests
         var status = await CommandLine.RunAsync(node, "status");
         var json = await CommandLine.RunAsync(node, "nodes", "-o", "json");
 
-        Assert.Equal((0, $"The cluster {sentence}."), (nodes.ExitCode, nodes.Lines[^1]));
+        Assert.Equal((exitCode, $"The cluster {sentence}."), (nodes.ExitCode, nodes.Lines[^1]));
         Assert.Equal((exitCode, $"The cluster {sentence}."), (status.ExitCode, status.Lines[^1]));
         var service = JsonDocument.Parse(json.Output).RootElement.GetProperty("service");
         Assert.Equal(

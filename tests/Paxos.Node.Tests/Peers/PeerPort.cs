@@ -63,7 +63,7 @@ internal sealed class PeerPort : IAsyncDisposable
         builder.Services.AddSingleton(new NodeIdentity("a1", "127.0.0.1:1"));
         builder.Services.AddSingleton<IReadOnlyList<NodeId>>([new NodeId("a1", Role.Acceptor)]);
         builder.Services.AddSingleton<PeerEvents>();
-        builder.Services.AddSingleton<ClusterIdFilter>();
+        builder.Services.AddSingleton<ClusterIdFilter>().AddSingleton<FormerCluster>();
         builder.Services.AddSingleton<SenderRegistry>();
         builder.Services.AddSingleton<PeerService>();
         var app = builder.Build();

@@ -5,6 +5,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Paxos.Api.Certificates;
 using Paxos.Node.Tests.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
@@ -65,7 +66,7 @@ public sealed class TlsNode : IDisposable
     {
         var chain = new X509Certificate2Collection();
         chain.ImportFromPem(pair?.Certificate);
-        var policy = Paxos.Node.Tls.TrustedCas.CreatePolicy();
+        var policy = CertificateChain.CreatePolicy();
         policy.CustomTrustStore.ImportFromPem(Files.Clients.Certificate);
         return new SslClientAuthenticationOptions
         {

@@ -139,7 +139,7 @@ public sealed class UserTests
     }
 
     [LongFact]
-    public async Task Tokens_and_watches_end_with_their_password_or_user_and_guessing_is_limited()
+    public async Task Tokens_end_with_their_password_or_user_and_guessing_is_limited()
     {
         await using var cluster = await StartAsync();
         using var channel = Connect(cluster, 0);
@@ -147,15 +147,8 @@ public sealed class UserTests
         var token = users.Alice[0].Value;
         var altered = new Metadata { { "token", $"{token[..20]}{(char)(token[20] ^ 1)}{token[21..]}" } };
         Assert.Equal(InvalidToken, await RefusalOfAsync(users.PutAsync(altered, "a")));
-        await using var idle = users.Watch(users.Alice);
-        await using var behind = users.Watch(users.Alice);
-        await Task.WhenAll(idle.CreateAsync("a"), behind.CreateAsync("a", "b"));
-        await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => users.PutAsync(users.Root, "a-before", valueBytes: 1 << 20).ResponseAsync));
-
         await users.Auth.UserChangePasswordAsync(new() { Name = "alice", Password = Password }, users.Root);
-        Assert.Empty(await WatchRightsTests.UntilEndedAsync(idle, InvalidToken));
-        await users.PutAsync(users.Root, "a-after");
-        Assert.DoesNotContain("a-after", await WatchRightsTests.UntilEndedAsync(behind, InvalidToken));
+        Assert.Equal(InvalidToken, await RefusalOfAsync(users.PutAsync(users.Alice, "a")));
 
         var second = await users.LogInAsync("alice");
         await users.Auth.UserDeleteAsync(new() { Name = "alice" }, users.Root);
@@ -168,14 +161,39 @@ public sealed class UserTests
         Assert.Equal("etcdserver: too many requests", await RefusalOfAsync(eleventh));
     }
 
-    [LongFact]
-    public async Task A_token_expires()
+    [Fact]
+    public async Task A_token_in_use_outlives_one_that_is_not_and_the_web_port_hides_the_audit()
     {
-        await using var cluster = await StartAsync("authTokenTtl: 1");
+        await using var cluster = await StartAsync("authTokenTtl: 3");
+        using var channel = Connect(cluster, 0);
+        var users = await EnableAsync(channel);
+        var unused = await users.LogInAsync("guest");
+
+        // A call that is denied is no use.
+        await cluster.UntilAsync("the younger token is refused", async () =>
+        {
+            await users.PutAsync(users.Alice, "a");
+            return await RefusalOfAsync(users.PutAsync(unused, "z")) == InvalidToken;
+        });
+
+        await users.PutAsync(users.Alice, "a");
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var logs = new Uri($"http://127.0.0.1:{cluster.Of("client")[0].WebPort}/logs");
+        Assert.DoesNotContain("guest", await http.GetStringAsync(logs), StringComparison.Ordinal);
+        http.DefaultRequestHeaders.Authorization = new("Bearer", (await users.LogInAsync("root"))[0].Value);
+        Assert.Contains("guest", await http.GetStringAsync(logs), StringComparison.Ordinal);
+    }
+
+    [LongFact]
+    public async Task A_fixed_token_expires_in_use()
+    {
+        await using var cluster = await StartAsync("authTokenTtl: 3", "authTokenFixed: true");
         using var channel = Connect(cluster, 0);
         var users = await EnableAsync(channel);
 
-        await cluster.UntilAsync("it is refused", async () => await RefusalOfAsync(users.PutAsync(users.Alice, "z")) == InvalidToken);
+        await cluster.UntilAsync("it is refused", async () =>
+            await Record.ExceptionAsync(() => users.PutAsync(users.Alice, "a").ResponseAsync)
+                is RpcException { Status.Detail: InvalidToken });
     }
 
     private static async Task<ProcessCluster> StartAsync(params string[] settings)

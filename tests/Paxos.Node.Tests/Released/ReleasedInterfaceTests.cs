@@ -15,7 +15,10 @@ public sealed class ReleasedInterfaceTests
             await File.WriteAllLinesAsync(offered, present);
         }
 
-        var missing = (await File.ReadAllLinesAsync(offered)).Except(present).ToArray();
+        // The version of etcd that is followed may rise.
+        var missing = (await File.ReadAllLinesAsync(offered)).Except(present)
+            .Where(line => line.Split(' ', '=') is not ["metric", _, "server_version" or "cluster_version", _])
+            .ToArray();
 
         Assert.True(missing.Length == 0, $"Users of version {version} may need what is missing now:\n{string.Join('\n', missing)}");
     }

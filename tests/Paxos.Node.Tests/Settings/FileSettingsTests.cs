@@ -24,7 +24,7 @@ public sealed class FileSettingsTests : IDisposable
         var settings = FileSettings.Read(path, errors);
 
         Assert.Empty(errors.Messages);
-        Assert.Equal(["a1", "8004"], settings.Select(setting => Assert.Single(setting.Items)));
+        Assert.Equal(["a1", "8004"], settings!.Select(setting => Assert.Single(setting.Items)));
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class FileSettingsTests : IDisposable
     {
         var errors = new SettingErrors();
 
-        Assert.Empty(FileSettings.Read(file, errors));
+        Assert.Null(FileSettings.Read(file, errors));
 
         return Assert.Single(errors.Messages);
     }

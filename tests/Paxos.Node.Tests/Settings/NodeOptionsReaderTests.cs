@@ -179,7 +179,7 @@ public sealed class NodeOptionsReaderTests
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-ack-timeout-milliseconds 500", "must be below gossip-probe-interval-milliseconds, so that others can still try within the interval. They are 500 and 500")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-indirect-probes 17", "gossip-indirect-probes must be a whole number from 0 to 16")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-suspicion-multiplier 0", "gossip-suspicion-multiplier must be a whole number from 1 to 20")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --quota-compaction no", "quota-compaction must be true or false")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --quota-compaction never", "quota-compaction must be true or false")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-mode hourly", "auto-compaction-mode must be periodic or revision")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention 1d", "such as 30m or 1h30m. It is \"1d\"")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention -1", "auto-compaction-retention must be a whole number from 0")]
@@ -206,7 +206,7 @@ public sealed class NodeOptionsReaderTests
     [InlineData("webPort: [1, 2]", "line 1, column 10", "'webPort' must be one text or number", "")]
     [InlineData("acceptors: {a: b}", "line 1, column 12", "'acceptors' must be a sequence of texts", "")]
     [InlineData("- a\n- b", "line 1, column 1", "one mapping of settings", "")]
-    [InlineData("webPort: 1\nwebPort: 2", "line 2", "Duplicate key", "")]
+    [InlineData("webPort: 1\nwebPort: 2", "line 2", "must be given once", "")]
     [InlineData("a: [", "column", "this is not YAML", "")]
     public void A_mistake_in_the_file_is_reported_with_its_place(string text, string place, string problem, string hint)
     {
@@ -253,7 +253,7 @@ public sealed class NodeOptionsReaderTests
     }
 
     [Theory]
-    [InlineData("--join-only", "yes", "true or false")]
+    [InlineData("--join-only", "maybe", "true or false")]
     [InlineData("--replace-after-seconds", "30s", "from 0 to 86400")]
     [InlineData("--replace-after-seconds", "86401", "from 0 to 86400")]
     public void A_wrong_value_for_joining_or_replacing_is_named_with_its_rule(string option, string value, string rule)

@@ -56,9 +56,9 @@ public sealed class AuthServiceTests
     }
 
     [Fact]
-    public async Task A_token_expires_by_cluster_time_and_its_stream_goes_on()
+    public async Task A_fixed_token_expires_by_cluster_time_and_its_stream_goes_on()
     {
-        await using var port = await StartPortAsync();
+        await using var port = await StartPortAsync("--auth-token-fixed");
         var users = await EnableAsync(port.Channel);
         await using var watch = users.Watch(users.Alice);
         await watch.CreateAsync("a");

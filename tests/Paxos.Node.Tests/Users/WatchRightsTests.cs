@@ -1,3 +1,4 @@
+using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Protocol.Messages;
@@ -47,19 +48,65 @@ public sealed class WatchRightsTests
     }
 
     [Fact]
-    public async Task An_idle_watch_ends_when_authentication_is_enabled_and_when_its_user_is_deleted()
+    public async Task A_stream_without_a_user_must_be_opened_again_and_a_watch_ends_with_its_user()
     {
         await using var port = await StartPortAsync();
         await using var nobody = port.Watch();
         await nobody.CreateAsync("a");
 
         var users = await EnableAsync(port.Channel);
-        Assert.Empty(await UntilEndedAsync(nobody, NoUser));
+        Assert.Equal(StatusCode.Unavailable, (await Assert.ThrowsAsync<RpcException>(nobody.NextAsync)).StatusCode);
+        await using var again = port.Watch();
+        Assert.EndsWith(NoUser, (await again.CreateAsync("a")).CancelReason, StringComparison.Ordinal);
 
         await using var alice = users.Watch(users.Alice);
         await alice.CreateAsync("a");
         await users.Auth.UserDeleteAsync(new() { Name = "alice" }, users.Root);
-        Assert.Empty(await UntilEndedAsync(alice, InvalidToken));
+        Assert.Empty(await UntilEndedAsync(alice, Denied));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Watches_renewals_and_locks_outlast_their_token_and_no_new_watch_does(bool isNewPassword)
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        await using var watch = users.Watch(users.Alice);
+        await watch.CreateAsync("a1");
+        var lease = new LeaseKeepAliveRequest { ID = (await port.Lease.LeaseGrantAsync(new() { TTL = 600 }, users.Alice)).ID };
+        using var renewals = port.Lease.LeaseKeepAlive(users.Alice);
+        await RenewAsync();
+        var locks = new Protos.Etcd.Lock.LockClient(port.Channel);
+        var held = await locks.LockAsync(new() { Name = Bytes("a") }, users.Root);
+        var waiting = locks.LockAsync(new() { Name = Bytes("a"), Lease = lease.ID }, users.Alice);
+        var queue = new RangeRequest { Key = Bytes("a/"), RangeEnd = Bytes("a0") };
+        await UntilAsync(async () => (await port.Kv.RangeAsync(queue, users.Root)).Count == 2);
+
+        if (isNewPassword)
+        {
+            await users.Auth.UserChangePasswordAsync(new() { Name = "alice", Password = "another" }, users.Root);
+        }
+        else
+        {
+            await users.Auth.AuthDisableAsync(new(), users.Root);
+            await users.Auth.AuthEnableAsync(new());
+        }
+
+        var root = await users.LogInAsync("root");
+        await users.PutAsync(root, "a1", valueBytes: 1 << 20);
+        await locks.UnlockAsync(new() { Key = held.Key }, root);
+
+        Assert.Equal(["4 a1"], await watch.EventsAsync(1));
+        await RenewAsync();
+        await waiting;
+        Assert.EndsWith(InvalidToken, (await watch.CreateAsync("a2")).CancelReason, StringComparison.Ordinal);
+
+        async Task RenewAsync()
+        {
+            await renewals.RequestStream.WriteAsync(lease);
+            Assert.True(await renewals.ResponseStream.MoveNext());
+        }
     }
 
     [Fact]

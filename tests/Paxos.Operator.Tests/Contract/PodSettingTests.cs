@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using Paxos.Api.Yaml;
 using Paxos.Node.Reporting;
 using Paxos.Node.Settings;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
-using Paxos.Operator.Api.Yaml;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Tests.Objects;
 
@@ -49,7 +49,8 @@ public sealed class PodSettingTests
             Assert.Empty(mistakes);
             Assert.Equal(slot.Name, options!.Name);
             Assert.Equal(slot.Role, NodeOptions.NameOf(Assert.Single(options.Roles)));
-            Assert.Equal($"{slot.Pod}.{cluster.Metadata.Name}-peers:7000", options.PeerAddress);
+            var domain = slot.Role == NodeNames.Client ? ".prod.svc" : "";
+            Assert.Equal($"{slot.Pod}.{cluster.Metadata.Name}-peers{domain}:7000", options.PeerAddress);
             Assert.Equal(cluster.Spec.Acceptors.Replicas, options.Acceptors.Count);
             Assert.Equal(slot.HasDisk ? "/data" : null, options.Data);
             Assert.All(options.Listeners, listener => Assert.Equal(
@@ -78,6 +79,7 @@ public sealed class PodSettingTests
     }
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public void Every_field_of_the_spec_changes_an_object_or_is_named_here()
     {
         var everything = ClusterWriter.ToJson(ResourceCase.Read("everything"));
@@ -134,6 +136,7 @@ public sealed class PodSettingTests
             {
                 null => Expanded(variable.Value, environment),
                 "metadata.name" => slot.Pod,
+                "metadata.namespace" => "prod",
                 "metadata.labels['apps.kubernetes.io/pod-index']" => slot.Pod[(slot.Pod.LastIndexOf('-') + 1)..],
                 var other => throw new InvalidOperationException(other),
             };

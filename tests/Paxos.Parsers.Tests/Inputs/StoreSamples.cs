@@ -44,8 +44,8 @@ internal static class StoreSamples
             new AddUserOperation("root", Bytes("hash")), new GrantRoleOperation("root", "root"), new AddRoleOperation("app"),
             new AddUserOperation("ann", Bytes("hash")), new GrantRoleOperation("ann", "app"), new GrantPermissionOperation("app", Grant),
             new GetRoleOperation("app"), new ExportAccessOperation(0), new EnableAuthOperation(TokenKey),
-            new CalledOperation(new Caller(CallerKind.Certificate, "ann"), Everything),
-            new CalledOperation(new Caller(CallerKind.Certificate, "root"), Put("a")),
+            new CalledOperation(new Caller(CallerKind.Name, "ann"), Everything),
+            new CalledOperation(new Caller(CallerKind.Name, "root"), Put("a")),
         ],
         [
             new LoadBackupOperation(9, [new(1, 60)], [new KeyValue(Bytes("a"), Bytes("v"), 2, 3, 2) { Lease = 1 }], IsLast: false),
@@ -61,7 +61,7 @@ internal static class StoreSamples
             Everything, Everything with { Revision = 3 }, new HashOperation(0), new ChangesOperation(All, All, 3), new LeasesOperation(),
             new ExportAccessOperation(0), Put("a"), new RevokeLeaseOperation(1), new CompactOperation(4),
             new DeleteRangeOperation(All, All),
-        }.Select(operation => new CalledOperation(new Caller(CallerKind.Certificate, "root"), operation)),
+        }.Select(operation => new CalledOperation(new Caller(CallerKind.Name, "root"), operation)),
     ];
 
     public static byte[][] Results() =>

@@ -39,6 +39,18 @@ public class BackupLoaderTests
     }
 
     [Fact]
+    public void A_lease_with_a_checkpoint_has_the_time_that_was_left_until_it_is_renewed()
+    {
+        var leases = Parts[0] with { Leases = [new GrantLeaseOperation(7, 60)], SecondsLeft = [4] };
+        store.Apply(OperationCodec.Decode(OperationCodec.Encode(leases)));
+        Load(Parts[1..]);
+
+        Assert.Equal(4_000, store.FirstLeaseEnd);
+        store.Apply(new RenewLeaseOperation(7));
+        Assert.Equal(60_000, store.FirstLeaseEnd);
+    }
+
+    [Fact]
     public void Nothing_is_served_and_no_lease_runs_before_the_last_part()
     {
         Load(Parts[..2]);
@@ -99,7 +111,7 @@ public class BackupLoaderTests
             Assert.Equal(AccessFailures.NoCaller, store.Apply(new AddUserOperation("mallory", default)));
         }
 
-        var caller = new Caller(CallerKind.Certificate, "alice");
+        var caller = new Caller(CallerKind.Name, "alice");
         Assert.Equal(1, store.Access.State.TokenKey.Span[0]);
         Assert.Equal(["reader"], store.Access.Users["alice"].Roles);
         Assert.Single(Assert.IsType<RangeResult>(store.Read(new CalledOperation(caller, Range("a")))).KeyValues);

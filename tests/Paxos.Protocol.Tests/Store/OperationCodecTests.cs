@@ -47,7 +47,7 @@ public class OperationCodecTests
         { new AdvanceOperation(300), "14D804" },
         { new LoadBackupOperation(3, [new(1, 2)], [new(new byte[1], default, 2, 2, 1)], IsLast: true), "15060102040101000004040201" },
         { Put("a", "x").By(new(CallerKind.Token, "u") { Stamp = 2, KeyRevision = 3, EndsAt = 4 }), "16010175040608" + "0201610178" },
-        { new StatisticsOperation().By(new(CallerKind.Certificate, "u")), "16020175000000" + "13" },
+        { new StatisticsOperation().By(new(CallerKind.Name, "u")), "16020175000000" + "13" },
         { new SecretsOperation("u").By(Caller.Node), "160300000000" + "18100175" },
         { Changes("a", "", 5) with { KnownAccessVersion = 7 }, "170161000A00010E" },
         { new EnableAuthOperation(Bytes("k")), "1801016B" },

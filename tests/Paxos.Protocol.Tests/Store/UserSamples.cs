@@ -7,8 +7,8 @@ namespace Paxos.Protocol.Tests.Store;
 /// <summary>The users root and ann, and ann's role app.</summary>
 internal static class UserSamples
 {
-    public static readonly Caller Root = new(CallerKind.Certificate, "root");
-    public static readonly Caller Ann = new(CallerKind.Certificate, "ann");
+    public static readonly Caller Root = new(CallerKind.Name, "root");
+    public static readonly Caller Ann = new(CallerKind.Name, "ann");
     public static readonly EnableAuthOperation Enable = new(Bytes(new string('k', AccessTable.TokenKeyBytes)));
 
     /// <summary>Leads to auth revision 6, without permissions and with authentication disabled.</summary>

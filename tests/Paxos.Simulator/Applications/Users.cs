@@ -47,9 +47,9 @@ internal sealed class Users(World world, WorkloadRates rates, RequestBook book)
     {
         1 => null,
         2 => Caller.Node,
-        <= 6 => new Caller(CallerKind.Certificate, Root),
+        <= 6 => new Caller(CallerKind.Name, Root),
         <= 13 when tokens.TryGetValue(DrawName(), out var token) => token,
-        _ => new Caller(CallerKind.Certificate, Pick(Names)),
+        _ => new Caller(CallerKind.Name, Pick(Names)),
     };
 
     private static KeyRange Range(string key, string end) => new(Encoding.Latin1.GetBytes(key), Encoding.Latin1.GetBytes(end));
@@ -85,7 +85,7 @@ internal sealed class Users(World world, WorkloadRates rates, RequestBook book)
         var operation = (Random.Chance(0.8) ? FindMissing(table).FirstOrDefault() : null) ?? DrawOperation(table);
 
         // A certificate has no use for a stamp, which makes the bytes of this request unlike those of any other.
-        var asker = new Caller(CallerKind.Certificate, Random.Chance(0.9) ? Root : Pick(Names)) { Stamp = book.Entries.Count };
+        var asker = new Caller(CallerKind.Name, Random.Chance(0.9) ? Root : Pick(Names)) { Stamp = book.Entries.Count };
         var (caller, kind) = operation is SecretsOperation ? (Caller.Node, RequestKind.LinearizableRead) : (asker, RequestKind.Write);
         book.Send(client, caller, operation, kind, deadlineMilliseconds: 2_000, entry => OnOver(client, entry));
     }

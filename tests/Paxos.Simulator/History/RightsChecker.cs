@@ -114,7 +114,7 @@ internal sealed class RightsChecker(Counters counters)
     private void CheckRead(HistoryEntry entry)
     {
         var isFresh = entry is { Kind: RequestKind.LinearizableRead }
-            or { Kind: RequestKind.SerializableRead, Caller.Kind: CallerKind.Token or CallerKind.Certificate };
+            or { Kind: RequestKind.SerializableRead, Caller.Kind: CallerKind.Token or CallerKind.Name };
         var first = isFresh ? states.FindLastIndex(state => state.Maker?.RepliedAt < entry.InvokedAt) : 0;
         var refusal = RefusalOf(entry);
 

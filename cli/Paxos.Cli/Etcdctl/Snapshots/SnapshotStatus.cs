@@ -42,9 +42,9 @@ internal static class SnapshotStatus
     /// <summary>Says what the file holds and a restore leaves out.</summary>
     public static void WarnOfOmissions(BackupIndex index, CommandContext context)
     {
-        if (index.Keys.Values.Count(index.IsExpired) is > 0 and var expired)
+        foreach (var omission in index.DescribeOmissions())
         {
-            context.WriteWarning($"{expired} keys of the snapshot are not restored, because their leases had ended.");
+            context.WriteWarning(omission);
         }
     }
 

@@ -82,7 +82,8 @@ internal sealed class ResumingWatch(WatchCreateRequest request)
         while (await call.ResponseStream.MoveNext(cancellationToken))
         {
             var response = call.ResponseStream.Current;
-            if (response.Canceled && LoginHandler.IsStaleToken(response.CancelReason) && channel.Endpoint.Settings.Credentials is not null)
+            if (response.Canceled && LoginHandler.IsStaleToken(response.CancelReason)
+                && channel.Endpoint.Settings.Credentials is { CanLogIn: true })
             {
                 throw new RpcException(new Status(StatusCode.Unauthenticated, response.CancelReason));
             }

@@ -34,6 +34,10 @@ internal static class EtcdStatus
     /// <summary>The node stops; clients open their streams again at another one.</summary>
     public static Status Stopped { get; } = new(StatusCode.Unavailable, "etcdserver: server stopped");
 
+    /// <summary>Not etcd's, which lets watches of callers without a user go on. Clients open their streams again after this code.</summary>
+    public static Status LoginNeeded { get; } =
+        new(StatusCode.Unavailable, "etcdserver: user name is empty: authentication has been enabled, so log in and watch again");
+
     /// <summary>Only the leading member can transfer its leadership.</summary>
     public static Status NotLeader { get; } = Precondition("not leader");
 

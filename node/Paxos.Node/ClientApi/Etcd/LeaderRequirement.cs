@@ -72,28 +72,36 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
     }
 
     /// <summary>Runs a stream until it ends by itself, its caller has gone, or the leader that it requires has.</summary>
-    public Task RunAsync(ServerCallContext context, Func<CancellationToken, Task> stream) => RunAsync(context, async ended =>
+    /// <param name="endsWithConnection">Whether a node that stops leaves it open until it closes the connection.</param>
+    public Task RunAsync(ServerCallContext context, Func<CancellationToken, Task> stream, bool endsWithConnection = false)
     {
-        try
-        {
-            await stream(ended);
-        }
-        catch (OperationCanceledException) when (context.CancellationToken.IsCancellationRequested)
-        {
-            // The caller has gone.
-        }
+        return RunAsync(context, RunUntilGoneAsync, endsWithConnection);
 
-        return true;
-    });
+        async Task<bool> RunUntilGoneAsync(CancellationToken ended)
+        {
+            try
+            {
+                await stream(ended);
+            }
+            catch (OperationCanceledException) when (context.CancellationToken.IsCancellationRequested)
+            {
+                // The caller has gone.
+            }
+
+            return true;
+        }
+    }
 
     /// <summary>
     /// Runs a call with one response that may wait for long, until it ends by itself or the leader that it requires has gone.
     /// </summary>
-    public async Task<T> RunAsync<T>(ServerCallContext context, Func<CancellationToken, Task<T>> call)
+    public async Task<T> RunAsync<T>(ServerCallContext context, Func<CancellationToken, Task<T>> call, bool endsWithConnection = false)
     {
         Check(context);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(
-            context.CancellationToken, stopping.Token, RequiresLeader(context) ? Lost : CancellationToken.None);
+            context.CancellationToken,
+            endsWithConnection ? CancellationToken.None : stopping.Token,
+            RequiresLeader(context) ? Lost : CancellationToken.None);
         try
         {
             return await call(ended.Token);

@@ -8,22 +8,40 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Guarding;
 
 /// <summary>Applies the <see cref="CallRules"/> to every call on a client port, before its request is read.</summary>
-internal sealed class CallGuard(StoreGateway store, ClientRequests requests, KnownAccess access, CallAudit audit)
+internal sealed class CallGuard(StoreGateway store, ClientRequests requests, KnownAccess access, CallAudit audit, NodeOptions options)
 {
     /// <summary>
     /// A request header on calls that passed without a caller, as far as the client node knows. Whoever has the store itself looks again.
     /// </summary>
     public const string UncheckedHeader = "paxos-unchecked";
 
+    private const string MemberList = "/etcdserverpb.Cluster/MemberList";
+
     /// <summary>Short, because tools wait only a second or two for a node's status.</summary>
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromMilliseconds(300);
 
     /// <summary>Middleware for gRPC. The peer port has rules of its own.</summary>
-    public Task InvokeAsync(HttpContext http, RequestDelegate next) =>
-        http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethodMetadata>()?.Method is not { } method || Passes(method)
-        || http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) == false
-            ? next(http)
-            : GuardAsync(http, method, next);
+    public Task InvokeAsync(HttpContext http, RequestDelegate next)
+    {
+        if (http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethodMetadata>()?.Method is not { } method
+            || http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) == false)
+        {
+            return next(http);
+        }
+
+        if (GrpcHeaders.CheckTimeout(http) is { } refusal)
+        {
+            GrpcHeaders.WriteFailure(http.Response, new RpcException(refusal));
+            return Task.CompletedTask;
+        }
+
+        return Passes(method) ? next(http) : GuardAsync(http, method, next);
+    }
+
+    /// <summary>Whether the caller is root by what one learner knows, or there are no users.</summary>
+    /// <exception cref="RpcException">No learner answers.</exception>
+    public async Task<bool> IsRootAsync(HttpContext http) =>
+        await AskOneLearnerAsync(Credentials.Of(http), new AuthorizeOperation(Right.Root), http.RequestAborted) is not FailedResult;
 
     /// <exception cref="RpcException">The call is refused.</exception>
     public async Task CheckAsync(HttpContext http, IMethod method)
@@ -46,7 +64,9 @@ internal sealed class CallGuard(StoreGateway store, ClientRequests requests, Kno
             : await AskOneLearnerAsync(credentials, question, http.RequestAborted);
         if (CallerStatus.Find(result) is { } refusal)
         {
-            throw new RpcException(refusal);
+            throw method.FullName == MemberList && result is FailedResult { Error: StoreError.NoCaller }
+                ? AdviseOnMemberList(credentials, refusal)
+                : new RpcException(refusal);
         }
 
         if (result is not AccessResult { State.IsEnabled: true })
@@ -59,8 +79,17 @@ internal sealed class CallGuard(StoreGateway store, ClientRequests requests, Kno
         }
     }
 
-    private static bool Passes(IMethod method) =>
-        CallRules.ByMethod.TryGetValue(method.FullName, out var rule) && rule is CallRule.Anybody or CallRule.ByStore;
+    private bool Passes(IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
+        || (CallRules.ByMethod.TryGetValue(method.FullName, out var rule) && rule is CallRule.Anybody or CallRule.ByStore);
+
+    // The status keeps etcd's text, by which clients know that they must log in.
+    private RpcException AdviseOnMemberList(Credentials credentials, Status refusal)
+    {
+        var setting = SecuritySettings.AnonymousMemberList;
+        var advice = $"the member list needs a login; for clients that ask before it, set {setting.Name} ({setting.EnvironmentName}=true)";
+        audit.RecordRefusal(credentials, new Status(refusal.StatusCode, advice), user: "a client without a login");
+        return new RpcException(refusal, new Metadata { { StoreGateway.ServiceTrailer, advice } });
+    }
 
     // gRPC reads the caller's time only in the handler. A fifth is left, so that the caller gets the reason of a failure.
     private static TimeSpan FindDeadline(HttpContext http) =>
@@ -84,7 +113,7 @@ internal sealed class CallGuard(StoreGateway store, ClientRequests requests, Kno
         }
         catch (RpcException) when (!access.IsEnabled || question.Right == Right.AnyUser)
         {
-            return access.IsEnabled && credentials.Identify(access.Signer) is null ? credentials.Refusal : null;
+            return access.IsEnabled && credentials.Identify(access) is null ? credentials.Refusal : null;
         }
     }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
+using Paxos.Node.Logging;
 
 namespace Paxos.Node.ClientApi.Guarding;
 
@@ -10,15 +11,25 @@ internal static class GrpcHeaders
 {
     public const string ContentType = "application/grpc";
 
+    private const int TimeoutDigitsMax = 8;
+
     private static ReadOnlySpan<double> SecondsByUnit => [1e-9, 1e-6, 1e-3, 1, 60, 3_600];
 
     /// <summary>The time that the caller waits, at most a day; null if it names none.</summary>
     public static TimeSpan? FindTimeout(HttpContext http) =>
-        http.Request.Headers.GrpcTimeout is [{ Length: > 1 } text]
-        && ulong.TryParse(text.AsSpan()[..^1], NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count > 0
+        http.Request.Headers.GrpcTimeout is [{ Length: > 1 and <= TimeoutDigitsMax + 1 } text]
+        && ulong.TryParse(text.AsSpan()[..^1], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
         && "numSMH".IndexOf(text[^1], StringComparison.Ordinal) is >= 0 and var unit
             ? TimeSpan.FromSeconds(Math.Min(count * SecondsByUnit[unit], TimeSpan.SecondsPerDay))
             : null;
+
+    /// <summary>Why a call is refused for the time that it names; null if it is not. gRPC's handler would take it for no limit.</summary>
+    public static Status? CheckTimeout(HttpContext http) => http.Request.Headers.GrpcTimeout is not [var text, ..] ? null
+        : FindTimeout(http) is { } timeout ? timeout > TimeSpan.Zero ? null : StoreGateway.Expired
+        : new Status(
+            StatusCode.Internal,
+            $"malformed grpc-timeout: it must be up to {TimeoutDigitsMax} digits and one of H, M, S, m, u, n. "
+            + $"It is \"{AuditLog.Escape(text!)}\".");
 
     /// <summary>Ends a call: by its headers if it has sent nothing yet, else by trailers.</summary>
     public static void WriteFailure(HttpResponse response, RpcException failure)

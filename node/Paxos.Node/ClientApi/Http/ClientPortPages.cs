@@ -52,7 +52,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
     {
         ["etcdserver"] = EtcdVersion.Server,
         ["etcdcluster"] = EtcdVersion.Cluster,
-        ["storage"] = EtcdVersion.Cluster,
+        ["storage"] = EtcdVersion.Storage,
     }.ToJsonString();
 
     private async Task WriteHealthAsync(HttpContext http)

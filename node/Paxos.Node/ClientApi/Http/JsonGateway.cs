@@ -134,15 +134,34 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         // A body that is too large is still read, up to a point, so that the caller gets an error and not only a broken connection. A
         // stream of requests has a limit for each message.
         long? readBytesMax = method.Type == MethodType.DuplexStreaming ? null : 8L * BodyBytesMax;
+        RequestDelegate handler = http => RespondAsync(http, meter, formatError, async context =>
+        {
+            TakeMetadata(http.Request.Headers);
+            await guard.CheckAsync(http, method);
+            if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
+            {
+                size.MaxRequestBodySize = readBytesMax;
+            }
+
+            using var room = await admission.AdmitAsync(http, method, BodyBytesMax);
+            await call(http, context, requestType);
+        });
         foreach (var path in Paths.GetValueOrDefault(method.Name, []))
         {
-            routes.MapPost(path, (RequestDelegate)(http => RespondAsync(http, meter, formatError, async context =>
+            routes.MapPost(path, handler);
+            routes.MapGet(path, WebSocketCall.Wrap(routes, handler, hasOneRequest: method.Type != MethodType.DuplexStreaming));
+        }
+    }
+
+    // The gateway's way to give a call the metadata that etcd reads.
+    private static void TakeMetadata(IHeaderDictionary headers)
+    {
+        foreach (var name in (ReadOnlySpan<string>)["token", "authorization", "hasleader"])
+        {
+            if (headers.TryGetValue($"Grpc-Metadata-{name}", out var value))
             {
-                await guard.CheckAsync(http, method);
-                http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = readBytesMax;
-                using var room = await admission.AdmitAsync(http, method, BodyBytesMax);
-                await call(http, context, requestType);
-            })));
+                headers[name] = value;
+            }
         }
     }
 

@@ -54,7 +54,7 @@ internal sealed class KvFastPath(
 
     private static bool IsUsual(HttpContext http) =>
         http.Request is { Method: "POST", Protocol: "HTTP/2", ContentType: GrpcHeaders.ContentType or $"{GrpcHeaders.ContentType}+proto" }
-        && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false;
+        && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false && GrpcHeaders.CheckTimeout(http) is null;
 
     // An admitted request has arrived whole, unless it is malformed.
     private static IMessage? TryRead(PipeReader body, MessageParser parser, RequestRoom room)

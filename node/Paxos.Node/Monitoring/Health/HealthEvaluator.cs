@@ -76,6 +76,8 @@ internal static class HealthEvaluator
         _ => throw new UnreachableException($"An alarm of kind {alarm}."),
     };
 
+    public static ClusterHealth Down(string reason) => new(ClusterHealthState.DoesNotServe, 0, $"does not serve: {reason}");
+
     private static string ExplainFullMemory(ClusterFacts facts) => FormatRemedy(ReportedRooms.FindLeast(
         facts.Members.Where(member => ReportedCondition.Find(member, ReportedCondition.StoreFull) == ReportedCondition.ForMemory))
         ?.Describe() ?? "");
@@ -87,8 +89,6 @@ internal static class HealthEvaluator
         .ToList() is [_, ..] disks
             ? health with { Sentence = $"{health.Sentence}; trimming is blocked, and disks fill up: {string.Join(", ", disks)}" }
             : health;
-
-    private static ClusterHealth Down(string reason) => new(ClusterHealthState.DoesNotServe, 0, $"does not serve: {reason}");
 
     private static ClusterHealth ReadsOnly(IReadOnlyList<RoleAvailability> roles, string sentence) =>
         new(ClusterHealthState.ReadsOnly, roles.Min(role => role.Spare), sentence);

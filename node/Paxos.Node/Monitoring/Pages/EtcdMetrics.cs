@@ -120,6 +120,13 @@ internal static class EtcdMetrics
         {
             text.Samples(call.Durations, LabelsOf(call.Method));
         }
+
+        text.Histogram("etcd_server_request_duration_seconds", "How long requests to the store took.");
+        foreach (var call in calls.Where(call => call is { RequestType: not null, Started.Value: > 0 }))
+        {
+            text.Samples(call.Successes, ("success", "true"), ("type", call.RequestType!));
+            text.Samples(call.Failures, ("success", "false"), ("type", call.RequestType!));
+        }
     }
 
     private static (string Name, string Value)[] LabelsOf(IMethod method) =>

@@ -64,7 +64,7 @@ internal sealed class LogStream(HttpResponse response, LogRing logs, LogQuery qu
         }
 
         // The level is applied after the gap is counted, because the level of a dropped line is not known.
-        var lines = batch.Lines.Where(line => line.Level >= query.Level).ToList();
+        var lines = batch.Lines.Where(line => line.Level >= query.Level && AuditGuard.Shows(response.HttpContext, line)).ToList();
         if (lines.Count > 0)
         {
             await WriteAsync("lines", NodeJson.Serialize(lines), cancellationToken);

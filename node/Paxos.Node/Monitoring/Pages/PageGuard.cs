@@ -10,11 +10,16 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
     /// <summary>Takes the place of Authorization behind Kubernetes' API server, whose proxy removes that header.</summary>
     public const string ProxiedHeader = "Paxos-Authorization";
 
+    public const string Challenge = "Basic realm=\"paxos\", charset=\"UTF-8\"";
+
     /// <summary>How the paths of probes begin. A page that is not named here is guarded.</summary>
     private static readonly string[] Probes = ["healthz", "readyz", "health", "livez", "version"];
 
     /// <summary>Whether a probe's caller may not see the page, and so is told no reasons.</summary>
     public static bool IsStranger(HttpContext context) => context.Features.Get<Stranger>() is not null;
+
+    public static string AuthorizationOf(HttpContext context) =>
+        context.Request.Headers[context.Request.Headers.ContainsKey(ProxiedHeader) ? ProxiedHeader : HeaderNames.Authorization].ToString();
 
     /// <summary>Where to map pages so that they are guarded, if <paramref name="isOn"/>.</summary>
     public IEndpointRouteBuilder Guard(IEndpointRouteBuilder endpoints, bool isOn)
@@ -42,8 +47,7 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
 
     private bool HasPassword(HttpContext context)
     {
-        var headers = context.Request.Headers;
-        var shown = headers[headers.ContainsKey(ProxiedHeader) ? ProxiedHeader : HeaderNames.Authorization].ToString();
+        var shown = AuthorizationOf(context);
         var isRight = certificates.Password?.Accepts(shown) == true;
 
         // A browser always asks without a password first.
@@ -65,7 +69,7 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
         }
 
         context.Response.StatusCode = StatusCodes.Status401Unauthorized;
-        context.Response.Headers.WWWAuthenticate = "Basic realm=\"paxos\", charset=\"UTF-8\"";
+        context.Response.Headers.WWWAuthenticate = Challenge;
         return WebEndpoints.WriteAsync(
             context, WebEndpoints.PlainText, $"This page needs the user {WebPassword.User} with the password of web-password-file.\n");
     }

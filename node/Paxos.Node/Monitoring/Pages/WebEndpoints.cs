@@ -124,10 +124,17 @@ internal sealed class WebEndpoints
         await context.Response.Body.WriteAsync(page.Body, context.RequestAborted);
     }
 
-    private Task WriteLogsAsync(HttpContext context) => LogQuery.TryParse(context.Request.Query, out var query, out var error)
-        ? WriteAsync(
-            context, "application/json", NodeJson.Serialize(logs.Read(query.AfterInInstance(logs.Instance) ?? 0, query.Level)))
-        : WriteErrorAsync(context, StatusCodes.Status400BadRequest, error);
+    private Task WriteLogsAsync(HttpContext context)
+    {
+        if (!LogQuery.TryParse(context.Request.Query, out var query, out var error))
+        {
+            return WriteErrorAsync(context, StatusCodes.Status400BadRequest, error);
+        }
+
+        var all = logs.Read(query.AfterInInstance(logs.Instance) ?? 0, query.Level);
+        var shown = all with { Lines = [.. all.Lines.Where(line => AuditGuard.Shows(context, line))] };
+        return WriteAsync(context, "application/json", NodeJson.Serialize(shown));
+    }
 
     private async Task WriteLogStreamAsync(HttpContext context)
     {

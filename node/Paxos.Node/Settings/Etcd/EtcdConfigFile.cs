@@ -1,4 +1,4 @@
-using YamlDotNet.RepresentationModel;
+using Paxos.Api.Yaml;
 
 namespace Paxos.Node.Settings.Etcd;
 
@@ -12,45 +12,47 @@ internal static class EtcdConfigFile
     public static IEnumerable<(string Key, string Text, string Source)> Read(string path, SettingErrors errors)
     {
         var entries = Entries(FileSettings.Load("--config-file", path, errors)).SelectMany(entry =>
-            entry.Value is YamlMappingNode section && Sections.Contains(entry.Key)
+            entry.Value is DocumentMapping section && Sections.Contains(entry.Key)
                 ? Entries(section).SelectMany(Flatten).Select(inner => (Key: FlagName(entry.Key, inner.Key), inner.Value))
                 : [entry]);
         foreach (var (key, value) in entries)
         {
-            var source = FileSettings.FormatPosition(path, value.Start);
-            var items = (value as YamlSequenceNode)?.Children ?? [value];
+            var source = FileSettings.FormatPosition(path, value);
+            var items = (value as DocumentSequence)?.Items ?? [value];
             if (Sections.Contains(key))
             {
                 errors.Add($"{source}: '{key}' must be a mapping.");
             }
-            else if (items.Any(item => item is not YamlScalarNode) && EtcdFlagTable.Find(key) is not null)
+            else if (items.Any(item => item is not DocumentScalar) && EtcdFlagTable.Find(key) is not null)
             {
                 errors.Add($"{source}: '{key}' must be one value or a sequence of texts.");
             }
             else
             {
-                yield return (key, string.Join(',', items.OfType<YamlScalarNode>().Select(item => item.Value)), source);
+                yield return (key, string.Join(',', items.OfType<DocumentScalar>().Select(item => item.Text)), source);
             }
         }
     }
 
     /// <summary>In the file a duration is a number of nanoseconds, and a switch has the words of YAML 1.1.</summary>
-    public static string ToFlagValue(EtcdFlag flag, string text) => (flag.Type, text.ToLowerInvariant()) switch
+    public static string ToFlagValue(EtcdFlag flag, string text) => (flag.Type, Spellings.ToWholeNumber(text)) switch
     {
-        (EtcdFlagType.Duration, not "") when text.All(char.IsAsciiDigit) => $"{text}ns",
-        (EtcdFlagType.Switch, "y" or "yes" or "on") => "true",
-        (EtcdFlagType.Switch, "n" or "no" or "off") => "false",
+        (EtcdFlagType.Duration, not "" and var number) when number.All(char.IsAsciiDigit) => $"{number}ns",
+        (EtcdFlagType.Number, var number) => number,
+        (EtcdFlagType.Switch, _) => Spellings.ToBoolean(text),
         _ => text,
     };
 
-    // Go matches the keys in any case.
-    private static IEnumerable<(string Key, YamlNode Value)> Entries(YamlMappingNode mapping) => mapping.Children
-        .Where(entry => !FileSettings.IsEmpty(entry.Value))
-        .Select(entry => ((entry.Key as YamlScalarNode)?.Value?.ToLowerInvariant() ?? "", entry.Value));
+    // As in Go, keys match in any case, the last of several counts, and << merges another mapping.
+    private static IEnumerable<(string Key, DocumentNode Value)> Entries(DocumentMapping? mapping) => (mapping?.Entries ?? [])
+        .Select(entry => (Key: (entry.Key as DocumentScalar)?.Text.ToLowerInvariant() ?? "", entry.Value))
+        .SelectMany(entry => entry is ("<<", DocumentMapping merged) && merged.Find("<<") is null ? Entries(merged) : [entry])
+        .GroupBy(entry => entry.Key, (_, same) => same.Last())
+        .Where(entry => entry.Value is not DocumentScalar { IsEmpty: true });
 
     // The section of the discovery service has two sections of its own.
-    private static IEnumerable<(string Key, YamlNode Value)> Flatten((string Key, YamlNode Value) entry) =>
-        entry is ("secure" or "auth", YamlMappingNode section) ? Entries(section) : [entry];
+    private static IEnumerable<(string Key, DocumentNode Value)> Flatten((string Key, DocumentNode Value) entry) =>
+        entry is ("secure" or "auth", DocumentMapping section) ? Entries(section) : [entry];
 
     private static string FlagName(string section, string key) => (section.Split('-')[0], key) switch
     {

@@ -73,6 +73,9 @@ internal enum EtcdFlagType
     Switch,
     Number,
     Duration,
+
+    /// <summary>Stands alone like a switch, and takes any value after '='.</summary>
+    Obsolete,
 }
 
 internal enum EtcdFlagSupport

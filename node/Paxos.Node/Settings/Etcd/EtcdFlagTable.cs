@@ -2,7 +2,7 @@ using static Paxos.Node.Settings.Etcd.EtcdFlagType;
 
 namespace Paxos.Node.Settings.Etcd;
 
-/// <summary>Every flag of etcd 3.4 to 3.6. The parser, the help text and the table in the documentation are made from it.</summary>
+/// <summary>Every flag of etcd 3.4 to 3.7. The parser, the help text and the table in the documentation are made from it.</summary>
 internal static class EtcdFlagTable
 {
     /// <summary>Many flags began with this prefix and lost it in a later version.</summary>
@@ -29,6 +29,8 @@ internal static class EtcdFlagTable
         Honoured("initial-cluster-token", Text, "etcd-cluster", "A member that forms a new cluster rejects members with another token"),
         Honoured("heartbeat-interval", Number, "100", "Milliseconds between a leader's heartbeats"),
         Honoured("election-timeout", Number, "1000", "An election starts after one to two times as many milliseconds without a heartbeat"),
+        Honoured("set-member-localaddr", Switch, "false", "Dials other members from the IP address of initial-advertise-peer-urls"),
+        Honoured("feature-gates", Text, "", "SetMemberLocalAddr=true is the same as that flag; other gates have no effect"),
     ];
 
     private static EtcdFlag[] Discovery() =>
@@ -71,7 +73,7 @@ internal static class EtcdFlagTable
         .. Honoured("Callers must show a certificate of one of these CAs", Of(Text, "trusted-ca-file peer-trusted-ca-file")),
         Honoured("client-cert-auth", Switch, "false", "The common name of a client's certificate is its user; needs trusted-ca-file"),
         Honoured("peer-client-cert-auth", Switch, "false", "Needs peer-trusted-ca-file, which implies it"),
-        .. Honoured("Certificates with these serial numbers are refused", Of(Text, "client-crl-file peer-crl-file")),
+        .. Honoured("Certificates of the list's issuer with its serial numbers are refused", Of(Text, "client-crl-file peer-crl-file")),
         .. Honoured(
             "A certificate must have one of these names",
             Of(Text, "client-cert-allowed-cn client-cert-allowed-hostname peer-cert-allowed-cn peer-cert-allowed-hostname")),
@@ -79,8 +81,8 @@ internal static class EtcdFlagTable
         .. Honoured("A self-signed pair in fixtures/ of the data folder; it proves nothing", Of(Switch, "auto-tls peer-auto-tls", "false")),
         Honoured("self-signed-cert-validity", Number, "1", "Years for which that pair is valid"),
         .. Honoured("For clients; members always speak TLS 1.3", Of(Text, "tls-min-version tls-max-version cipher-suites")),
-        Honoured("auth-token", Text, "simple", "Either simple or jwt, of whose options only ttl is used; the cluster signs all tokens"),
-        Honoured("auth-token-ttl", Number, "0", "Seconds from a login to the end of its token, which use does not extend; 0: a day"),
+        Honoured("auth-token", Text, "simple", "With simple, use extends a token. Of jwt only ttl is used; the cluster signs all tokens"),
+        Honoured("auth-token-ttl", Number, "0", "Seconds after which an unused simple token ends; 0: a day"),
         Honoured("bcrypt-cost", Number, "10", "The cost of new password hashes, 4 to 31"),
         .. NoEffect("The JSON gateway needs no connection of its own", Of(Text, "client-cert-file client-key-file")),
     ];
@@ -112,7 +114,12 @@ internal static class EtcdFlagTable
             "Specific to Raft or to etcd's own releases",
             Of(Switch, "pre-vote initial-election-tick-advance next-cluster-version-compatible"),
             Of(Duration, "raft-read-timeout raft-write-timeout downgrade-check-time wait-cluster-ready-timeout"),
-            Of(Text, "feature-gates v2-deprecation")),
+            Of(Text, "v2-deprecation")),
+        .. NoEffect(
+            "etcd ignores it too",
+            Of(Obsolete, "cluster-active-size cluster-remove-delay cluster-sync-interval config force max-result-buffer"),
+            Of(Obsolete, "max-retry-attempts peer-heartbeat-interval peer-election-timeout retry-interval snapshot v vv"),
+            Of(Obsolete, "test.coverprofile test.outputdir")),
         .. NoEffect(
             "Changes of members are always checked, and up to 64 members may be learners",
             Of(Switch, "strict-reconfig-check"),

@@ -1,10 +1,11 @@
 using System.IO.Hashing;
 using System.Net;
 using System.Text;
+using Paxos.Node.Restoration;
 
 namespace Paxos.Node.Settings.Etcd;
 
-/// <summary>This member and the others: from <c>--initial-cluster</c> at the first start, and from the data folder afterwards.</summary>
+/// <summary>This member and the others: from <c>--initial-cluster</c> or a restore at first, and later from the data folder.</summary>
 internal sealed class EtcdMembers
 {
     private const string InitialCluster = "initial-cluster";
@@ -22,6 +23,13 @@ internal sealed class EtcdMembers
         var name = AddName(flags.Text("name"));
         var listed = ReadInitialCluster();
         var saved = MembersFile.Read(data, flags.Warnings);
+        IsJoining = flags.Text("initial-cluster-state").Equals("existing", StringComparison.OrdinalIgnoreCase);
+        if (EtcdFolder.ReadMembers(data) is { } restored)
+        {
+            listed = ChooseRestored(restored, listed, name, data);
+            IsJoining = false;
+        }
+
         var advertised = EtcdUrl.ReadAll(flags, AdvertiseUrls).ConvertAll(url => ToNode(name, url));
         if (advertised.Count > 1)
         {
@@ -39,16 +47,18 @@ internal sealed class EtcdMembers
         }
 
         // One that joins is no acceptor yet. Listed as one, it would keep a single member from being a majority of the list.
-        var isJoining = flags.Text("initial-cluster-state") == "existing";
-        var known = saved.Count > 0 ? saved : listed.Append(Self).Where(node => !isJoining || node.Name != name);
+        var known = saved.Count > 0 ? saved : listed.Append(Self).Where(node => !IsJoining || node.Name != name);
         var names = known.Select(node => node.Name).Distinct();
 
         // An address in the flag wins over a saved one: that is how a whole cluster is told that it has moved.
         All = [.. names.Select(wanted => listed.Prepend(Self).Concat(saved).First(node => node.Name == wanted))];
 
         // 'member add' prints no token, so the default of a member that joined says nothing about its cluster.
-        Token = isJoining && !flags.Has(TokenFlag) ? null : new ClusterToken(Hash(flags.Text(TokenFlag)), !isJoining && saved.Count == 0);
+        Token = IsJoining && !flags.Has(TokenFlag) ? null : new ClusterToken(Hash(flags.Text(TokenFlag)), !IsJoining && saved.Count == 0);
     }
+
+    /// <summary>Whether this member may only join a cluster. One with a restored folder always begins a new one.</summary>
+    public bool IsJoining { get; }
 
     public ClusterToken? Token { get; }
 
@@ -105,6 +115,52 @@ internal sealed class EtcdMembers
         return listed;
     }
 
+    // etcd goes by the folder alone. The flags still count where nobody named members to the restore, and must not promise more members
+    // than a folder of one has: each of them would begin a cluster of its own.
+    private List<NamedEndpoint> ChooseRestored(
+        List<(string Name, string Url)> restored, List<NamedEndpoint> listed, string name, string data)
+    {
+        const string Step = "Restore each member's folder with its --name, its --initial-advertise-peer-urls and one --initial-cluster";
+        var (folder, names) = ($"{data}/{EtcdFolder.Name}", string.Join(", ", restored.Select(member => member.Name)));
+        var isAlone = listed.TrueForAll(node => node.Name == name);
+        if (restored is [] or [("default", "http://localhost:2380")] || (restored.Count == 1 && isAlone))
+        {
+            if (restored is [] && listed is [])
+            {
+                flags.Errors.Add($"{folder} is restored, but its members cannot be read from wal/. Check that the node's user owns it, or "
+                    + "name all members in --initial-cluster.");
+            }
+            else if (IsJoining && !isAlone)
+            {
+                flags.Errors.Add($"{folder} is restored and begins a new cluster, but it names no members, and --initial-cluster-state is "
+                    + $"existing. {Step}; or give all the state new and a complete --initial-cluster.");
+            }
+
+            return listed;
+        }
+
+        if (!restored.Exists(member => ToNodeName(member.Name) == name))
+        {
+            flags.Errors.Add($"{folder} was restored for {names}, and --name is \"{flags.Text("name")}\". {Step}.");
+        }
+        else if (restored.Count == 1 && !IsJoining)
+        {
+            flags.Errors.Add($"{folder} was restored for {names} alone, and --initial-cluster has more members. {Step}; or, for a "
+                + "cluster of one, remove that flag.");
+        }
+
+        List<NamedEndpoint> members = [.. restored
+            .Select(member => (Name: AddName(member.Name), Url: EtcdUrl.Read(flags, InitialCluster, member.Url)))
+            .Where(member => member.Url is not null)
+            .Select(member => ToNode(member.Name, member.Url!))];
+        if (listed.Count > 0 && !listed.Select(node => node.Name).ToHashSet().SetEquals(members.Select(node => node.Name)))
+        {
+            flags.Warnings.Add($"--{InitialCluster} is not used: the members are those that {folder} was restored for, {names}.");
+        }
+
+        return members;
+    }
+
     private void CheckFirstStart(List<NamedEndpoint> listed)
     {
         var own = listed.FindAll(node => node.Name == Self.Name);
@@ -120,7 +176,7 @@ internal sealed class EtcdMembers
         {
             flags.Reject(InitialCluster, "a list in which no two members have the same URL");
         }
-        else if (own.Count == listed.Count && flags.Text("initial-cluster-state") == "existing")
+        else if (own.Count == listed.Count && IsJoining)
         {
             flags.Reject(InitialCluster, "a list with the members to join, as 'member add' prints it, while the state is existing");
         }

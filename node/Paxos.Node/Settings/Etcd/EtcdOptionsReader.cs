@@ -1,3 +1,4 @@
+using System.Net;
 using Paxos.Api.Text;
 using Paxos.Protocol;
 
@@ -38,6 +39,7 @@ internal sealed class EtcdOptionsReader
         var members = new EtcdMembers(flags, listeners.Peers, data);
         var advertised = EtcdUrl.ReadAll(flags, "advertise-client-urls").FindAll(url => url.Port != 0);
         var format = Choose("log-format", ("json", LogFormat.Zap), ("console", LogFormat.Text));
+        Set("initial-cluster-state", SettingTable.JoinOnly, members.IsJoining ? "true" : "false");
         TranslateTimings();
         TranslateServing();
         TranslateSecurity();
@@ -59,6 +61,8 @@ internal sealed class EtcdOptionsReader
             Protocol = settings.Has(SettingTable.TrimCopies)
                 ? options.Protocol
                 : options.Protocol with { TrimCopies = 2, LimitsTrimCopiesToAcceptors = true },
+            LocalAddress = FindLocalAddress(host),
+            ExpectsPeers = flags.Has("listen-peer-urls"),
             Token = members.Token,
             MemberNames = members.Names,
             Listeners = [.. ports, .. webPort],
@@ -81,6 +85,18 @@ internal sealed class EtcdOptionsReader
 
     private static string FirstAddress(IEnumerable<EtcdUrl> urls, string host) =>
         urls.FirstOrDefault(url => url.Port is not null)?.ReachedAt(host).Address ?? "";
+
+    private IPAddress? FindLocalAddress(string host)
+    {
+        var gates = flags.Items("feature-gates").ToLookup(gate => gate.Split('=')[0].Trim() == "SetMemberLocalAddr");
+        if (gates[false].Any())
+        {
+            flags.Warnings.Add($"No effect: {string.Join(", ", gates[false])} of --feature-gates. They are specific to etcd.");
+        }
+
+        var isOn = flags.IsOn("set-member-localaddr") || gates[true].Any(gate => gate.Split('=')[^1].Trim() is ['t' or 'T' or '1', ..]);
+        return isOn && IPAddress.TryParse(host, out var address) && !IPAddress.IsLoopback(address) ? address : null;
+    }
 
     private void CheckReserved()
     {
@@ -105,7 +121,7 @@ internal sealed class EtcdOptionsReader
 
     private void TranslateTimings()
     {
-        Set("initial-cluster-state", SettingTable.JoinOnly, Choose("initial-cluster-state", ("new", "false"), ("existing", "true")));
+        Choose("initial-cluster-state", ("new", false), ("existing", true));
         if (flags.Number("election-timeout") / 5 < flags.Number("heartbeat-interval"))
         {
             flags.Reject("election-timeout", $"at least five times --heartbeat-interval, which is {flags.Text("heartbeat-interval")}");
@@ -181,6 +197,7 @@ internal sealed class EtcdOptionsReader
         if (words is ["jwt", ..] && DurationText.TryParse(ttl, out var time))
         {
             Set(Token, life, $"{Math.Clamp((long)time.TotalSeconds, life.Rule.Range.Low, life.Rule.Range.High)}");
+            Set(Token, SecuritySettings.AuthTokenFixed, "true");
             flags.Warnings.Add($"Of --{Token}=jwt only ttl is used: the cluster signs tokens with its own key, and takes no others.");
         }
         else if (words is not ["simple", ..])

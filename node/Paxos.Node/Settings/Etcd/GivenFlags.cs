@@ -69,7 +69,7 @@ internal sealed class GivenFlags
     private static IEnumerable<(string Name, string Text, EtcdFlag? Flag)> Variables(IReadOnlyDictionary<string, string> environment) =>
         environment
             .Where(variable => variable.Key.StartsWith(EtcdFlag.EnvironmentPrefix, StringComparison.Ordinal) && variable.Value.Length > 0)
-            .Where(variable => !SelfCheckVariables.Contains(variable.Key))
+            .Where(variable => !SelfCheckVariables.Contains(variable.Key) && !ServiceLinks.Contains(variable.Key, variable.Value))
             .OrderBy(variable => variable.Key, StringComparer.Ordinal)
             .Select(variable => (variable.Key, variable.Value,
                 EtcdFlagTable.Find(variable.Key[EtcdFlag.EnvironmentPrefix.Length..].ToLowerInvariant().Replace('_', '-'))));
@@ -103,7 +103,7 @@ internal sealed class GivenFlags
                 return;
             }
 
-            var text = parts is [_, var attached] ? attached : flag.Type == EtcdFlagType.Switch ? "true" : null;
+            var text = parts is [_, var attached] ? attached : flag.Type is EtcdFlagType.Switch or EtcdFlagType.Obsolete ? "true" : null;
             if (text is null && !rest.TryDequeue(out text))
             {
                 Errors.Add($"--{parts[0]} needs a value: {flag.Requirement} (command line).");
@@ -123,7 +123,7 @@ internal sealed class GivenFlags
     {
         foreach (var (name, text, flag) in Variables(environment))
         {
-            // Kubernetes sets ETCD_PORT and more for a service named etcd, and images set ETCD_VERSION.
+            // Images set ETCD_VERSION.
             if (flag is null or { Name: "version" })
             {
                 Warnings.Add($"The environment variable {name} is not used.{(flag is null ? Suggest(name, EtcdFlag.VariableOf) : "")}");

@@ -31,13 +31,15 @@ internal static class MembersFile
         }
     }
 
-    /// <summary>Replaces the file; a crash leaves the old or the new one.</summary>
-    public static void Write(string data, IEnumerable<string> members)
+    public static void Write(string data, IEnumerable<string> members) =>
+        Replace(Path.Combine(data, Name), string.Concat(members.Select(member => $"{member}\n")));
+
+    /// <summary>A crash leaves the old or the new file.</summary>
+    public static void Replace(string path, string text)
     {
-        var path = Path.Combine(data, Name);
         using (var file = File.Create($"{path}.new"))
         {
-            file.Write(Encoding.UTF8.GetBytes(string.Concat(members.Select(member => $"{member}\n"))));
+            file.Write(Encoding.UTF8.GetBytes(text));
             file.Flush(flushToDisk: true);
         }
 

@@ -47,6 +47,8 @@ public static class OperationCodec
         AdvanceOperation it => writer.Byte(20).SignedVarint(it.Revision),
         LoadBackupOperation { Access: { } access } it => EncodeBackup(it, writer.Byte(25))
             .AccessState(access.State).List(access.Roles, AccessFields.UserRole).List(access.Users, AccessFields.User),
+        LoadBackupOperation { SecondsLeft.Count: > 0 } it =>
+            EncodeBackup(it, writer.Byte(28)).List(it.SecondsLeft, static (writer, seconds) => writer.SignedVarint(seconds)),
         LoadBackupOperation it => EncodeBackup(it, writer.Byte(21)),
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
@@ -110,7 +112,8 @@ public static class OperationCodec
             27 => depth == 0
                 ? reader.ViewOperation(static (ref reader) => Decode(ref reader, depth: 1))
                 : throw new EncodingException("Only the outermost operation may be a view's. An inner one is."),
-            _ => throw new EncodingException($"An operation's kind must be 1 to 27. It is {kind}."),
+            28 => DecodeBackup(ref reader) with { SecondsLeft = reader.List(static (ref reader) => reader.SignedVarint()) },
+            _ => throw new EncodingException($"An operation's kind must be 1 to 28. It is {kind}."),
         };
     }
 

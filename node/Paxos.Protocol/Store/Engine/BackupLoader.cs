@@ -14,6 +14,7 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
     /// <summary>Whether a store can have had these keys and leases.</summary>
     public static bool IsWellFormed(LoadBackupOperation part) =>
         part.Leases.All(lease => lease is { Lease: not 0, TimeToLiveSeconds: <= StoreLimits.LeaseSecondsMax })
+        && part.SecondsLeft.All(seconds => seconds is >= 0 and <= StoreLimits.LeaseSecondsMax)
         && part.Keys.All(entry => !entry.Key.IsEmpty && entry.Key.Length + entry.Value.Length <= StoreLimits.EntryBytesMax
             && entry.CreateRevision > KeyValueStore.FirstRevision && entry.ModRevision <= part.Revision
             && (entry.Version == 1 ? entry.CreateRevision == entry.ModRevision
@@ -63,9 +64,11 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
             return table;
         }
 
-        foreach (var lease in part.Leases)
+        // Until the last part a lease's end is the time that it has left.
+        foreach (var (index, lease) in part.Leases.Index())
         {
-            leases.Set(new Lease(lease.Lease, Math.Max(lease.TimeToLiveSeconds, StoreLimits.LeaseSecondsMin), 0));
+            var seconds = Math.Max(lease.TimeToLiveSeconds, StoreLimits.LeaseSecondsMin);
+            leases.Set(new Lease(lease.Lease, seconds, Math.Min(seconds, part.SecondsLeft.ElementAtOrDefault(index)) * 1_000));
         }
 
         foreach (var entry in part.Keys.Where(it => keys.Keys.Find(it.Key.Span) is null && (it.Lease == 0 || leases.Contains(it.Lease))))
@@ -78,7 +81,7 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
             // Nobody could renew a lease until now.
             foreach (var lease in leases.Leases.Values.ToList())
             {
-                leases.Set(lease with { EndsAt = clusterTime + (lease.TimeToLiveSeconds * 1_000) });
+                leases.Set(lease with { EndsAt = clusterTime + (lease.EndsAt > 0 ? lease.EndsAt : lease.TimeToLiveSeconds * 1_000) });
             }
 
             alarms.Change(mark with { IsRaised = false });

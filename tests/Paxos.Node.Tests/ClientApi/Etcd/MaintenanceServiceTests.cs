@@ -21,6 +21,38 @@ public sealed class MaintenanceServiceTests
     }
 
     [Fact]
+    public async Task What_came_with_etcd_3_7_is_there_but_keys_without_values_keep_their_lease()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        await port.Lease.LeaseGrantAsync(new() { ID = 7, TTL = 60 });
+        await port.Kv.PutAsync(new() { Key = EtcdPort.Bytes("a"), Lease = 7 });
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+
+        var keys = await port.Kv.RangeAsync(new() { Key = EtcdPort.Bytes("a"), KeysOnly = true });
+
+        Assert.Equal(7, keys.Kvs[0].Lease);
+        Assert.StartsWith("3.7.", (await port.Maintenance.StatusAsync(new())).Version, StringComparison.Ordinal);
+        await EtcdPort.UntilAsync(async () => (await http.GetStringAsync(new Uri($"{port.Address}/metrics")))
+            .Contains("etcd_server_request_duration_seconds_count{success=\"true\",type=\"Put\"} 1", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_leadership_does_not_move_to_a_member_without_a_vote()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        var status = port.Reports.Current;
+        port.Reports.Current = status with
+        {
+            Members = [status.Members[0] with { Name = "client1", Roles = ["client"], ClientAddress = "127.0.0.1:1", State = "Alive" }],
+            Expected = new(1, [new(77, ["http://127.0.0.1:2"], AwaitsPromotion: true, "novice")]),
+        };
+
+        var refusal = await Assert.ThrowsAsync<RpcException>(() => port.Maintenance.MoveLeaderAsync(new() { TargetID = 77 }).ResponseAsync);
+
+        Assert.Equal("etcdserver: bad leader transferee", refusal.Status.Detail);
+    }
+
+    [Fact]
     public async Task A_store_beyond_its_quota_refuses_writes_until_the_alarm_is_ended()
     {
         await using var port = await EtcdPort.StartAsync(1, "--quota-compaction", "false");

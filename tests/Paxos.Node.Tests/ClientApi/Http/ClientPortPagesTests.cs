@@ -10,7 +10,7 @@ public sealed class ClientPortPagesTests
     [Theory]
     [InlineData("/health", """{"health":"true","reason":""}""")]
     [InlineData("/health?serializable=true", """{"health":"true","reason":""}""")]
-    [InlineData("/version", """{"etcdserver":"3.6.5","etcdcluster":"3.6.0","storage":"3.6.0"}""")]
+    [InlineData("/version", """{"etcdserver":"3.7.1","etcdcluster":"3.7.0","storage":"3.6.0"}""")]
     [InlineData("/livez", "ok\n")]
     [InlineData("/readyz", "ok\n")]
     [InlineData("/livez?verbose", "[+]serializable_read ok\nok\n")]

@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Views;
@@ -82,7 +83,7 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
 
         var opened = result as ViewResult;
         var scans = new CutAnswer(range, opened?.Outline ?? result, header.Revision).Scans;
-        using var flow = await views.OpenAsync(context, scans, opened, context.CancellationToken);
+        using var flow = await views.OpenAsync(context, Credentials.Of(context), scans, opened, context.CancellationToken);
         var last = new RangeResponse { Header = header, More = flow.Sizes[0].More, Count = flow.Sizes[0].Count };
         await CreateWriter(context).WriteChunksAsync(flow, last);
     }
@@ -114,7 +115,7 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
             using var flow = cut.IsUnreadable
                 ? throw Exhausted(
                     $"beyond {StoreLimits.WriteResponseBytesMax} bytes a range must stand before or after all writes to its keys")
-                : await views.OpenAsync(context, cut.Scans, opened, context.CancellationToken);
+                : await views.OpenAsync(context, Credentials.Of(context), cut.Scans, opened, context.CancellationToken);
             var response = toResponse(cut.Complete(flow.Sizes, AnswerLayout.Marker));
             long[] lengths = [.. flow.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
             await CreateWriter(context).WriteAsync(response, AnswerWriter.KeyMarker, flow, lengths);

@@ -19,9 +19,12 @@ internal sealed class ViewOpener(EtcdStore store, AnswerBudget budget)
     /// <param name="opened">The view, if a learner has opened it already.</param>
     /// <exception cref="RpcException">There is no room, or the scans cannot be read.</exception>
     public async Task<AnswerFlow> OpenAsync(
-        ServerCallContext context, IReadOnlyList<Scan> scans, ViewResult? opened, CancellationToken cancellationToken)
+        ServerCallContext context,
+        Credentials credentials,
+        IReadOnlyList<Scan> scans,
+        ViewResult? opened,
+        CancellationToken cancellationToken)
     {
-        var credentials = Credentials.Of(context);
         var first = opened is null ? null : new LearnerView(store, credentials, opened);
         AnswerRoom? room = null;
         try

@@ -25,7 +25,7 @@ internal static class BackupFile
         string[] marks = keys.Revision > 1 ? [EtcdSchema.FinishedCompaction, EtcdSchema.ScheduledCompaction] : [];
         var compacted = EtcdSchema.EncodeRevision(keys.Revision, order: 0, isTombstone: false);
         var meta = marks.Select(mark => (Encoding.UTF8.GetBytes(mark), compacted))
-            .Append((Encoding.UTF8.GetBytes(EtcdSchema.StorageVersion), Encoding.UTF8.GetBytes(EtcdVersion.Cluster)));
+            .Append((Encoding.UTF8.GetBytes(EtcdSchema.StorageVersion), Encoding.UTF8.GetBytes(EtcdVersion.Storage)));
         return new BoltWriter(
         [
             keyBucket,

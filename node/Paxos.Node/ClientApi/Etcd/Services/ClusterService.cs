@@ -1,6 +1,8 @@
 using Grpc.Core;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Settings;
+using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 
@@ -10,7 +12,8 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// etcd's service Cluster. It adds and removes acceptors. An added member is only expected until a blank acceptor answers at its address,
 /// so one that never starts counts in no quorum.
 /// </summary>
-internal sealed class ClusterService(EtcdStore store, MemberChanges changes, MemberAttributes attributes) : Cluster.ClusterBase
+internal sealed class ClusterService(EtcdStore store, MemberChanges changes, MemberAttributes attributes, NodeOptions options)
+    : Cluster.ClusterBase
 {
     private ResponseHeader Header => store.HeaderAt(revision: 0);
 
@@ -19,7 +22,10 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         if (request.Linearizable)
         {
             // This read fails at a node that is cut off from the others and may have an old list.
-            await store.RunAsync<StatisticsResult>(new StatisticsOperation(), RequestKind.LinearizableRead, "members", context);
+            var read = new StatisticsOperation();
+            await (options.ListsMembersToAnybody
+                ? store.RunAsync<StatisticsResult>(Credentials.Node, read, RequestKind.LinearizableRead, context.CancellationToken)
+                : store.RunAsync<StatisticsResult>(read, RequestKind.LinearizableRead, "members", context));
             await RefreshAsync(context);
         }
 
@@ -124,7 +130,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         }
 
         await RefreshAsync(context);
-        if (store.Cluster.Members.Any(member => member.ID != id && Overlap(member.PeerURLs, urls)))
+        if ((await ListAsync()).Any(member => member.ID != id && Overlap(member.PeerURLs, urls)))
         {
             throw new RpcException(EtcdStatus.PeerUrlsExist);
         }

@@ -78,7 +78,9 @@ internal static class EtcdApi
 
     private static IServiceCollection AddUsers(this IServiceCollection services, NodeOptions options)
     {
-        services.AddSingleton<KnownAccess>();
+        services.AddSingleton(provider => new KnownAccess(options.HasFixedTokens
+            ? TokenUses.None
+            : new TokenUses(options.AuthTokenTimeToLive, provider.GetRequiredService<TimeProvider>())));
         services.AddSingleton<CallAudit>();
         services.AddSingleton<StoreGateway>(provider => provider.GetRequiredService<EtcdStore>());
         services.AddSingleton<CallGuard>();

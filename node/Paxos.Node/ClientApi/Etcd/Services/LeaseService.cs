@@ -37,15 +37,21 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
     public override Task LeaseKeepAlive(
         IAsyncStreamReader<LeaseKeepAliveRequest> requestStream,
         IServerStreamWriter<LeaseKeepAliveResponse> responseStream,
-        ServerCallContext context) => leaders.RunAsync(context, async ended =>
+        ServerCallContext context)
     {
+        // A caller reads only after a renewal. If the stream ends between two, .NET's client takes that for its own cancellation.
+        return leaders.RunAsync(context, RenewAllAsync, endsWithConnection: context is not HttpCallContext);
+
         // The call ends only with the sender, because the web server gives its pipe to another call afterwards. So the renewals before
         // the last request, or before an invalid one, are all answered.
-        var renewals = Channel.CreateBounded<Task<LeaseKeepAliveResponse>>(RenewalsMax);
-        var receiving = ReceiveAsync(Credentials.Of(context), requestStream, renewals, ended);
-        await SendAsync(renewals, responseStream, ended);
-        await receiving;
-    });
+        async Task RenewAllAsync(CancellationToken ended)
+        {
+            var renewals = Channel.CreateBounded<Task<LeaseKeepAliveResponse>>(RenewalsMax);
+            var receiving = ReceiveAsync(Credentials.Of(context), requestStream, renewals, ended);
+            await SendAsync(renewals, responseStream, ended);
+            await receiving;
+        }
+    }
 
     public override async Task<LeaseTimeToLiveResponse> LeaseTimeToLive(LeaseTimeToLiveRequest request, ServerCallContext context)
     {

@@ -33,7 +33,7 @@ internal sealed class MaintenanceService(
         {
             Header = cluster.HeaderAt(statistics.Revision),
             Version = EtcdVersion.Server,
-            StorageVersion = EtcdVersion.Cluster,
+            StorageVersion = EtcdVersion.Storage,
 
             // etcdctl divides by this value.
             DbSize = Math.Max(1, statistics.Bytes),
@@ -126,7 +126,7 @@ internal sealed class MaintenanceService(
         }
 
         // The leader refuses a member that has no proposer.
-        var target = cluster.Members.FirstOrDefault(member => member.ID == request.TargetID)
+        var target = cluster.Members.FirstOrDefault(member => member.ID == request.TargetID && !member.IsLearner)
             ?? throw new RpcException(EtcdStatus.BadLeaderTransferee);
         try
         {

@@ -1,33 +1,36 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using Grpc.Core;
 using Paxos.Node.Monitoring;
+using Paxos.Node.Peers;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>
-/// Gives members the names and client URLs that they were started with. Gossip carries only a node's name and one address, so each member
-/// is asked itself. May be used from any thread.
+/// Gives members the names and URLs that they were started with. Gossip carries only a node's name and one address, so each member is asked
+/// itself. One that is down keeps what was known of it, across a restart too where the node has a data folder. May be used from any thread.
 /// </summary>
-internal sealed class MemberAttributes(AdminRelay relay, NodeOptions options, TimeProvider timeProvider)
+internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, NodeOptions options, TimeProvider timeProvider)
 {
+    public const string FileName = "member-urls.json";
+
+    private const int FileBytesMax = 1 << 20;
+
     /// <summary>Some clients list the members every few seconds, and the attributes change only with a restart.</summary>
     private static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>A member that hangs must not hold up the list; it keeps the attributes that are known.</summary>
+    /// <summary>A member that hangs must not hold up the list.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(500);
 
-    private readonly ConcurrentDictionary<string, Attributes> known = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, KnownMember> known = new(Load(options.Data), StringComparer.Ordinal);
+
+    // The members of a cluster are started alike, so a node without attributes of its own asks nobody.
+    private bool AsksMembers => options is not { MemberName: null, AdvertiseClientUrls: [] };
 
     public async Task<IReadOnlyList<Member>> DescribeAsync(IReadOnlyList<Member> members)
     {
-        // The members of a cluster are started alike, so a node without attributes of its own asks nobody.
-        if (options is { MemberName: null, AdvertiseClientUrls: [] })
-        {
-            return members;
-        }
-
         foreach (var gone in known.Keys.Except(members.Select(member => member.Name)))
         {
             known.TryRemove(gone, out _);
@@ -36,36 +39,69 @@ internal sealed class MemberAttributes(AdminRelay relay, NodeOptions options, Ti
         return await Task.WhenAll(members.Select(DescribeAsync));
     }
 
+    /// <summary>What is known, as the content of the file.</summary>
+    public string Serialize() =>
+        JsonSerializer.Serialize(new SortedDictionary<string, KnownMember>(known, StringComparer.Ordinal), NodeJson.Default.KnownMembers);
+
+    // The file only completes the list, so a damaged one is like none.
+    private static IEnumerable<KeyValuePair<string, KnownMember>> Load(string? data)
+    {
+        try
+        {
+            return data is not null && new FileInfo($"{data}/{FileName}") is { Exists: true, Length: <= FileBytesMax } file
+                ? JsonSerializer.Deserialize(File.ReadAllText(file.FullName), NodeJson.Default.KnownMembers)
+                    ?.Where(entry => entry.Value is { Name: not null, PeerUrls: not null, ClientUrls: not null }) ?? []
+                : [];
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or JsonException)
+        {
+            return [];
+        }
+    }
+
     private async Task<Member> DescribeAsync(Member member)
     {
-        if (!known.TryGetValue(member.Name, out var attributes) || timeProvider.GetElapsedTime(attributes.ReadAt) >= AgeMax)
+        var last = known.GetValueOrDefault(member.Name);
+        var isDue = last?.ReadAt is not { } readAt || timeProvider.GetElapsedTime(readAt) >= AgeMax;
+        var told = AsksMembers && isDue ? await TryReadAsync(member.Name) : null;
+        var keepsUrls = told is null && (AsksMembers || member.PeerURLs.Count == 0);
+        var now = new KnownMember(
+            told?.MemberName ?? last?.Name ?? options.MemberNames.GetValueOrDefault(member.Name, member.Name),
+            member.PeerURLs.Count > 0 ? [.. member.PeerURLs] : last?.PeerUrls is [_, ..] peers ? peers : FindPeerUrls(member.Name),
+            (keepsUrls ? last?.ClientUrls : told?.ClientUrls) is [_, ..] urls ? urls : [.. member.ClientURLs])
         {
-            attributes = await TryReadAsync(member.Name) ?? attributes;
+            ReadAt = told is null ? last?.ReadAt : timeProvider.GetTimestamp(),
+        };
+
+        // A member that has not started has no name yet.
+        if (member.Name.Length > 0)
+        {
+            known[member.Name] = now;
         }
 
         return new Member
         {
             ID = member.ID,
-            Name = attributes?.Name ?? options.MemberNames.GetValueOrDefault(member.Name, member.Name),
-            PeerURLs = { member.PeerURLs.Select(url => options.HasPeerSockets ? $"unix://{url.Split("://")[^1]}" : url) },
-            ClientURLs = { attributes?.ClientUrls is [_, ..] urls ? urls : member.ClientURLs },
+            Name = now.Name,
+            PeerURLs = { now.PeerUrls.Select(url => options.HasPeerSockets ? $"unix://{url.Split("://")[^1]}" : url) },
+            ClientURLs = { now.ClientUrls },
             IsLearner = member.IsLearner,
         };
     }
 
-    private async Task<Attributes?> TryReadAsync(string name)
+    private string[] FindPeerUrls(string name) =>
+        addresses.Find(name) is { } address ? [$"{(options.Tls.Peer is null ? "http" : "https")}://{address}"] : [];
+
+    private async Task<AdvertisedMember?> TryReadAsync(string name)
     {
         using var limit = new CancellationTokenSource(Timeout, timeProvider);
         try
         {
-            var told = NodeJson.ReadMember(await relay.ReadStatusAsync(name, limit.Token));
-            return known[name] = new Attributes(told.MemberName ?? name, told.ClientUrls ?? [], timeProvider.GetTimestamp());
+            return NodeJson.ReadMember(await relay.ReadStatusAsync(name, limit.Token));
         }
         catch (RpcException)
         {
             return null;
         }
     }
-
-    private sealed record Attributes(string Name, IReadOnlyList<string> ClientUrls, long ReadAt);
 }

@@ -83,7 +83,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         await WriteAsync(ByteString.CopyFrom(hash.GetHashAndReset()));
 
         ValueTask WriteAsync(ByteString blob) =>
-            write(new SnapshotResponse { Blob = blob, RemainingBytes = (ulong)remaining, Version = EtcdVersion.Cluster });
+            write(new SnapshotResponse { Blob = blob, RemainingBytes = (ulong)remaining, Version = EtcdVersion.Storage });
     }
 
     // A compaction may pass the revision before its view is open. Nothing is sent yet, so a newer revision does as well.
@@ -94,7 +94,8 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
             var revision = (await ReadAsync<StatisticsResult>(new StatisticsOperation(), cancellationToken)).Revision;
             try
             {
-                return (revision, await views.OpenAsync(context, BackupKeys.ListScans(revision), opened: null, cancellationToken));
+                var scans = BackupKeys.ListScans(revision);
+                return (revision, await views.OpenAsync(context, credentials, scans, opened: null, cancellationToken));
             }
             catch (RpcException failure) when (failure.Status.Equals(EtcdStatus.Compacted) && attempt < ViewOpener.AttemptsMax)
             {

@@ -1,6 +1,8 @@
+using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Connections;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Users;
 using Paxos.Protocol.Store;
 using Lock = System.Threading.Lock;
 
@@ -83,7 +85,7 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
     /// <param name="response">With a marker for the events.</param>
     public Task<bool> TrySendLargeAsync(Watcher watcher, WatchResponse response, ChangesOperation events)
     {
-        var large = new LargeRevision(events, new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
+        var large = new LargeRevision(events, watcher.Options.Credentials, new(TaskCreationOptions.RunContinuationsAsynchronously));
         lock (gate)
         {
             if (watcher.IsClosed || isDisposed)
@@ -119,6 +121,19 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
             watcher.IsClosed = true;
             Enqueue(new Item(last, MaySplit: false));
             return true;
+        }
+    }
+
+    /// <summary>Ends a watch, and with it the stream when all that waits is sent.</summary>
+    public void Break(Watcher watcher, Status status)
+    {
+        lock (gate)
+        {
+            if (!watcher.IsClosed)
+            {
+                watcher.IsClosed = true;
+                Enqueue(new Item(new WatchResponse(), MaySplit: false) { Failure = status });
+            }
         }
     }
 
@@ -231,9 +246,12 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
 
         /// <summary>What the marker in the response stands for, if it has one.</summary>
         public LargeRevision? Large { get; init; }
+
+        /// <summary>The status that ends the stream, in the place of the response.</summary>
+        public Status? Failure { get; init; }
     }
 
-    internal sealed record LargeRevision(ChangesOperation Events, TaskCompletionSource<bool> WasSent);
+    internal sealed record LargeRevision(ChangesOperation Events, Credentials Credentials, TaskCompletionSource<bool> WasSent);
 }
 
 /// <summary>Splits large responses for callers that cannot receive them as a whole.</summary>

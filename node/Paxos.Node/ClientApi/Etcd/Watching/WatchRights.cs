@@ -35,7 +35,12 @@ internal sealed class WatchRights(EtcdStore store, WatchResponses responses)
 
     public void EndIfRefused(Watcher watcher, OperationResult answer)
     {
-        if (CallerStatus.Find(answer) is { } refusal)
+        if (answer is FailedResult { Error: StoreError.NoCaller or StoreError.InvalidToken })
+        {
+            // It began while nobody had to log in. Go's client gives up a cancelled watch, but resumes a broken stream after a login.
+            watcher.Outbox.Break(watcher, EtcdStatus.LoginNeeded);
+        }
+        else if (CallerStatus.Find(answer) is { } refusal)
         {
             watcher.Outbox.TryClose(watcher, responses.Refused(watcher.Id, refusal));
         }

@@ -18,9 +18,14 @@ internal sealed class WatchSender(
         while (true)
         {
             var item = await outbox.TakeAsync();
+            if (item.Failure is { } failure)
+            {
+                throw new RpcException(failure);
+            }
+
             if (item.Large is { } large)
             {
-                large.WasSent.SetResult(await TrySendAsync(item, large.Events));
+                large.WasSent.SetResult(await TrySendAsync(item, large));
             }
             else
             {
@@ -52,12 +57,13 @@ internal sealed class WatchSender(
     }
 
     /// <returns>False if nothing was sent, because the revision cannot be read now. The watch finds out why with its next read.</returns>
-    private async Task<bool> TrySendAsync(WatchOutbox.Item item, ChangesOperation events)
+    private async Task<bool> TrySendAsync(WatchOutbox.Item item, WatchOutbox.LargeRevision large)
     {
         AnswerFlow flow;
         try
         {
-            flow = await views.OpenAsync(context, [new Scan(events, Scan.EventsField)], opened: null, outbox.Ended);
+            Scan[] scans = [new(large.Events, Scan.EventsField)];
+            flow = await views.OpenAsync(context, large.Credentials, scans, opened: null, outbox.Ended);
         }
         catch (RpcException)
         {

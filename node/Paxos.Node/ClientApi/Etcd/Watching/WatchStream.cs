@@ -35,9 +35,10 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
 
             // Read after the requests arrived: a watch from now on begins after every write that was answered before the request.
             var now = await registry.ReadStatisticsAsync(outbox.Ended);
-            foreach (var (request, right) in batch.Zip(await Task.WhenAll(batch.Select(AskRightAsync))))
+            var callers = batch.ConvertAll(_ => credentials.ForNewWatch());
+            foreach (var (request, caller, right) in batch.Zip(callers, await Task.WhenAll(batch.Zip(callers, AskRightAsync))))
             {
-                await HandleAsync(request, now, right);
+                await HandleAsync(request, caller, now, right);
             }
         }
 
@@ -74,16 +75,16 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
         }
     }
 
-    private async Task<OperationResult?> AskRightAsync(WatchRequest request) => request.CreateRequest is { } create
-        ? await registry.Rights.AskAtStartAsync(credentials, WatchRange.FromRequest(create.Key, create.RangeEnd), outbox.Ended)
+    private async Task<OperationResult?> AskRightAsync(WatchRequest request, Credentials caller) => request.CreateRequest is { } create
+        ? await registry.Rights.AskAtStartAsync(caller, WatchRange.FromRequest(create.Key, create.RangeEnd), outbox.Ended)
         : null;
 
-    private async Task HandleAsync(WatchRequest request, StatisticsResult now, OperationResult? right)
+    private async Task HandleAsync(WatchRequest request, Credentials caller, StatisticsResult now, OperationResult? right)
     {
         switch (request.RequestUnionCase)
         {
             case WatchRequest.RequestUnionOneofCase.CreateRequest:
-                Create(request.CreateRequest, now, right);
+                Create(request.CreateRequest, caller, now, right);
                 break;
             case WatchRequest.RequestUnionOneofCase.CancelRequest:
                 Cancel(request.CancelRequest.WatchId, now.Revision);
@@ -97,7 +98,7 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
         }
     }
 
-    private void Create(WatchCreateRequest request, StatisticsResult now, OperationResult? right)
+    private void Create(WatchCreateRequest request, Credentials caller, StatisticsResult now, OperationResult? right)
     {
         var range = WatchRange.FromRequest(request.Key, request.RangeEnd);
         var error = request.StartRevision < 0 ? EtcdStatus.Compacted.Detail
@@ -112,7 +113,7 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
             return;
         }
 
-        var options = new WatchOptions(credentials, range, request.StartRevision)
+        var options = new WatchOptions(caller, range, request.StartRevision)
         {
             HasPrevious = request.PrevKv,
             SkipsPuts = request.Filters.Contains(Filter.Noput),

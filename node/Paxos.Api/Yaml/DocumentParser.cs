@@ -1,13 +1,13 @@
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
-namespace Paxos.Operator.Api.Yaml;
+namespace Paxos.Api.Yaml;
 
 /// <summary>
 /// Parses YAML into <see cref="DocumentNode"/>s. YamlDotNet's own tree stops at the first name that is given twice. This one keeps both
 /// values, so that all mistakes can be reported at once.
 /// </summary>
-internal sealed class DocumentParser(TextReader text)
+public sealed class DocumentParser(TextReader text)
 {
     /// <summary>Far more levels than a resource has. It keeps a text of many brackets from exhausting the stack.</summary>
     private const int DepthMax = 32;
@@ -20,6 +20,7 @@ internal sealed class DocumentParser(TextReader text)
     private readonly Parser parser = new(text);
     private readonly Dictionary<AnchorName, DocumentNode> anchors = [];
     private int nodes;
+    private long lastLine;
 
     /// <summary>Parses the documents of a text.</summary>
     /// <exception cref="YamlException">The text is not YAML, or is too deep or too large. The exception has the position.</exception>
@@ -30,26 +31,46 @@ internal sealed class DocumentParser(TextReader text)
         {
             return documents.Documents();
         }
-        catch (ArgumentOutOfRangeException failure)
+        catch (YamlException failure) when (FalseSpaces.Explain(text, failure, documents.lastLine, TryParse) is { } cause)
         {
-            // The parser combines the escapes of a surrogate pair without checking the second one.
-            var place = documents.parser.Current?.End ?? Mark.Empty;
-            throw new YamlException(
-                place, place, "an escape such as \\uD83D must be followed by the other half of its character.", failure);
+            throw cause;
         }
     }
 
     public static TextPosition PositionOf(Mark mark) => new(mark.Line, mark.Column);
 
+    private static YamlException? TryParse(string text)
+    {
+        try
+        {
+            new DocumentParser(new StringReader(text)).Documents();
+            return null;
+        }
+        catch (YamlException failure)
+        {
+            return failure;
+        }
+    }
+
     private List<DocumentNode> Documents()
     {
         var documents = new List<DocumentNode>();
-        parser.Consume<StreamStart>();
-        while (!parser.TryConsume<StreamEnd>(out _))
+        try
         {
-            parser.Consume<DocumentStart>();
-            documents.Add(Node(depth: 0));
-            parser.Consume<DocumentEnd>();
+            parser.Consume<StreamStart>();
+            while (!parser.TryConsume<StreamEnd>(out _))
+            {
+                parser.Consume<DocumentStart>();
+                documents.Add(Node(depth: 0));
+                parser.Consume<DocumentEnd>();
+            }
+        }
+        catch (ArgumentOutOfRangeException failure)
+        {
+            // The parser combines the escapes of a surrogate pair without checking the second one.
+            var place = parser.Current?.End ?? Mark.Empty;
+            throw new YamlException(
+                place, place, "an escape such as \\uD83D must be followed by the other half of its character.", failure);
         }
 
         return documents;
@@ -58,6 +79,7 @@ internal sealed class DocumentParser(TextReader text)
     private DocumentNode Node(int depth)
     {
         var start = parser.Current?.Start ?? Mark.Empty;
+        lastLine = start.Line;
         if (depth > DepthMax)
         {
             throw new YamlException(start, start, $"a value must not lie more than {DepthMax} levels deep.");

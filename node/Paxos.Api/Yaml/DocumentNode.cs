@@ -1,20 +1,28 @@
 using System.Text.RegularExpressions;
 
-namespace Paxos.Operator.Api.Yaml;
+namespace Paxos.Api.Yaml;
 
 /// <summary>A node of a YAML document, with the position at which it begins.</summary>
-internal abstract record DocumentNode(TextPosition Position);
+public abstract record DocumentNode(TextPosition Position);
 
 /// <summary>A single value.</summary>
 /// <param name="Text">The value without quotes.</param>
 /// <param name="IsPlain">Whether it has no quotes, so that YAML may read it as a number or a boolean.</param>
-internal sealed partial record DocumentScalar(TextPosition Position, string Text, bool IsPlain) : DocumentNode(Position)
+public sealed partial record DocumentScalar(TextPosition Position, string Text, bool IsPlain) : DocumentNode(Position)
 {
     /// <summary>Whether it is null in YAML.</summary>
     public bool IsEmpty => IsPlain && Text is ("" or "~" or "null" or "Null" or "NULL");
 
+    /// <summary>Its value if it is true or false in YAML 1.2, which also has the spellings that Python and Ansible write.</summary>
+    public bool? Boolean => !IsPlain ? null : Text switch
+    {
+        "true" or "True" or "TRUE" => true,
+        "false" or "False" or "FALSE" => false,
+        _ => null,
+    };
+
     /// <summary>Whether it is a string in YAML 1.2. Kubernetes rejects other values in fields of the type string.</summary>
-    public bool IsText => !IsPlain || !(IsEmpty || Text is "true" or "false" || Number().IsMatch(Text));
+    public bool IsText => !IsPlain || !(IsEmpty || Boolean is not null || Number().IsMatch(Text));
 
     /// <summary>Whether it is a number with a point. An API server accepts only integers and strings as quantities.</summary>
     public bool IsFraction => !IsText && Text.Contains('.', StringComparison.Ordinal);
@@ -23,11 +31,11 @@ internal sealed partial record DocumentScalar(TextPosition Position, string Text
     private static partial Regex Number();
 }
 
-internal sealed record DocumentSequence(TextPosition Position, IReadOnlyList<DocumentNode> Items) : DocumentNode(Position);
+public sealed record DocumentSequence(TextPosition Position, IReadOnlyList<DocumentNode> Items) : DocumentNode(Position);
 
 /// <summary>A mapping of names to values. A name that was given twice is in it twice.</summary>
 /// <param name="Entries">Names and values in the order of the document.</param>
-internal sealed record DocumentMapping(
+public sealed record DocumentMapping(
     TextPosition Position, IReadOnlyList<(DocumentNode Key, DocumentNode Value)> Entries) : DocumentNode(Position)
 {
     /// <summary>Returns the first value of a name; null if there is none.</summary>

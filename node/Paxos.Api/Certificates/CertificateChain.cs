@@ -1,0 +1,107 @@
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace Paxos.Api.Certificates;
+
+/// <summary>
+/// The way from a certificate to a trusted one, by Go's rule, which etcd and Kubernetes have: any trusted certificate ends a chain, be it
+/// an intermediate, and each issuer of the right name is tried. The runtime wants a self-signed root, and tries only one issuer.
+/// </summary>
+/// <param name="Certificates">The leaf first; none if no names lead to a trusted certificate.</param>
+/// <param name="Faults">Why it must not be trusted.</param>
+public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificates, X509ChainStatusFlags Faults)
+{
+    /// <summary>Issuers that are tried for one leaf, as in Go: the other end chooses its intermediates.</summary>
+    private const int IssuersMax = 100;
+
+    private const X509ChainStatusFlags LesserFaults = X509ChainStatusFlags.NotTimeValid | X509ChainStatusFlags.NotValidForUsage;
+
+    public static Oid ServerUsage { get; } = new("1.3.6.1.5.5.7.3.1", "serverAuth");
+
+    public static Oid ClientUsage { get; } = new("1.3.6.1.5.5.7.3.2", "clientAuth");
+
+    public bool IsValid => Faults == X509ChainStatusFlags.NoError;
+
+    /// <summary>Whether nothing is wrong but dates or usages.</summary>
+    public bool IsSigned => (Faults & ~LesserFaults) == X509ChainStatusFlags.NoError;
+
+    /// <summary>A valid chain, or else the one that comes nearest.</summary>
+    /// <param name="usage">Null: any.</param>
+    /// <param name="now">Null: dates do not count.</param>
+    public static CertificateChain Find(
+        X509Certificate2 leaf,
+        X509Certificate2Collection intermediates,
+        X509Certificate2Collection trusted,
+        Oid? usage,
+        DateTimeOffset? now)
+    {
+        var best = new CertificateChain([], X509ChainStatusFlags.PartialChain);
+        var paths = new Queue<X509Certificate2[]>([[leaf]]);
+        for (var tried = 0; !best.IsValid && paths.TryDequeue(out var path);)
+        {
+            if (trusted.Any(one => IsSame(one, path[^1])))
+            {
+                var found = new CertificateChain(path, Check(path, usage, now));
+                best = found.IsValid || !best.IsSigned ? found : best;
+                continue;
+            }
+
+            var issuers = trusted.Concat(intermediates).Where(one =>
+                one.Subject.Equals(path[^1].Issuer, StringComparison.OrdinalIgnoreCase) && !path.Any(used => IsSame(used, one)));
+            foreach (var issuer in issuers.TakeWhile(_ => ++tried <= IssuersMax))
+            {
+                paths.Enqueue([.. path, issuer]);
+            }
+        }
+
+        return best;
+    }
+
+    /// <summary>A policy for a handshake that leaves the verdict to a callback: it trusts nobody and never uses the network.</summary>
+    public static X509ChainPolicy CreatePolicy() => new()
+    {
+        TrustMode = X509ChainTrustMode.CustomRootTrust,
+        RevocationMode = X509RevocationMode.NoCheck,
+        DisableCertificateDownloads = true,
+    };
+
+    /// <summary>Lets a client take only servers that have the dialled name and a valid chain to one of these.</summary>
+    public static void TrustOnly(SslClientAuthenticationOptions options, X509Certificate2Collection trusted, TimeProvider timeProvider)
+    {
+        options.CertificateChainPolicy = CreatePolicy();
+        options.RemoteCertificateValidationCallback = (_, shown, chain, errors) =>
+            (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None && shown is X509Certificate2 leaf
+            && Find(leaf, chain?.ChainPolicy.ExtraStore ?? [], trusted, ServerUsage, timeProvider.GetUtcNow()).IsValid;
+    }
+
+    private static bool IsSame(X509Certificate2 one, X509Certificate2 other) =>
+        one.RawDataMemory.Span.SequenceEqual(other.RawDataMemory.Span);
+
+    // The runtime checks signatures, constraints and usages. It gets no other certificates, so it cannot take another way.
+    private static X509ChainStatusFlags Check(X509Certificate2[] path, Oid? usage, DateTimeOffset? now)
+    {
+        using var chain = new X509Chain { ChainPolicy = CreatePolicy() };
+        chain.ChainPolicy.CustomTrustStore.Add(path[^1]);
+        chain.ChainPolicy.ExtraStore.AddRange(path[1..]);
+        if (usage is not null)
+        {
+            chain.ChainPolicy.ApplicationPolicy.Add(usage);
+        }
+
+        chain.Build(path[0]);
+        var elements = chain.ChainElements.ToList();
+        var faults = elements.SelectMany(element => element.ChainElementStatus)
+            .Aggregate(X509ChainStatusFlags.NoError, (all, status) => all | status.Status)
+            & ~(X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.NotTimeValid);
+        if (elements.Count != path.Length || !elements.Zip(path, (element, wanted) => IsSame(element.Certificate, wanted)).All(it => it))
+        {
+            faults |= X509ChainStatusFlags.PartialChain;
+        }
+
+        elements.ForEach(element => element.Certificate.Dispose());
+        return path.Any(one => now < one.NotBefore.ToUniversalTime() || now > one.NotAfter.ToUniversalTime())
+            ? faults | X509ChainStatusFlags.NotTimeValid
+            : faults;
+    }
+}

@@ -1,0 +1,144 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Net.WebSockets;
+using Microsoft.AspNetCore.Http.Features;
+using Paxos.Node.ClientApi.Etcd.Answers;
+
+namespace Paxos.Node.ClientApi.Http;
+
+/// <summary>
+/// A call of the JSON gateway over a WebSocket, as etcd has it for browsers. The caller's messages become the body of the request, and
+/// each line of the response is one message.
+/// </summary>
+internal sealed class WebSocketCall(HttpContext http, WebSocket socket, CancellationToken ended)
+    : IRequestBodyPipeFeature, IHttpRequestLifetimeFeature
+{
+    /// <summary>A browser cannot set headers, so it offers this protocol, and its token as a second one.</summary>
+    private const string Bearer = "Bearer";
+
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly Pipe requests = new();
+    private readonly Pipe responses = new();
+
+    public PipeReader Reader => requests.Reader;
+
+    public CancellationToken RequestAborted
+    {
+        get => ended;
+        set => throw new NotSupportedException("The call ends with its socket.");
+    }
+
+    /// <summary>The handler of GET at a call's path.</summary>
+    /// <param name="hasOneRequest">Whether the first message is the whole request.</param>
+    public static RequestDelegate Wrap(IEndpointRouteBuilder routes, RequestDelegate call, bool hasOneRequest)
+    {
+        var pipeline = routes.CreateApplicationBuilder().UseWebSockets();
+        pipeline.Run(http => http.WebSockets.IsWebSocketRequest ? ServeAsync(http, call, hasOneRequest) : RefuseAsync(http));
+        return pipeline.Build();
+    }
+
+    public void Abort() => http.Abort();
+
+    private static Task RefuseAsync(HttpContext http)
+    {
+        (http.Response.StatusCode, http.Response.Headers.Allow) = (StatusCodes.Status405MethodNotAllowed, HttpMethods.Post);
+        http.Response.ContentType = "text/plain; charset=utf-8";
+        return http.Response.WriteAsync("This path takes POST, or a WebSocket. The request was a plain GET.\n", http.RequestAborted);
+    }
+
+    private static async Task ServeAsync(HttpContext http, RequestDelegate call, bool hasOneRequest)
+    {
+        var token = http.WebSockets.WebSocketRequestedProtocols is [Bearer, var offered, ..] ? offered : null;
+        http.Request.Headers.Authorization = token ?? http.Request.Headers.Authorization;
+        using var socket = await http.WebSockets.AcceptWebSocketAsync(token is null ? null : Bearer);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
+        var own = new WebSocketCall(http, socket, ending.Token);
+        var receiving = UntilBrokenAsync(own.ReceiveAsync(hasOneRequest), ending);
+        var sending = UntilBrokenAsync(own.SendAsync(), ending);
+        try
+        {
+            await call(own.CreateContext());
+        }
+        finally
+        {
+            await own.responses.Writer.CompleteAsync();
+            ending.CancelAfter(CallerPace.Patience);
+            await sending;
+            await receiving;
+        }
+    }
+
+    // When one direction is over, the other has a moment for the closing handshake.
+    private static async Task UntilBrokenAsync(Task direction, CancellationTokenSource ending)
+    {
+        try
+        {
+            await direction;
+            ending.CancelAfter(CloseTimeout);
+        }
+        catch (Exception failure) when (failure is WebSocketException or OperationCanceledException or IOException)
+        {
+            await ending.CancelAsync();
+        }
+    }
+
+    private DefaultHttpContext CreateContext()
+    {
+        var features = new FeatureCollection(http.Features);
+        features.Set<IRequestBodyPipeFeature>(this);
+        features.Set<IHttpRequestLifetimeFeature>(this);
+        features.Set<IHttpResponseFeature>(new HttpResponseFeature());
+        features.Set<IHttpResponseBodyFeature>(new StreamResponseBodyFeature(responses.Writer.AsStream(leaveOpen: true)));
+        return new DefaultHttpContext(features);
+    }
+
+    private async Task ReceiveAsync(bool hasOneRequest)
+    {
+        var buffer = new byte[4 << 10];
+        var isWanted = true;
+        while (await socket.ReceiveAsync(buffer.AsMemory(), ended) is { MessageType: not WebSocketMessageType.Close } part)
+        {
+            if (isWanted)
+            {
+                await requests.Writer.WriteAsync(buffer.AsMemory(0, part.Count), ended);
+                isWanted = !(hasOneRequest && part.EndOfMessage);
+                await (isWanted ? ValueTask.CompletedTask : requests.Writer.CompleteAsync());
+            }
+        }
+    }
+
+    private async Task SendAsync()
+    {
+        var isInMessage = false;
+        try
+        {
+            for (var isLast = false; !isLast;)
+            {
+                var read = await responses.Reader.ReadAsync(ended);
+                var left = read.Buffer;
+                while (!left.IsEmpty)
+                {
+                    var line = left.Slice(0, left.PositionOf((byte)'\n') ?? left.End);
+                    isInMessage = line.Length == left.Length;
+                    await socket.SendAsync(line.ToArray(), WebSocketMessageType.Text, endOfMessage: !isInMessage, ended);
+                    left = left.Slice(isInMessage ? line.Length : line.Length + 1);
+                }
+
+                responses.Reader.AdvanceTo(read.Buffer.End);
+                isLast = read.IsCompleted;
+            }
+        }
+        finally
+        {
+            await responses.Reader.CompleteAsync();
+        }
+
+        if (isInMessage)
+        {
+            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, WebSocketMessageType.Text, endOfMessage: true, ended);
+        }
+
+        await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, ended);
+    }
+}
