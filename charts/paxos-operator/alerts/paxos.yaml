@@ -1,5 +1,6 @@
 # Rules for Prometheus. They are no template of helm: {{ … }} is filled in by Prometheus. The chart puts them into a PrometheusRule. Metrics
 # of nodes have the labels that its PodMonitor copies from their pods.
+groups:
 - name: paxos-clusters
   rules:
   - alert: PaxosStoreDown
@@ -185,7 +186,10 @@
 - name: paxos-operator
   rules:
   - alert: PaxosOperatorWithoutLeader
-    expr: absent(paxos_operator_leader == 1)
+    # Only where an operator has been, or nodes are in a PaxosCluster.
+    expr: |-
+      absent(paxos_operator_leader == 1)
+        and on () (count(present_over_time(paxos_operator_leader[1d])) or count(paxos_node_info{paxos_dev_cluster!=""}))
     for: 5m
     labels: {severity: warning}
     annotations:

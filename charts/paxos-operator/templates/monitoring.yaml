@@ -89,8 +89,7 @@ metadata:
     {{- with .Values.monitoring.labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-spec:
-  groups: {{- .Files.Get "alerts/paxos.yaml" | nindent 4 }}
+spec: {{- .Files.Get "alerts/paxos.yaml" | nindent 2 }}
 {{- end }}
 {{- if .Values.monitoring.grafanaDashboard }}
 ---
