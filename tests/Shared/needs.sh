@@ -10,8 +10,10 @@ needs_of() {
       printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
         'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl'
       ;;
-    etcd) printf '%s\n' "$linker" 'etcd artifacts' ;;
-    kubernetes) printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' {kube-apiserver,kubectl,helm}' artifacts' ;;
+    etcd) printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,initdb}' artifacts' ;;
+    kubernetes)
+      printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' {kube-apiserver,kubeadm,kubectl,helm,etcd,promtool}' artifacts'
+      ;;
     swarm) printf '%s\n' "$linker" "${engine[@]}" ;;
     packages)
       printf '%s\n' "$linker" "${engine[@]}" 'xxhsum xxhash' {docker-registry,kube-apiserver,kubectl,helm}' artifacts'
@@ -33,7 +35,7 @@ needs_of() {
 missing_needs() {
   local tier line programs
   local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin
-  folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin
+  folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin:artifacts/promtool/usr/bin:artifacts/postgresql/bin
   for tier in "$@"; do
     needs_of "$tier"
   done | sort -u | while read -r line; do
@@ -86,11 +88,17 @@ install_needs() {
     bounded 900 build/install-kubernetes.sh
   fi
   # The comparisons expect the answers of Debian's version, whatever the machine has.
-  if [[ " $* " == *' etcd '* ]]; then
+  if [[ " $* " =~ \ (etcd|kubernetes)\  ]]; then
     unpack_server etcd etcd-server etcd-client
   fi
   if grep -q '^docker-registry ' <<< "$missing"; then
     unpack_server docker-registry docker-registry
+  fi
+  if grep -q '^promtool ' <<< "$missing"; then
+    unpack_server promtool prometheus
+  fi
+  if grep -q '^initdb ' <<< "$missing"; then
+    bounded 900 build/install-from-conda.sh postgresql postgresql=15.18
   fi
 }
 

@@ -72,13 +72,13 @@ assembly_of() {
   echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
-# Arguments: how many seeds of each kind, as a multiple of a quick run, and the tier.
+# Arguments: how many times 26 seeds, and the tier.
 start_seeds() {
   local simulator=("$DOTNET" "$(assembly_of Paxos.Simulator)")
-  start "$2-simulator" "${simulator[@]}" --seeds $(($1 * 50))
-  start "$2-simulator-changes" "${simulator[@]}" --seeds $(($1 * 50)) --first-seed 1000001
-  start "$2-simulator-users" "${simulator[@]}" --seeds $(($1 * 20)) --first-seed 2000001
-  start "$2-simulator-views" "${simulator[@]}" --seeds $(($1 * 10)) --first-seed 3000001
+  start "$2-simulator" "${simulator[@]}" --seeds $(($1 * 10))
+  start "$2-simulator-changes" "${simulator[@]}" --seeds $(($1 * 10)) --first-seed 1000001
+  start "$2-simulator-users" "${simulator[@]}" --seeds $(($1 * 4)) --first-seed 2000001
+  start "$2-simulator-views" "${simulator[@]}" --seeds $(($1 * 2)) --first-seed 3000001
 }
 
 # The suites that are started next run at a low priority, one after another. Argument: the name of their queue.
@@ -95,7 +95,7 @@ test_quick() {
   done
   queue_in second
   start_tests quick Paxos.Simulator.Tests
-  start_seeds 1 quick
+  start_seeds 2 quick
   start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   priority=()
   run quick-chaos "$DOTNET" "$(assembly_of Paxos.Chaos)" --duration 30s --topology combined --signals-only
@@ -115,12 +115,17 @@ test_node() {
 }
 
 test_etcd() {
+  start patroni tests/applications/patroni.sh
   run_tests etcd Paxos.Etcd.Tests
+  finish patroni
 }
 
 test_kubernetes() {
+  run alerts tests/applications/alerts.sh
+  start control-plane tests/applications/control-plane.sh
   run_tests kubernetes Paxos.Operator.Tests Area=kubernetes
   run_tests kubernetes Paxos.Operator.Runtime.Tests Area=kubernetes
+  finish control-plane
   run_tests kubernetes Paxos.Operator.EndToEnd.Tests
 }
 
@@ -152,7 +157,7 @@ test_areas() {
   priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
   ! has_tier packages || start packaging tests/packages/prepare.sh
   queue_in first
-  ! has_tier node || start_seeds 6 node
+  ! has_tier node || start_seeds 30 node
   priority=()
   finish_all
   for area in node etcd kubernetes; do

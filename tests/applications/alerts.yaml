@@ -1,0 +1,87 @@
+# For promtool test rules. The series ALERTS says which alerts fire, whatever their texts are.
+rule_files: [../../charts/paxos-operator/alerts/paxos.yaml]
+evaluation_interval: 1m
+tests:
+- name: nothing fires for a healthy store without an operator
+  interval: 1m
+  input_series:
+  - {series: 'paxos_node_info{instance="a"}', values: 1x90}
+  - {series: 'paxos_service_state{instance="a", state="Serves"}', values: 1x90}
+  - {series: 'paxos_service_state{instance="a", state="DoesNotServe"}', values: 0x90}
+  - {series: 'paxos_leader_known{instance="a"}', values: 1x90}
+  - {series: 'paxos_ready{instance="a"}', values: 1x90}
+  - {series: 'paxos_alarm{instance="a", alarm="NOSPACE"}', values: 0x90}
+  promql_expr_test:
+  - {expr: ALERTS, eval_time: 80m, exp_samples: []}
+- name: an operator that has gone is missed
+  interval: 1m
+  input_series:
+  - {series: paxos_operator_leader, values: 1x10 stale}
+  promql_expr_test:
+  - {expr: &firing 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 10m, exp_samples: []}
+  - {expr: *firing, eval_time: 20m, exp_samples: [{labels: '{alertname="PaxosOperatorWithoutLeader"}', value: 1}]}
+- name: so is one that a PaxosCluster never had
+  interval: 1m
+  input_series:
+  - {series: 'paxos_node_info{paxos_dev_cluster="orders"}', values: 1x20}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 10m, exp_samples: [{labels: '{alertname="PaxosOperatorWithoutLeader"}', value: 1}]}
+- name: the store is down when most nodes say so, and silent when none says anything
+  interval: 1m
+  input_series:
+  - {series: 'paxos_node_info{pod="a"}', values: 1x40 stale}
+  - {series: 'paxos_node_info{pod="b"}', values: 1x40 stale}
+  - {series: 'paxos_node_info{pod="c"}', values: 1x40 stale}
+  - {series: 'paxos_service_state{pod="a", state="DoesNotServe"}', values: 1x40 stale}
+  - {series: 'paxos_service_state{pod="b", state="DoesNotServe"}', values: 0x10 1x29 stale}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 10m, exp_samples: []}
+  - {expr: *firing, eval_time: 15m, exp_samples: [{labels: '{alertname="PaxosStoreDown"}', value: 1}]}
+  - {expr: *firing, eval_time: 50m, exp_samples: [{labels: '{alertname="PaxosStoreSilent"}', value: 1}]}
+- name: every other alert fires on its cause
+  interval: 1m
+  input_series:
+  - {series: paxos_operator_leader, values: 1x90}
+  - {series: paxos_operator_failing, values: 1x90}
+  - {series: paxos_node_info, values: 1x90}
+  - {series: 'paxos_service_state{state="ServesWithoutSpare"}', values: 1x90}
+  - {series: paxos_leader_known, values: 0x90}
+  - {series: paxos_ready, values: 0x90}
+  - {series: 'paxos_alarm{alarm="NOSPACE"}', values: 1x90}
+  - {series: 'paxos_alarm{alarm="CORRUPT"}', values: 1x90}
+  - {series: paxos_proposer_trim_blocked, values: 1x90}
+  - {series: paxos_learner_store_bytes, values: 95x90}
+  - {series: paxos_learner_store_room_bytes, values: 100x90}
+  - {series: paxos_memory_heap_bytes, values: 95x90}
+  - {series: paxos_memory_heap_limit_bytes, values: 100x90}
+  - {series: paxos_certificate_start_timestamp_seconds, values: -100000x90}
+  - {series: paxos_certificate_end_timestamp_seconds, values: 10000x90}
+  - {series: paxos_certificate_refused, values: 1x90}
+  - {series: paxos_acceptor_no_space, values: 1x90}
+  - {series: paxos_acceptor_disk_full_in_seconds, values: 600x90}
+  - {series: paxos_acceptor_fsync_under_way_seconds, values: 9x90}
+  - {series: 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-orders-learner-1"}', values: 1x90}
+  - {series: 'kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-orders-learner-1"}', values: 100x90}
+  - {series: 'kube_persistentvolumeclaim_status_phase{phase="Lost", persistentvolumeclaim="orders-acceptor12-g2"}', values: 1x90}
+  - {series: 'kube_cronjob_status_last_successful_time{cronjob="orders-paxos-backup"}', values: -200000x90}
+  promql_expr_test:
+  - expr: *firing
+    eval_time: 80m
+    exp_samples:
+    - {labels: '{alertname="PaxosNoSpareNode"}', value: 1}
+    - {labels: '{alertname="PaxosWithoutLeader"}', value: 1}
+    - {labels: '{alertname="PaxosNodeNotReady"}', value: 1}
+    - {labels: '{alertname="PaxosStoreFull"}', value: 1}
+    - {labels: '{alertname="PaxosStoreCorrupt"}', value: 1}
+    - {labels: '{alertname="PaxosTrimBlocked"}', value: 1}
+    - {labels: '{alertname="PaxosStoreNearMemory"}', value: 1}
+    - {labels: '{alertname="PaxosMemoryNearLimit"}', value: 1}
+    - {labels: '{alertname="PaxosCertificateEnding"}', value: 1}
+    - {labels: '{alertname="PaxosCertificateRefused"}', value: 1}
+    - {labels: '{alertname="PaxosDiskFull"}', value: 1}
+    - {labels: '{alertname="PaxosDiskFullSoon"}', value: 1}
+    - {labels: '{alertname="PaxosDiskFilling"}', value: 1}
+    - {labels: '{alertname="PaxosDiskHangs"}', value: 1}
+    - {labels: '{alertname="PaxosClaimLost"}', value: 1}
+    - {labels: '{alertname="PaxosBackupMissing"}', value: 1}
+    - {labels: '{alertname="PaxosOperatorFailing"}', value: 1}

@@ -1,0 +1,127 @@
+#!/usr/bin/env bash
+# A control plane with three members, made by kubeadm, moves in from etcd and back by the steps of docs/etcd-command-line.md. Each machine
+# is a folder and a network of its own. Certificates and command lines are kubeadm's, with the stale flags that joining leaves.
+set -uo pipefail
+[[ -n ${IN_OWN_NETWORK:-} ]] || IN_OWN_NETWORK=1 exec unshare --map-root-user --net --mount "${BASH_SOURCE[0]}"
+cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
+source tests/applications/tools.sh
+
+readonly ALL=(1 2 3)
+readonly PKI=etc/kubernetes/pki
+
+# Argument: the number of the last member.
+members_up_to() {
+  seq --format '%g' "$1" | sed 's|.*|cp&=https://10.99.0.&:2380|' | paste -sd ,
+}
+
+make_machine() {
+  local root=$work/cp$1 phase
+  ip netns add "cp$1" && ip link add "cp$1" type veth peer eth0 netns "cp$1" && ip link set "cp$1" master bridge up \
+    && ip -n "cp$1" address add "10.99.0.$1/24" dev eth0 && ip -n "cp$1" link set eth0 up && ip -n "cp$1" link set lo up || return
+  mkdir -p "$root/$PKI/etcd"
+  [[ $1 == 1 ]] || cp "$work/cp1/$PKI"/etcd/ca.* "$root/$PKI/etcd"
+  cat > "$root/kubeadm.yaml" << SETTINGS
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+localAPIEndpoint: {advertiseAddress: 10.99.0.$1}
+nodeRegistration: {name: cp$1, criSocket: 'unix:///none'}
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+kubernetesVersion: $(kubeadm version --output short | cut -d + -f 1)
+encryptionAlgorithm: ECDSA-P256
+SETTINGS
+  for phase in 'certs all' 'etcd local' 'control-plane apiserver' 'kubeconfig super-admin'; do
+    # shellcheck disable=SC2086 # Two words.
+    kubeadm --rootfs "$root" init phase $phase --config /kubeadm.yaml || return
+  done
+}
+
+make_machines() {
+  mount -t tmpfs none /run && ip link add bridge up type bridge && ip address add 10.99.0.254/24 dev bridge \
+    && make_machine 1 && make_machine 2 && make_machine 3
+}
+
+# Prints the flags of a static pod, with the machine's folder before each path. Arguments: the machine and the pod.
+flags_of() {
+  sed -nE "s|=/|=$work/cp$1/|; s/^    - (--.*)/\1/p" "$work/cp$1/etc/kubernetes/manifests/$2.yaml"
+}
+
+# Arguments: the machine, "etcd" or "node", and further flags.
+start_member() {
+  local flags program=("$NODE" etcd) unknown='^$'
+  [[ $2 == node ]] || { program=(etcd) unknown='feature-gates|watch-progress'; }
+  mapfile -t flags < <(flags_of "$1" etcd | grep -vE "$unknown")
+  [[ $1 == 1 ]] || flags+=("--initial-cluster=$(members_up_to "$1")" --initial-cluster-state=existing)
+  launch "cp$1" ip netns exec "cp$1" "${program[@]}" "${flags[@]}" "${@:3}"
+}
+
+# Arguments: the machine, and a command of etcdctl.
+control() {
+  local files=$work/cp1/$PKI/etcd
+  etcdctl --endpoints "https://10.99.0.$1:2379" --cacert "$files/ca.crt" --cert "$files/healthcheck-client.crt" \
+    --key "$files/healthcheck-client.key" "${@:2}"
+}
+
+kube() {
+  kubectl --kubeconfig "$work/cp1/etc/kubernetes/super-admin.conf" --cache-dir "$work/cache" --request-timeout 10s "$@"
+}
+
+start_server() {
+  local flags
+  mapfile -t flags < <(flags_of 1 kube-apiserver)
+  launch server ip netns exec cp1 kube-apiserver "${flags[@]}"
+  eventually kube get --raw /readyz
+}
+
+is_one_cluster() {
+  eventually control 1 endpoint health --cluster && [[ $(control 3 member list | grep -c ', started, cp') == 3 ]]
+}
+
+begin_on_etcd() {
+  local machine
+  start_member 1 etcd
+  for machine in 2 3; do
+    eventually control 1 member add "cp$machine" --peer-urls "https://10.99.0.$machine:2380" && start_member "$machine" etcd \
+      && eventually control "$machine" endpoint health || return
+  done
+  start_server && eventually kube create secret generic on-etcd --from-literal colour=green
+}
+
+secrets() {
+  kube get secrets --output 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.resourceVersion} {.data}{end}'
+}
+
+# Argument: "etcd" or "node".
+move_to() {
+  local before machine data
+  before=$(secrets) && end server && control 1 snapshot save "$work/$1.db" && end cp1 cp2 cp3 || return
+  for machine in "${ALL[@]}"; do
+    data=$work/cp$machine/var/lib/etcd
+    mv "$data" "$data.before-$1" && etcdctl snapshot restore "$work/$1.db" --data-dir "$data" --name "cp$machine" \
+      --initial-cluster "$(members_up_to 3)" --initial-advertise-peer-urls "https://10.99.0.$machine:2380" || return
+    start_member "$machine" "$1"
+  done
+  is_one_cluster && start_server && [[ -n $before && $(secrets) == "$before" ]] && kube create secret generic "after-move-to-$1" \
+    && control 3 get "/registry/secrets/default/after-move-to-$1" --keys-only | grep .
+}
+
+first_member_joins_again() {
+  local advice
+  end cp1
+  rm -r "$work/cp1/var/lib/etcd"
+  start_member 1 node
+  eventually grep 'has begun a cluster of its own' "$work/cp1.log" && ! control 1 --command-timeout 1s put lost write || return
+  read -ra advice < <(grep -o -- '--initial-cluster-state=existing [^;]*' "$work/cp1.log" | tail -n 1)
+  end cp1
+  rm -r "$work/cp1/var/lib/etcd"
+  start_member 1 node "${advice[@]}"
+  is_one_cluster && eventually kube get secret on-etcd
+}
+
+check "kubeadm makes three machines" make_machines
+check "the control plane runs on etcd" begin_on_etcd
+check "it moves in with all its objects and versions" move_to node
+check "the first member does not serve an empty folder, and joins again" first_member_joins_again
+check "it moves back to etcd" move_to etcd
+end_checks
