@@ -1,4 +1,5 @@
 using System.Net.Security;
+using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
@@ -71,8 +72,16 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
     {
         options.CertificateChainPolicy = CreatePolicy();
         options.RemoteCertificateValidationCallback = (_, shown, chain, errors) =>
-            (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None && shown is X509Certificate2 leaf
-            && Find(leaf, chain?.ChainPolicy.ExtraStore ?? [], trusted, ServerUsage, timeProvider.GetUtcNow()).IsValid;
+        {
+            errors &= ~SslPolicyErrors.RemoteCertificateChainErrors;
+            var faults = shown is X509Certificate2 leaf
+                ? Find(leaf, chain?.ChainPolicy.ExtraStore ?? [], trusted, ServerUsage, timeProvider.GetUtcNow()).Faults
+                : X509ChainStatusFlags.PartialChain;
+
+            // Returning false would lose the reason.
+            return errors == SslPolicyErrors.None && faults == X509ChainStatusFlags.NoError ? true : throw new AuthenticationException(
+                $"The remote certificate is invalid: {(errors == SslPolicyErrors.None ? faults.ToString() : errors.ToString())}.");
+        };
     }
 
     private static bool IsSame(X509Certificate2 one, X509Certificate2 other) =>

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using DnsClient;
@@ -44,7 +45,7 @@ public sealed class CertificateChainTests : IDisposable
             LoadCas(pem).Verify(Leaf, sent, CertificateChain.ServerUsage, DateTimeOffset.UtcNow, out _) is null,
             new CertificateFacts(Leaf).IsIssuedBy(pem, sent.ExportCertificatePems()),
             .. new[] { kubernetes, ClientTls.FromPem(pem, serverName: "leaf").CreateOptions() }.Select(options =>
-                options.RemoteCertificateValidationCallback!(this, Leaf, chain, SslPolicyErrors.RemoteCertificateChainErrors)),
+                Accepts(options, chain)),
         ];
 
         Assert.All(verdicts, verdict => Assert.Equal(isTrusted, verdict));
@@ -126,5 +127,17 @@ public sealed class CertificateChainTests : IDisposable
         var cas = new TrustedCas(new SettingFile("ca", $"{folder}/ca.crt"), revoked);
         cas.Load();
         return cas;
+    }
+
+    private bool Accepts(SslClientAuthenticationOptions options, X509Chain chain)
+    {
+        try
+        {
+            return options.RemoteCertificateValidationCallback!(this, Leaf, chain, SslPolicyErrors.RemoteCertificateChainErrors);
+        }
+        catch (AuthenticationException)
+        {
+            return false;
+        }
     }
 }
