@@ -4,6 +4,7 @@ using Paxos.Simulator.Running;
 namespace Paxos.Simulator.Tests;
 
 /// <summary>The planted bugs, seen from outside: the program is run, for the core in this process has none of them.</summary>
+[Trait("Area", "node")]
 public sealed partial class MutationTests
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "Paxos.Simulator", "PlantedBugs");

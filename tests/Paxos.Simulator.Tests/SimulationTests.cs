@@ -3,6 +3,7 @@ using Paxos.Simulator.Running;
 namespace Paxos.Simulator.Tests;
 
 /// <summary>Runs of the simulator as a whole; the long batches are run by the program itself.</summary>
+[Trait("Area", "node")]
 public sealed class SimulationTests
 {
     private const ulong Seed = 42;

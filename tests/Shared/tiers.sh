@@ -27,7 +27,7 @@ projects_to_build() {
     echo "$SOLUTION"
     return
   fi
-  ! has_tier node || names+=(Node.Tests Chaos)
+  ! has_tier node || names+=(Node.Tests Simulator.Tests Chaos)
   ! has_tier etcd || names+=(Etcd.Tests)
   ! has_tier kubernetes || names+=(Operator.Tests Operator.Runtime.Tests Operator.EndToEnd.Tests)
   ! { has_tier swarm || has_tier packages; } || names+=(Bench)
@@ -94,7 +94,7 @@ test_quick() {
     start_tests quick "Paxos.$name.Tests" "$WITHOUT_AREA"
   done
   queue_in second
-  start_tests quick Paxos.Simulator.Tests
+  start_tests quick Paxos.Simulator.Tests "$WITHOUT_AREA"
   start_seeds 2 quick
   start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   priority=()
@@ -158,6 +158,7 @@ test_areas() {
   ! has_tier packages || start packaging tests/packages/prepare.sh
   queue_in first
   ! has_tier node || start_seeds 30 node
+  ! has_tier node || start_tests node Paxos.Simulator.Tests Area=node
   priority=()
   finish_all
   for area in node etcd kubernetes; do

@@ -5,6 +5,7 @@ source tests/Shared/checks.sh
 PATH+=:$PWD/artifacts/kubernetes/bin:$PWD/artifacts/postgresql/bin
 # These tests expect the answers of Debian's version, whatever the machine has.
 PATH=$PWD/artifacts/etcd/usr/bin:$PATH
+# shellcheck disable=SC2034 # For the scripts that source this.
 NODE=${NODE_UNDER_TEST:-$(build_program "$PWD" paxos-node)} || exit
 # The node would take them for its settings.
 unset "${!PAXOS_@}"
