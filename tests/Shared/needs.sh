@@ -10,7 +10,7 @@ needs_of() {
       printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
         'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl'
       ;;
-    etcd) printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,initdb}' artifacts' ;;
+    etcd) printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,pg_controldata}' artifacts' ;;
     kubernetes)
       printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' {kube-apiserver,kubeadm,kubectl,helm,etcd,promtool}' artifacts'
       ;;
@@ -97,7 +97,7 @@ install_needs() {
   if grep -q '^promtool ' <<< "$missing"; then
     unpack_server promtool prometheus
   fi
-  if grep -q '^initdb ' <<< "$missing"; then
+  if grep -q '^pg_controldata ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh postgresql postgresql=15.18
   fi
 }

@@ -2,7 +2,7 @@
 source build/programs.sh
 source tests/Shared/checks.sh
 
-PATH+=:$PWD/artifacts/kubernetes/bin:$PWD/artifacts/postgresql/bin
+PATH=$PWD/artifacts/postgresql/bin:$PATH:$PWD/artifacts/kubernetes/bin
 # These tests expect the answers of Debian's version, whatever the machine has.
 PATH=$PWD/artifacts/etcd/usr/bin:$PATH
 # shellcheck disable=SC2034 # For the scripts that source this.

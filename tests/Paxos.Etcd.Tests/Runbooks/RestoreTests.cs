@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
+using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Grpc.Net.Client;
 using Paxos.Etcd.Tests.Servers;
@@ -115,7 +116,8 @@ public sealed class RestoreTests : IDisposable
         var after = await ReadUntilAsync("READY=1");
 
         Assert.StartsWith("EXTEND_TIMEOUT_USEC=", before[0], StringComparison.Ordinal);
-        Assert.InRange((long)(await members.StatusAsync(0))["chosenSlot"]!, Keys, Keys + 19);
+        var loaded = await members.UntilStatusAsync(0, status => (long)status["chosenSlot"]! >= Keys && status["alarms"] is JsonArray []);
+        Assert.InRange((long)loaded["chosenSlot"]!, Keys, Keys + 19);
         Assert.Contains($"{Keys} of {Keys} keys", after[^2], StringComparison.Ordinal);
 
         async Task<List<string>> ReadUntilAsync(string text)

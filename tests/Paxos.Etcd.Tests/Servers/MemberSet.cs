@@ -131,6 +131,19 @@ internal sealed class MemberSet : IDisposable
 
     public async Task<JsonNode> StatusAsync(int index) => JsonNode.Parse((await ReadAsync(index, "/status.json")).Text)!;
 
+    /// <summary>A status is the last report, so it may lag behind what the member has said otherwise.</summary>
+    public async Task<JsonNode> UntilStatusAsync(int index, Func<JsonNode, bool> holds)
+    {
+        using var limit = new CancellationTokenSource(ProcessCluster.Timeout);
+        JsonNode status;
+        while (!holds(status = await StatusAsync(index)))
+        {
+            await Task.Delay(20, limit.Token);
+        }
+
+        return status;
+    }
+
     public void Dispose()
     {
         Kill(All);
