@@ -4535,6 +4535,9 @@ spec:
                     description: "Whether every call needs a user with the right to it. Needs spec.tls."
                     type: boolean
                     default: false
+                  anonymousMemberList:
+                    description: "Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0. Nodes from 0.5.0 on."
+                    type: boolean
                   roles:
                     description: "Roles that are kept as they are listed here. Other roles are left alone."
                     type: array

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
@@ -22,8 +21,8 @@ public sealed class HostTests : TestbedTests
 
         var drained = await cluster.KubectlAsync("get", "pod", $"{Name}-acceptor2-0", "-o", "jsonpath={.spec.nodeName}");
         await cluster.KubectlAsync("drain", drained.Trim(), "--delete-emptydir-data", "--timeout=4m");
-        await cluster.UntilAsync("the acceptor has been away for twice the delay", resource =>
-            DateTimeOffset.UtcNow - (DateTimeOffset?)MemberOf(resource, "acceptor2")["silentSince"] > TimeSpan.FromSeconds(20));
+        await cluster.EventuallyAsync("the acceptor has been away for twice the delay", async () => (await cluster.PodsAsync()).Any(pod =>
+            pod is { Name: $"{Name}-acceptor2-0", IsReady: false } && DateTimeOffset.UtcNow - pod.Created > TimeSpan.FromSeconds(20)));
         await cluster.KubectlAsync("uncordon", drained.Trim());
         Assert.Equal(0, (int)(await cluster.UntilReadyAsync())["status"]!["epoch"]!);
         Assert.DoesNotContain(await cluster.ClaimsAsync(), claim => claim.Contains("acceptor12", StringComparison.Ordinal));
@@ -55,7 +54,4 @@ public sealed class HostTests : TestbedTests
         await cluster.KubectlAsync("uncordon", "--selector", "kubernetes.io/hostname");
         Assert.Empty(before.Except((await cluster.PodsAsync()).Select(pod => pod.Uid)));
     }
-
-    private static JsonNode MemberOf(JsonObject resource, string node) =>
-        resource["status"]!["members"]!.AsArray().First(member => (string?)member!["id"] == node)!;
 }

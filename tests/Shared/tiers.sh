@@ -124,8 +124,8 @@ test_kubernetes() {
   run alerts tests/applications/alerts.sh
   start control-plane tests/applications/control-plane.sh
   run_tests kubernetes Paxos.Operator.Tests Area=kubernetes
-  run_tests kubernetes Paxos.Operator.Runtime.Tests Area=kubernetes
   finish control-plane
+  run_tests kubernetes Paxos.Operator.Runtime.Tests Area=kubernetes
   run_tests kubernetes Paxos.Operator.EndToEnd.Tests
 }
 

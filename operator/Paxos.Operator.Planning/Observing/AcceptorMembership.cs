@@ -86,7 +86,7 @@ internal sealed class AcceptorMembership
     {
         var name = AcceptorNumbers.NameOf(number);
         if (!CanChange || !members.Contains(number) || observed.ReportOf(name) is not null || Report?.Votes(name) == true
-            || Objects.PodOf(number) is not { } pod)
+            || Objects.PodOf(number) is not { } pod || Hosts.AwaitsCordonedHost(pod))
         {
             return null;
         }
@@ -107,7 +107,7 @@ internal sealed class AcceptorMembership
         return known is null || known < NodeView.ToUtc(placed) ? now : known;
     }
 
-    public bool HasLostHost(int number) => now >= SilentSince(number) + Hosts.PatienceWith(Objects.PodOf(number));
+    public bool HasLostHost(int number) => now >= SilentSince(number) + cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
 
     public bool IsAskedToMove(int number) => Objects.NewestClaimOf(number)?.Claim.GetAnnotation(ObjectMetadata.MoveAnnotation) == "true";
 

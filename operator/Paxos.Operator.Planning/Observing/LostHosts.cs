@@ -19,14 +19,12 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     private TimeSpan Delay => cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
 
     /// <summary>
-    /// How long a pod may be away. If the scheduler counts a cordoned host among its obstacles, that is most likely the pod's own, and
-    /// comes back after its maintenance.
+    /// Whether a pod still waits for the end of its host's maintenance. If the scheduler counts a cordoned host among its obstacles, that
+    /// is most likely the pod's own. Silence counts only afterwards, because an uncordoned host keeps a taint for a moment.
     /// </summary>
-    public TimeSpan PatienceWith(V1Pod? pod) =>
+    public bool AwaitsCordonedHost(V1Pod pod) =>
         SchedulingFailureOf(pod)?.Message?.Contains("were unschedulable", StringComparison.Ordinal) == true
-        && Delay < Maintenance
-            ? Maintenance
-            : Delay;
+        && now < NodeView.ToUtc(pod.Metadata.CreationTimestamp) + Maintenance;
 
     /// <summary>
     /// Since when Kubernetes has given up the pod's host, while nobody hears the node; null otherwise. Only for a silent host does it call
@@ -50,13 +48,13 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     public bool IsLost(PodIdentity identity) => now >= FindLoss(identity) + Delay;
 
     /// <summary>Whether a learner's host is lost, or no host takes it with its volume.</summary>
-    /// <param name="isUrgent">Whether something waits for learners, so that not even a cordoned host is waited for.</param>
+    /// <param name="isUrgent">Whether something waits for learners, so that no host's maintenance is waited for.</param>
     public bool IsStranded(PodIdentity learner, bool isUrgent)
     {
         var pod = observed.FindPod(learner.Pod);
         return IsLost(learner) || (SchedulingFailureOf(pod) is not null
             && observed.Find<V1PersistentVolumeClaim>(learner.Claim!) is { Status.Phase: "Bound", Metadata.DeletionTimestamp: null }
-            && now >= NodeView.ToUtc(pod!.Metadata.CreationTimestamp) + (isUrgent ? Delay : PatienceWith(pod)));
+            && now >= NodeView.ToUtc(pod!.Metadata.CreationTimestamp) + (isUrgent || Delay > Maintenance ? Delay : Maintenance));
     }
 
     private static V1PodCondition? SchedulingFailureOf(V1Pod? pod) =>

@@ -116,7 +116,8 @@ public sealed class RestoreTests : IDisposable
         var after = await ReadUntilAsync("READY=1");
 
         Assert.StartsWith("EXTEND_TIMEOUT_USEC=", before[0], StringComparison.Ordinal);
-        var loaded = await members.UntilStatusAsync(0, status => (long)status["chosenSlot"]! >= Keys && status["alarms"] is JsonArray []);
+        var loaded = await members.UntilStatusAsync(
+            0, status => (long)status["chosenSlot"]! >= Keys && status["alarms"] is JsonArray { Count: 0 });
         Assert.InRange((long)loaded["chosenSlot"]!, Keys, Keys + 19);
         Assert.Contains($"{Keys} of {Keys} keys", after[^2], StringComparison.Ordinal);
 

@@ -81,18 +81,25 @@ public sealed class LostHostTests
         simulation.Now += TimeSpan.FromMinutes(9);
         Assert.Empty(simulation.Plan().Actions);
         simulation.Now += TimeSpan.FromMinutes(1);
+        simulation.PlanAndReport();
+        simulation.Now += TimeSpan.FromMinutes(1);
         Assert.NotEmpty(simulation.Plan().Actions);
     }
 
-    [Fact]
-    public void An_acceptor_that_starts_on_its_uncordoned_host_has_the_whole_delay()
+    [Theory]
+    [InlineData("acceptor2", true)]
+    [InlineData("acceptor2", false)]
+    [InlineData("learner1", true)]
+    public void A_node_whose_host_is_uncordoned_has_time_to_start(string node, bool isStillTainted)
     {
         var simulation = SimulatedClusters.Changeable();
-        simulation.Set("acceptor2", PodState.Cordoned);
+        simulation.Pods.Remove(simulation.PodOf(node).Name);
+        simulation.MakePods();
+        simulation.Set(node, PodState.Cordoned);
         simulation.PlanAndReport();
         simulation.Now += TimeSpan.FromMinutes(1);
 
-        simulation.Set("acceptor2", PodState.Silent);
+        simulation.Set(node, isStillTainted ? PodState.NoHost : PodState.Silent);
 
         Assert.Empty(simulation.Plan().Actions);
     }
