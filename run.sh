@@ -4,12 +4,14 @@ set -euo pipefail
 
 usage() {
   cat << 'USAGE'
-Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls]
+Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archive URL] [--begin-from SOURCE [--at MOMENT]]
                                  start the nodes that do not run and wait until all are ready;
                                  --combined: three nodes that each hold all four roles, instead of the ten;
                                  --fresh stops them where they run, and deletes their data first;
                                  --acceptors changes their number while the cluster answers;
-                                 --tls: TLS on every port, with certificates in .paxos/tls/, until --tls=false or --fresh
+                                 --tls: TLS on every port, with certificates in .paxos/tls/, until --tls=false or --fresh;
+                                 --archive: backups and the log go to a folder or to S3, for a restore to any second;
+                                 --begin-from: a new cluster begins from such an archive, or from a snapshot file
        ./run.sh stop             stop the nodes, the ten or the three; their data stays in .paxos/
        ./run.sh status           show each node's process and whether it is ready
        ./run.sh swarm            run them on Docker Swarm instead; see docs/swarm.md

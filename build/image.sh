@@ -28,12 +28,16 @@ copy_libraries() {
 # Makes the root file system of an image. Arguments: its folder, the program's path, the processor, and the root file system that has the
 # C libraries, which is empty for this machine's.
 make_image_root() (
-  local folder=$1 program=$2 machine=$3 system=$4 loader needed
+  local folder=$1 program=$2 machine=$3 system=$4 cas=/usr/share/ca-certificates/mozilla loader needed
   umask 022
   mkdir -p "$folder"/{app,etc,tmp} && install "$program" "$folder/app/" || return 1
   if [[ ${program##*/} == paxos-node ]]; then
     # Where etcd's images have it, so that a pod keeps its command.
     mkdir -p "$folder/usr/local/bin" && ln -s ../../../app/paxos-node "$folder/usr/local/bin/etcd" || return 1
+    # For an archive in S3. The machine's own bundle may have private CAs too.
+    if compgen -G "$cas/*.crt" > /dev/null; then
+      mkdir -p "$folder/etc/ssl/certs" && cat "$cas"/*.crt > "$folder/etc/ssl/certs/ca-certificates.crt" || return 1
+    fi
   fi
   echo 'paxos:x:10001:10001::/:/nonexistent' > "$folder/etc/passwd"
   loader=$(LC_ALL=C readelf --program-headers "$program" | sed -nE 's/.*program interpreter: (.*)\]/\1/p')

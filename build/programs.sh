@@ -67,7 +67,10 @@ program_sources() {
   for program in "$@"; do
     case $program in
       paxos-node) echo node ;;
-      paxosctl) printf '%s\n' cli swarm/Paxos.Swarm{,.Rollout} node/Paxos.Api operator/Paxos.{Operator.Api,Operator.Planning,Kubernetes} ;;
+      paxosctl)
+        printf '%s\n' cli swarm/Paxos.Swarm{,.Rollout} node/Paxos.{Api,Backup,Protocol}
+        printf '%s\n' operator/Paxos.{Operator.Api,Operator.Planning,Kubernetes}
+        ;;
       paxos-operator) printf '%s\n' operator node/Paxos.Api ;;
     esac
   done

@@ -143,6 +143,49 @@ autoCompactionRetention: 1h
 # pauses and detects failures later. Must be a whole number from 1 to 20.
 # gossipSuspicionMultiplier: 4
 
+# Where backups and the log go, for a restore to any second; read by the role learner, as all settings up to
+# bump-revision. Must be a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME where needed. Default: none.
+# archive:
+
+# How often the log is uploaded; so much is lost when every disk is. Must be a duration from 100ms to 1h, such as 5s
+# or 1m30s.
+# archiveInterval: 10s
+
+# How far back a restore reaches; the two newest backups always stay. Must be whole days such as 14d, or a duration of
+# at least 1h.
+# archiveKeep: 14d
+
+# Keys of 32 bytes in base64, one on each line; the first encrypts what is uploaded. Must be a text that is not empty.
+# Default: no encryption.
+# archiveKeyFile:
+
+# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3, as lines NAME=VALUE or as a file each. Must be a text that is
+# not empty. Default: as any S3 program finds them.
+# archiveCredentials:
+
+# How fast it is uploaded at most. Must be a whole number from 1 to 10000.
+# archiveMebibytesPerSecond: 100
+
+# How much log waits on the learner's disk for an archive that is away; beyond that, or on a full disk, the archive
+# gets a gap. Must be a whole number from 0 to 1048576.
+# archiveBacklogMebibytes: 4096
+
+# The state that a new cluster begins from; a store that has data ignores it. Must be a snapshot file or an archive (a
+# folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME where needed), and after a # cluster=ID, and one of
+# at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, with commas between; a moment has a zone. Default: an empty
+# store.
+# beginFrom:
+
+# The keys of the archive in begin-from. Must be a text that is not empty. Default: archive-key-file.
+# beginKeyFile:
+
+# The credentials of the archive in begin-from. Must be a text that is not empty. Default: archive-credentials.
+# beginCredentials:
+
+# How far revisions jump at begin-from, so that none is used twice; 0 keeps the history, and is right only if nothing
+# was written after that state. Must be a whole number from 0 to 2147483647.
+# bumpRevision: 1000000000
+
 # The certificate of the client ports and the web port, which then speak TLS: PEM, with any intermediates after it.
 # Must be a text that is not empty. Default: none.
 # certFile:

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using Paxos.Api.Text;
+using Paxos.Backup.Storage;
+using Paxos.Cli.Archives;
 using Paxos.Cli.Bench;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Etcdctl;
@@ -14,6 +16,7 @@ using Paxos.Cli.Etcdctl.Watching;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Local;
 using Paxos.Cli.Operator;
+using Paxos.Cli.Output;
 using Paxos.Cli.Reconfiguring;
 using Paxos.Cli.Rescuing;
 using Paxos.Cli.Shell;
@@ -86,6 +89,7 @@ internal sealed class Paxosctl
         root.Add(MemberVerb.Create(binder));
         root.Add(MoveLeaderVerb.Create(binder));
         root.Add(EndpointVerb.Create(binder));
+        Array.ForEach([BackupVerb.Create(binder), HistoryVerb.Create(binder), UndoVerb.Create(binder)], root.Add);
         root.Add(SnapshotVerb.Create(binder));
         root.Add(RescueVerb.Create(binder));
         root.Add(AlarmVerb.Create(binder));
@@ -129,6 +133,10 @@ internal sealed class Paxosctl
         catch (CommandFailure failure)
         {
             return await ReportFailureAsync(failure.Message, failure.ExitCode);
+        }
+        catch (BackupException failure)
+        {
+            return await ReportFailureAsync(PrintableText.FromText(failure.Message), PaxosctlExitCode.Rejected);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

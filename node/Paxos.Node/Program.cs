@@ -1,3 +1,4 @@
+using Paxos.Node.Archiving;
 using Paxos.Node.Reporting;
 using Paxos.Node.Settings;
 using Paxos.Node.Starting;
@@ -38,6 +39,11 @@ if (args.Contains("--version"))
 if (HealthCheck.PathFor(args) is { } path)
 {
     return await HealthCheck.RunAsync(path, args, environment, Console.Out, Console.Error);
+}
+
+if (args.Contains(ArchiveDrill.Option))
+{
+    return ArchiveDrill.Run(args, environment, Console.Out, TimeProvider.System);
 }
 
 return NodeOptionsReader.Read(args, environment, out var mistakes) is { } options

@@ -56,6 +56,9 @@ public sealed record ProtocolOptions
     /// <summary>Whether a blank acceptor only joins a formed cluster, and never forms one. Default false.</summary>
     public bool JoinOnly { get; init; }
 
+    /// <summary>Whether a learner's host has a state for a blank store to begin from. Such a learner never serves a blank store.</summary>
+    public bool HasOrigin { get; init; }
+
     /// <summary>
     /// A learner that applies nothing new reports its progress to the leader at this interval, and so does the leader to idle learners.
     /// Default 250: far below the timeouts of both.

@@ -115,7 +115,7 @@ internal sealed class SimulatedProcess
             Seeds,
             PinnedClusterId: 0,
             Membership,
-            world.Options with { JoinOnly = isJoinOnly });
+            world.Options with { JoinOnly = isJoinOnly, HasOrigin = world.Origins.ContainsKey(Name) });
         world.Note(TraceKind.Start, new NodeId(Name, default), default, [], null);
         if (!TryOpenDisks(out var recovered))
         {
@@ -196,15 +196,15 @@ internal sealed class SimulatedProcess
         Arrive(new Envelope(NodeId.Host, id, 0, 0, message));
     }
 
-    /// <summary>Does a learner's work on a view some time later, while the store goes on, unless the process ends first.</summary>
-    public void RunLater(Protocol.Store.Views.ViewWork work)
+    /// <summary>Does a learner's work some time later, while the store goes on, unless the process ends first.</summary>
+    public void RunLater(Func<Message> work)
     {
         var incarnation = Incarnation;
         world.Agenda.After(world.Random.Chance(0.01) ? world.Random.Next(100, 600) : world.Random.Next(0, 5), () =>
         {
             if (IsUp && Incarnation == incarnation)
             {
-                Tell(Role.Learner, work.Run());
+                Tell(Role.Learner, work());
             }
         });
     }

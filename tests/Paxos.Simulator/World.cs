@@ -57,6 +57,9 @@ internal sealed class World
     /// <summary>Called when an acceptor is about to read votes from its journal.</summary>
     public event Action<SimulatedProcess>? ReadingJournal;
 
+    /// <summary>For the processes that have a state to begin from, what their host answers to a learner's request.</summary>
+    public Dictionary<string, Func<LoadOrigin, Message>> Origins { get; } = [];
+
     /// <summary>Virtual time.</summary>
     public Agenda Agenda { get; } = new();
 
@@ -140,7 +143,11 @@ internal sealed class World
             }
             else if (envelope.Message is Protocol.Store.Views.ViewWork work)
             {
-                byName[envelope.From.Name].RunLater(work);
+                byName[envelope.From.Name].RunLater(() => work.Run());
+            }
+            else if (envelope.Message is LoadOrigin load)
+            {
+                byName[envelope.From.Name].RunLater(() => Origins[envelope.From.Name](load));
             }
             else if (envelope.Message is not AcceptorsResponse)
             {

@@ -8,11 +8,12 @@ needs_of() {
     quick) printf '%s\n' 'shellcheck shellcheck' 'yamllint yamllint' 'node nodejs' 'npm npm' 'helm artifacts' ;;
     node)
       printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
-        'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl'
+        'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' 'weed artifacts'
       ;;
     etcd) printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,pg_controldata}' artifacts' ;;
     kubernetes)
-      printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' {kube-apiserver,kubeadm,kubectl,helm,etcd,promtool}' artifacts'
+      printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' \
+        {kube-apiserver,kube-controller-manager,kubeadm,kubectl,helm,etcd,promtool}' artifacts'
       ;;
     swarm) printf '%s\n' "$linker" "${engine[@]}" ;;
     packages)
@@ -34,7 +35,7 @@ needs_of() {
 # Prints the lines of needs_of whose programs are missing. Arguments: the tiers.
 missing_needs() {
   local tier line programs
-  local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin
+  local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin:artifacts/seaweedfs/bin
   folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin:artifacts/promtool/usr/bin:artifacts/postgresql/bin
   for tier in "$@"; do
     needs_of "$tier"
@@ -99,6 +100,9 @@ install_needs() {
   fi
   if grep -q '^pg_controldata ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh postgresql postgresql=15.18
+  fi
+  if grep -q '^weed ' <<< "$missing"; then
+    bounded 900 build/install-from-conda.sh seaweedfs seaweedfs=4.18
   fi
 }
 

@@ -119,9 +119,52 @@ first_member_joins_again() {
   is_one_cluster && eventually kube get secret on-etcd
 }
 
+# Argument: a suffix with which the data folders are put aside, or nothing to keep them.
+restart_members() {
+  local machine
+  end cp1 cp2 cp3
+  for machine in "${ALL[@]}"; do
+    [[ -z $1 ]] || mv "$work/cp$machine/var/lib/etcd" "$work/cp$machine/var/lib/etcd.$1"
+    start_member "$machine" node "--initial-cluster=$(members_up_to 3)" --initial-cluster-state=new
+  done
+  is_one_cluster
+}
+
+has_second_passed() {
+  [[ $(date -u +%FT%TZ) > $1 ]]
+}
+
+# The API server keeps running: its watches must not miss that the store has gone back.
+deleted_namespace_comes_back() {
+  local -x PAXOS_ARCHIVE=$work/archive PAXOS_ARCHIVE_INTERVAL=1s
+  local before moment
+  launch controllers kube-controller-manager --kubeconfig "$work/cp1/etc/kubernetes/super-admin.conf" --secure-port 0 \
+    --leader-elect=false --controllers namespace,deployment,replicaset,serviceaccount
+  restart_members '' && eventually kube create namespace shop && kube -n shop create deployment web --image web --replicas 2 \
+    && kube -n shop create secret generic till --from-literal coins=7 && eventually has_pods 2 || return
+  before=$(shop) && eventually compgen -G "$work/archive/*/backups/*" && eventually has_second_passed "$(date -u +%FT%TZ)" || return
+  moment=$(date -u +%FT%TZ)
+  kube delete namespace shop --timeout 100s && [[ -z $(shop) ]] || return
+  PAXOS_BEGIN_FROM="$work/archive#at=$moment" restart_members lost && eventually has_shop "$before" \
+    && kube -n shop scale deployment web --replicas 3 && eventually has_pods 3 && end controllers
+}
+
+shop() {
+  kube -n shop get deployments,pods,secrets --output 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.data}{end}'
+}
+
+has_shop() {
+  [[ $(shop) == "$1" ]]
+}
+
+has_pods() {
+  [[ $(kube -n shop get pods --no-headers | wc -l) == "$1" ]]
+}
+
 check "kubeadm makes three machines" make_machines
 check "the control plane runs on etcd" begin_on_etcd
 check "it moves in with all its objects and versions" move_to node
 check "the first member does not serve an empty folder, and joins again" first_member_joins_again
+check "a deleted namespace is back after a restore to the second before, and controllers go on" deleted_namespace_comes_back
 check "it moves back to etcd" move_to etcd
 end_checks

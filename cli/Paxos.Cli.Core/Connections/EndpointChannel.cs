@@ -67,6 +67,7 @@ internal sealed class EndpointChannel : IDisposable
             MaxSendMessageSize = settings.RequestBytesMax,
         });
         Rescue = new Rescue.RescueClient(channel);
+        Backups = new Backups.BackupsClient(channel);
         Store = new Store.StoreClient(channel);
         Node = new ClientNode.ClientNodeClient(channel);
         Acceptors = new Acceptors.AcceptorsClient(channel);
@@ -90,6 +91,8 @@ internal sealed class EndpointChannel : IDisposable
     public EtcdServices Etcd { get; }
 
     public Rescue.RescueClient Rescue { get; }
+
+    public Backups.BackupsClient Backups { get; }
 
     /// <summary>Whether the endpoint has responded on a connection.</summary>
     public bool IsHandshakeDone => handshake.Task.IsCompleted;

@@ -14,7 +14,7 @@ internal static class RootHelp
         ("Values, the simple way", ["write", "read", "cas", "watch-values"]),
         ("Inspecting a cluster", ["status", "nodes", "responses", "endpoint", "member", "alarm"]),
         ("Users and certificates", ["auth", "user", "role", "tls"]),
-        ("Backups and benchmarks", ["snapshot", "make-mirror", "rescue", "bench", "check"]),
+        ("Backups and benchmarks", ["backup", "history", "undo", "snapshot", "make-mirror", "rescue", "bench", "check"]),
         ("Running a cluster", ["local", "swarm", "operator", "acceptors", "move-leader", "defrag"]),
         ("About paxosctl", ["help", "version"]),
         ("Setting up kubectl and the shell", ["plugin", "completion"]),

@@ -30,6 +30,14 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     /// <summary>Null for a cluster in plaintext.</summary>
     public TlsFolder? Tls => File.Exists(TlsMarker) ? new(TlsRoot, TimeProvider.System) : null;
 
+    /// <summary>The settings of the archive, as YAML; empty without one.</summary>
+    public string ArchiveSettings => ReadSettings(ArchiveFile);
+
+    private string ArchiveFile => Path.Combine(root, "archive.yaml");
+
+    // Stays until the nodes are ready, so that an interrupted restore goes on at the next start.
+    private string OriginFile => Path.Combine(root, "begin-from.yaml");
+
     /// <summary>The client ports; with TLS as root, so that they serve when users are on.</summary>
     public IReadOnlyList<Endpoint> Endpoints =>
     [
@@ -108,6 +116,7 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
             ClusterFileHeader,
             "acceptors:", .. acceptors.Select(PeerLine),
             "peers:", .. layout.Select(PeerLine),
+            .. (ArchiveSettings + ReadSettings(OriginFile)).Split('\n', StringSplitOptions.RemoveEmptyEntries),
         ];
         if (File.Exists(ClusterFile) && File.ReadLines(ClusterFile).SequenceEqual(lines))
         {
@@ -117,6 +126,23 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
         var written = $"{ClusterFile}.new";
         File.WriteAllLines(written, lines);
         File.Move(written, ClusterFile, overwrite: true);
+    }
+
+    /// <summary>Keeps settings for the cluster file, as YAML.</summary>
+    /// <param name="once">Those of the state to begin from; null leaves them.</param>
+    public void SetArchive(string lasting, string? once)
+    {
+        foreach (var (file, settings) in new[] { (ArchiveFile, lasting), (OriginFile, once) })
+        {
+            if (settings == "")
+            {
+                File.Delete(file);
+            }
+            else if (settings is not null && settings != ReadSettings(file))
+            {
+                File.WriteAllText(file, settings);
+            }
+        }
     }
 
     /// <summary>The recorded process id of a node; null where there is none.</summary>
@@ -181,6 +207,8 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
 
         Directory.CreateDirectory(Path.Combine(root, "logs"));
     }
+
+    private static string ReadSettings(string file) => File.Exists(file) ? File.ReadAllText(file) : "";
 
     private string PidFileOf(LocalNode node) => Path.Combine(root, "pids", node.Name);
 }

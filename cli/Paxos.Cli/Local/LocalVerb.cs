@@ -10,6 +10,7 @@ namespace Paxos.Cli.Local;
 internal static class LocalVerb
 {
     private static readonly TimeSpan UpTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan RestoreTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan DownTimeout = TimeSpan.FromSeconds(10);
 
     public static Command Create(VerbBinder binder)
@@ -68,6 +69,7 @@ internal static class LocalVerb
         {
             binary, fresh, combined, acceptors, tls,
         };
+        var archive = new LocalArchive(up);
         return binder.Bind(up, async (parsed, context, cancellationToken) =>
         {
             var (path, count) = (folder(parsed, context), parsed.GetValue(acceptors));
@@ -79,7 +81,8 @@ internal static class LocalVerb
                 parsed.GetValue(fresh),
                 count,
                 parsed.GetResult(tls) is { Implicit: false } ? parsed.GetValue(tls) : null,
-                await binder.ReadCredentialsAsync(parsed, cancellationToken));
+                await binder.ReadCredentialsAsync(parsed, cancellationToken),
+                await archive.ReadAsync(parsed, context, new LocalDirectory(path, layout), parsed.GetValue(fresh), cancellationToken));
             await UpAsync(context, location, request, cancellationToken);
         });
     }
@@ -95,6 +98,7 @@ internal static class LocalVerb
         CheckOtherLayout(context, location);
         cluster.CheckPorts(fresh);
         var usesTls = ChooseTls(request, directory, cluster);
+        CheckArchive(request, directory, cluster);
         using var alone = directory.Lock();
         var wanted = location.Layout == LocalLayout.Combined ? location
             : location with { Layout = LocalLayout.WithAcceptors(acceptors ?? LocalLayout.AcceptorsMin) };
@@ -107,8 +111,11 @@ internal static class LocalVerb
         }
 
         LocalTls.Prepare(directory, location.Layout, usesTls);
+        var (archive, origin) = request.Archive;
+        directory.SetArchive(archive, fresh || origin.Length > 0 ? origin : null);
         await cluster.StopEmptiedAsync();
-        var report = await cluster.UpAsync(context.TimeoutOr(UpTimeout), cancellationToken);
+        var report = await cluster.UpAsync(context.TimeoutOr(origin.Length > 0 ? RestoreTimeout : UpTimeout), cancellationToken);
+        directory.SetArchive(archive, report.Failures.Count == 0 ? "" : null);
         var changes = new LocalAcceptors(location.Layout, directory, cluster, context.Environment, context.TimeoutOr(UpTimeout))
         {
             Credentials = request.Credentials,
@@ -125,6 +132,16 @@ internal static class LocalVerb
         }
 
         await PrintAsync(context, location, report, cancellationToken);
+    }
+
+    private static void CheckArchive(StartRequest request, LocalDirectory directory, LocalCluster cluster)
+    {
+        var (archive, origin) = request.Archive;
+        if (!request.IsFresh && (archive != directory.ArchiveSettings || origin.Length > 0) && cluster.Running is > 0 and var running)
+        {
+            throw CommandFailure.Rejected($"{running} nodes run with other settings in '{directory.Root}'. Nothing was changed. "
+                + $"Stop them first; their data stays: {new LocalCommands(directory.Root).Down}");
+        }
     }
 
     private static bool ChooseTls(StartRequest request, LocalDirectory directory, LocalCluster cluster)
@@ -228,7 +245,8 @@ internal static class LocalVerb
     }
 
     /// <param name="UsesTls">Null: as before.</param>
-    private sealed record StartRequest(bool IsFresh, int? Acceptors, bool? UsesTls, Credentials? Credentials);
+    private sealed record StartRequest(
+        bool IsFresh, int? Acceptors, bool? UsesTls, Credentials? Credentials, (string Lasting, string Once) Archive);
 
     private sealed record ClusterLocation(string Path, IReadOnlyList<LocalNode> Layout, string Binary)
     {

@@ -9,6 +9,9 @@ namespace Paxos.Api.Backups;
 /// <summary>Where a key's newest version is in the file, and its lease.</summary>
 public readonly record struct SavedKey(FileRegion Place, long Lease);
 
+/// <summary>A version of a key in the file; a deletion has no place.</summary>
+public readonly record struct SavedChange(ByteString Key, long Revision, FileRegion? Place);
+
 /// <summary>What a backup of either format holds. Values stay in the file, which must remain open.</summary>
 /// <param name="decode">Decodes the bytes at a key's place.</param>
 public sealed class BackupIndex(Func<byte[], KeyValue> decode)
@@ -24,6 +27,12 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
     /// <summary>The keys that exist at the backup's revision. The comparer's hash is seeded, so no file can make them collide.</summary>
     public Dictionary<ByteString, SavedKey> Keys { get; } =
         new(EqualityComparer<ByteString>.Create((one, other) => one == other, HashKey));
+
+    /// <summary>Every version in the order of the changes; null unless the history was asked for.</summary>
+    public List<SavedChange>? Changes { get; init; }
+
+    /// <summary>The revision of the last compaction; 0 without one.</summary>
+    public long CompactRevision { get; set; }
 
     /// <summary>The leases that had not ended.</summary>
     public IReadOnlyCollection<SnapshotLease> Leases => leases.Values;
@@ -72,6 +81,8 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
         }
     }
 
+    public bool LacksLease(SavedKey key) => key.Lease != 0 && !leases.ContainsKey(key.Lease);
+
     public KeyValue Read(SavedKey key)
     {
         var pair = decode(key.Place.Read());
@@ -79,16 +90,10 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
         return pair;
     }
 
-    /// <summary>The keys to restore, in their order.</summary>
-    public List<SavedKey> SortKeys() =>
-    [
-        .. Keys.Where(pair => !IsExpired(pair.Value))
-            .OrderBy(pair => pair.Key, Comparer<ByteString>.Create((one, other) => one.Span.SequenceCompareTo(other.Span)))
-            .Select(pair => pair.Value),
-    ];
-
     /// <summary>Reads the pairs to restore, in the order of their keys.</summary>
-    public IEnumerable<KeyValue> ReadPairs() => SortKeys().Select(Read);
+    public IEnumerable<KeyValue> ReadPairs() => Keys.Where(pair => !IsExpired(pair.Value))
+        .OrderBy(pair => pair.Key, Comparer<ByteString>.Create((one, other) => one.Span.SequenceCompareTo(other.Span)))
+        .Select(pair => Read(pair.Value));
 
     /// <exception cref="InvalidDataException">No store can have granted it.</exception>
     public void AddLease(SnapshotLease lease)
@@ -116,8 +121,6 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
             crc = BitOperations.Crc32C(crc, next);
         }
     }
-
-    private bool LacksLease(SavedKey key) => key.Lease != 0 && !leases.ContainsKey(key.Lease);
 
     private static int HashKey(ByteString key)
     {

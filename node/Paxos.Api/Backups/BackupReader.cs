@@ -14,9 +14,10 @@ public static class BackupReader
     private static readonly ByteString LockedHash = ByteString.CopyFromUtf8("$2a$10$".PadRight(60, '.'));
 
     /// <param name="advance">Takes the number of bytes that were just read.</param>
-    public static BackupIndex Read(BoltReader file, Action<int> advance)
+    public static BackupIndex Read(BoltReader file, Action<int> advance, bool keepsHistory = false)
     {
-        var index = new BackupIndex(KeyValue.Parser.ParseFrom) { Bytes = file.Length, KeepsOrphans = true };
+        List<SavedChange>? changes = keepsHistory ? [] : null;
+        var index = new BackupIndex(SavedPair.Parse) { Bytes = file.Length, KeepsOrphans = true, Changes = changes };
         using var note = new MemoryStream(file.ReadNote());
         index.Head.MergeDelimitedFrom(note);
         index.Head.Revision = 1;
@@ -82,7 +83,7 @@ public static class BackupReader
         switch (bucket, bucket is EtcdSchema.MetaBucket or EtcdSchema.AuthBucket ? Encoding.UTF8.GetString(pair.Key) : null)
         {
             case (EtcdSchema.KeyBucket, _):
-                AddChange(index, pair, KeyValue.Parser.ParseFrom(value));
+                AddChange(index, pair, SavedPair.Parse(value));
                 break;
             case (EtcdSchema.LeaseBucket, _):
                 index.AddLease(SnapshotLease.Parser.ParseFrom(value));
@@ -95,7 +96,8 @@ public static class BackupReader
                 break;
             case (_, EtcdSchema.FinishedCompaction or EtcdSchema.ScheduledCompaction):
                 // A compaction may have removed the last changes, if they were deletions.
-                index.Head.Revision = Math.Max(index.Head.Revision, EtcdSchema.DecodeRevision(value).Revision);
+                index.CompactRevision = Math.Max(index.CompactRevision, EtcdSchema.DecodeRevision(value).Revision);
+                index.Head.Revision = Math.Max(index.Head.Revision, index.CompactRevision);
                 break;
             case (EtcdSchema.AuthBucket, EtcdSchema.AuthRevision):
                 index.AuthRevision = BinaryPrimitives.TryReadInt64BigEndian(value, out var revision) ? revision : 0;
@@ -117,6 +119,11 @@ public static class BackupReader
     {
         var (revision, isTombstone) = EtcdSchema.DecodeRevision(pair.Key);
         index.Head.Revision = Math.Max(index.Head.Revision, revision);
+        if (!change.Key.IsEmpty)
+        {
+            index.Changes?.Add(new SavedChange(change.Key, revision, isTombstone ? null : pair.Value));
+        }
+
         if (isTombstone)
         {
             index.Keys.Remove(change.Key);

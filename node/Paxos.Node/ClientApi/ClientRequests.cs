@@ -84,11 +84,6 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         return Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node loads restored data"));
     }
 
-    /// <summary>The same for whoever fills the store.</summary>
-    public Task<ClientResponse> SendDespiteHoldAsync(
-        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken) =>
-        RunAsync(operation, kind, deadline, Requester.Node, cancellationToken);
-
     /// <summary>
     /// Accepts requests from now on, because the role has found a leader and a learner. Before that each request is rejected at once,
     /// because another client node would answer it sooner. Later the role lets requests wait, because an election is soon over.

@@ -22,6 +22,9 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
     /// <summary>Takes the learner's work on frozen views.</summary>
     public Action<NodeId, ViewWork>? OnViewWork { get; init; }
 
+    /// <summary>Takes the learner's requests for the state that its store begins from.</summary>
+    public Action<LoadOrigin>? OnLoadOrigin { get; init; }
+
     /// <summary>Takes the proposer's responses about the acceptors.</summary>
     public Action<AcceptorsResponse>? OnAcceptorsResponse { get; init; }
 
@@ -85,6 +88,9 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
                 break;
             case ViewWork work when OnViewWork is not null:
                 OnViewWork(from, work);
+                break;
+            case LoadOrigin request when OnLoadOrigin is not null:
+                OnLoadOrigin(request);
                 break;
             case AcceptorsResponse response when OnAcceptorsResponse is not null:
                 OnAcceptorsResponse(response);

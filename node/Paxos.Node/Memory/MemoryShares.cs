@@ -17,6 +17,9 @@ internal sealed record MemoryShares
     /// <summary>The heap that a learner needs for each byte of its store.</summary>
     public const int HeapPerStoreByte = 2;
 
+    /// <summary>One object of the archive as it is read, joined and compressed.</summary>
+    public const long ArchiveBytes = 32 << 20;
+
     // More makes nothing faster, and a queue of this size already takes a second to drain.
     private const long ShareBytesMax = 256 << 20;
     private const long TailBytesMax = 32 << 20;
@@ -70,7 +73,7 @@ internal sealed record MemoryShares
     };
 
     /// <summary>The shares of a process.</summary>
-    public static MemoryShares For(MemoryLimit limit, IReadOnlyCollection<Role> roles)
+    public static MemoryShares For(MemoryLimit limit, IReadOnlyCollection<Role> roles, bool archives = false)
     {
         var (learns, serves) = (roles.Contains(Role.Learner), roles.Contains(Role.Client));
 
@@ -83,6 +86,7 @@ internal sealed record MemoryShares
             + (serves ? share : 0)
             + (serves || learns ? 2 * share : 0)
             + (learns ? share + tail : 0)
+            + (archives ? ArchiveBytes : 0)
             + (roles.Contains(Role.Proposer) ? queue : 0)
             + (roles.Contains(Role.Acceptor) ? tail : 0);
         return new MemoryShares

@@ -12,6 +12,6 @@ internal static class EtcdVersion
     /// <summary>The version of a cluster, which has no patch level.</summary>
     public const string Cluster = $"{Minor}.0";
 
-    /// <summary>The format of snapshots. They have nothing that came with 3.7, and etcd 3.6 would refuse a file that names it.</summary>
-    public const string Storage = "3.6.0";
+    /// <summary>The format of snapshots.</summary>
+    public const string Storage = Backup.Etcd.BackupFile.StorageVersion;
 }

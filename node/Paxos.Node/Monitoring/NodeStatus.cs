@@ -171,6 +171,9 @@ internal sealed record NodeStatus
     /// <summary>Null where the process is no client node.</summary>
     public ClientStatus? Client { get; init; }
 
+    /// <summary>Null where the process is no learner with an archive.</summary>
+    public ArchiveStatus? Archive { get; init; }
+
     /// <summary>Whether this node is what etcd calls a learner: a member that votes only after its promotion.</summary>
     [JsonIgnore]
     public bool AwaitsPromotion =>

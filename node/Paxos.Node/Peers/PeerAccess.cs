@@ -24,6 +24,8 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         ["/paxos.v1.Acceptors/GetAcceptors"] = Readers,
         ["/paxos.v1.Acceptors/ChangeAcceptors"] = Changers,
         ["/paxos.v1.Acceptors/SetExpectedMembers"] = Changers,
+        ["/paxos.v1.Backups/GetArchive"] = Readers,
+        ["/paxos.v1.Backups/BackUp"] = Readers,
         ["/paxos.v1.Rescue/Plan"] = Admins,
         ["/paxos.v1.Rescue/Export"] = Readers,
         ["/paxos.v1.RescueSource/Inspect"] = Readers,

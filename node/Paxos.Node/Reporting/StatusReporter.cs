@@ -37,7 +37,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private readonly NodeMeters meters;
     private readonly Client? client;
     private readonly EventLog eventLog;
-    private readonly SecurityReporter security;
+    private readonly Func<NodeStatus, NodeStatus> complete;
     private readonly TimeProvider timeProvider;
     private readonly ProgressHistory progress = new();
     private readonly MemoryShares memory;
@@ -56,6 +56,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private volatile NodeStatus current;
 
     /// <summary>A reporter whose first status is that the node starts.</summary>
+    /// <param name="complete">Adds what the parts beside the roles know.</param>
     public StatusReporter(
         NodeOptions options,
         IReadOnlyList<HostedRole> roles,
@@ -66,7 +67,7 @@ internal sealed class StatusReporter : INodeStatusSource
         ClientRequests requests,
         NodeMeters meters,
         EventLog eventLog,
-        SecurityReporter security,
+        Func<NodeStatus, NodeStatus> complete,
         TimeProvider timeProvider)
     {
         this.options = options;
@@ -80,10 +81,10 @@ internal sealed class StatusReporter : INodeStatusSource
         this.meters = meters;
         client = Find<Client>()?.Role as Client;
         this.eventLog = eventLog;
-        this.security = security;
+        this.complete = complete;
         this.timeProvider = timeProvider;
         startedAt = timeProvider.GetUtcNow();
-        current = security.AddTo(CreateStatus()) with { Condition = NodeCondition.Starting, Reason = "the process starts", Ready = false };
+        current = complete(CreateStatus()) with { Condition = NodeCondition.Starting, Reason = "the process starts", Ready = false };
     }
 
     /// <summary>Set once when the process begins to stop.</summary>
@@ -121,7 +122,7 @@ internal sealed class StatusReporter : INodeStatusSource
             || now.Since(reportedAt) >= (isRequested ? RequestedIntervalMilliseconds : IdleIntervalMilliseconds))
         {
             (reportedAt, clientState) = (now, state);
-            current = security.AddTo(CreateStatus());
+            current = complete(CreateStatus());
             meters.LeaderChanges.Add(current.Leader is { } leader && leader != lastLeader ? 1 : 0);
             lastLeader = current.Leader ?? lastLeader;
             awaited?.SetResult();

@@ -1,194 +1,127 @@
-using System.Text;
 using Google.Protobuf;
-using Microsoft.Win32.SafeHandles;
 using Paxos.Api.Backups;
-using Paxos.Node.ClientApi.Etcd.Backups;
+using Paxos.Backup.Etcd;
+using Paxos.Backup.Origins;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
 using Paxos.Node.Disk;
 using Paxos.Node.Settings;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.Restoration;
 
-/// <summary>What <c>etcdutl snapshot restore</c> has left in the data folder, as parts for the store.</summary>
-internal sealed class RestoredFolder : IDisposable
+/// <summary>What <c>etcdutl snapshot restore</c> has left in the data folder, as the state that the cluster begins from.</summary>
+internal sealed class RestoredFolder
 {
     private const string ClaimName = $"{EtcdFolder.Name}/loading";
-    private const int PartBytes = 512 << 10;
-    private const int LeasesPerPart = 10_000;
 
-    /// <summary>The most that the encoding adds to a name or a permission.</summary>
-    private const int OverheadBytes = 16;
+    private readonly NodeOptions options;
+    private readonly long authRevision;
+    private OriginLoaded? loaded;
 
-    private readonly string data;
-    private readonly SafeFileHandle file;
-    private readonly BackupIndex index;
-    private List<SavedKey> keys;
-    private BackupAccess? access;
-
-    private RestoredFolder(string data, SafeFileHandle file)
+    private RestoredFolder(NodeOptions options, BackupIndex index)
     {
-        (this.data, this.file) = (data, file);
-        var database = BoltReader.Open(new FileRegion(file, 0, RandomAccess.GetLength(file)));
-        index = BackupReader.Read(database ?? throw new InvalidDataException("it is no bbolt file"), _ => { });
-        access = index.HasUsers ? AuthBuckets.Decode(index) : null;
-        keys = index.SortKeys();
-        (KeyCount, Warnings) = (keys.Count, [.. index.DescribeOmissions()]);
-        index.Keys.Clear();
-        index.Keys.TrimExcess();
+        (this.options, authRevision, Revision) = (options, index.HasUsers ? index.AuthRevision : 0, index.Head.Revision);
+        (KeyCount, Warnings) = (index.Keys.Values.Count(key => !index.IsExpired(key)), [.. index.DescribeOmissions()]);
     }
 
-    public long Revision => index.Head.Revision;
+    public long Revision { get; }
 
     public int KeyCount { get; }
 
     public IReadOnlyList<string> Warnings { get; }
 
     /// <summary>Whether a node has begun to load it into the data beside it.</summary>
-    public bool IsClaimed => File.Exists($"{data}/{ClaimName}");
+    public bool IsClaimed => File.Exists($"{Data}/{ClaimName}");
 
-    public LoadBackupOperation LastPart => new(Revision, [], [], IsLast: true);
+    private string Data => options.Data!;
 
-    /// <summary>Null if it has neither users nor roles.</summary>
-    public AccessState? AccessState => access?.State;
-
-    /// <summary>Reads and checks all of it.</summary>
+    /// <summary>Reads and checks all of it. After a restart the learner may have the state, so it is loaded only if asked for.</summary>
     /// <returns>Null if there is none, or etcd has run on it: its WAL may then have newer writes, and its members may differ.</returns>
     /// <exception cref="DataFolderException">It cannot be loaded as it is.</exception>
-    public static RestoredFolder? Open(NodeOptions options)
-    {
-        var folder = $"{options.Data}/member/snap";
-        SafeFileHandle? file = null;
-        try
+    public static RestoredFolder? Open(NodeOptions options, WorkProgress progress) => !options.IsEtcd ? null : Guard(options, () =>
+        EtcdFolder.FindRestoreMark(options.Data!) is not { } raft ? null : Read(options, progress, index =>
         {
             // The mark's index is that of the database until etcd applies anything.
-            if (!options.IsEtcd || EtcdFolder.FindRestoreMark(options.Data!) is not { } raft)
-            {
-                return null;
-            }
+            var isUntouched = raft.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
+            var folder = isUntouched ? new RestoredFolder(options, index) : null;
+            folder?.loaded = folder.IsClaimed ? null : folder.Import(index, progress);
+            return folder;
+        }));
 
-            file = File.OpenHandle($"{folder}/db");
-            var restored = new RestoredFolder(options.Data!, file);
-            if (!raft.EndsWith($"-{restored.index.ConsistentIndex}.snap", StringComparison.Ordinal))
-            {
-                return null;
-            }
+    public void Claim() => EtcdFolder.Note(Data, ClaimName, "paxos-node loads this folder into the data beside it.");
 
-            restored.Check(options.MaxRequestBytes);
-            file = null;
-            return restored;
+    /// <summary>Hands the state over.</summary>
+    /// <exception cref="DataFolderException">It cannot be read, or the log names another one.</exception>
+    public OriginLoaded Take(Origin? decided, WorkProgress progress)
+    {
+        var own = Interlocked.Exchange(ref loaded, null) ?? Guard(options, () => Read(options, progress, index => Import(index, progress)));
+        return decided is null || decided == own.Command.Origin ? own : throw Mismatch($"it begins from {decided}");
+    }
+
+    /// <summary>Checks a store that may have come from another learner's snapshot.</summary>
+    /// <returns>Why it has not begun from this folder; null if nothing says so.</returns>
+    public DataFolderException? Check(KeyValueStore store)
+    {
+        var all = new RangeOperation(new byte[] { 0 }, KeyRange.Unbounded, Limit: 0, Revision, 0) { HasCountOnly = true };
+        var hasKeys = store.CompactRevision > Revision || (store.Snapshot().Read(all) as RangeResult)?.Count == KeyCount;
+        return hasKeys && store.Access.State.Revision >= authRevision ? null
+            : Mismatch($"it has {store.KeyCount} keys at revision {store.Revision}, and the auth revision {store.Access.State.Revision}");
+    }
+
+    /// <summary>Renames etcd's files, so that neither this program nor etcd starts from them again.</summary>
+    /// <returns>Their new folder.</returns>
+    public string MoveAside() => Guard(options, () =>
+    {
+        loaded = null;
+        var target = Enumerable.Range(1, int.MaxValue).Select(number => $"{Data}/member.loaded-{number}").First(it => !Path.Exists(it));
+        Directory.Move($"{Data}/member", target);
+        EtcdFolder.Block(Data);
+        return target;
+    });
+
+    private static TResult Read<TResult>(NodeOptions options, WorkProgress progress, Func<BackupIndex, TResult> use)
+    {
+        using var file = File.OpenHandle($"{options.Data}/member/snap/db");
+        return use(EtcdImport.ReadIndex(new FileRegion(file, 0, RandomAccess.GetLength(file)), progress));
+    }
+
+    private static TResult Guard<TResult>(NodeOptions options, Func<TResult> work)
+    {
+        try
+        {
+            return work();
+        }
+        catch (BackupException failure)
+        {
+            throw new DataFolderException($"{options.Data}/member cannot be used. {failure.Message}", failure);
         }
         catch (Exception failure) when (failure is InvalidDataException or InvalidProtocolBufferException or IOException
             or UnauthorizedAccessException)
         {
             throw new DataFolderException(
-                $"{folder}/db cannot be read: {failure.Message.TrimEnd('.')}. Check that no etcd runs on it and that the node's user "
-                + "owns it. If it is damaged, restore the snapshot into a new folder.",
+                $"{options.Data}/member/snap/db cannot be read: {failure.Message.TrimEnd('.')}. Check that no etcd runs on it and that "
+                + "the node's user owns it. If it is damaged, restore the snapshot into a new folder.",
                 failure);
         }
-        finally
-        {
-            file?.Dispose();
-        }
     }
 
-    public void Claim() => EtcdFolder.Note(data, ClaimName, "paxos-node loads this folder into the data beside it.");
-
-    /// <summary>The first parts; at least one.</summary>
-    public IEnumerable<LoadBackupOperation> ReadUsersAndLeases()
+    // etcdutl has bumped the revision, if it was asked to.
+    private OriginLoaded Import(BackupIndex index, WorkProgress progress)
     {
-        var part = LastPart with { IsLast = false };
-        IEnumerable<BackupAccess> users = access is null
-            ? []
-            : Split(access.Roles, SizeOf).Select(roles => new BackupAccess(access.State, roles, []))
-                .Concat(Split(access.Users, SizeOf).Select(some => new BackupAccess(access.State, [], some)));
-        return users.Select(some => part with { Access = some }).Concat(index.Leases.Chunk(LeasesPerPart).Select(leases => part with
-        {
-            Leases = [.. leases.Select(lease => new GrantLeaseOperation(lease.Id, lease.GrantedSeconds))],
-            SecondsLeft = leases.Any(lease => lease.LeftSeconds > 0) ? [.. leases.Select(lease => Math.Max(0, lease.LeftSeconds))] : [],
-        })).DefaultIfEmpty(part);
+        var (store, hash, largest) = EtcdImport.Load(index, progress);
+        return largest <= Math.Max(options.MaxRequestBytes, NodeOptions.DefaultMaxRequestBytes)
+            ? OriginSource.Offer(store, new Origin(0, Slot.None, Revision, hash, Revision))
+            : throw new DataFolderException(
+                $"The store in {Data}/member has a key with its value of {largest} bytes, and --max-request-bytes is "
+                + $"{options.MaxRequestBytes}. Raise that on all members, to {StoreLimits.EntryBytesMax} at most.");
     }
 
-    /// <summary>The parts with the keys, in their order.</summary>
-    /// <param name="skip">How many of the first ones are left out.</param>
-    public IEnumerable<LoadBackupOperation> ReadKeys(int skip) =>
-        Split(keys.Skip(skip), key => (int)key.Place.Length).Select(some => LastPart with
-        {
-            IsLast = false,
-            Keys = [.. some.Select(index.Read).Select(pair =>
-                new KeyValue(pair.Key.Memory, pair.Value.Memory, pair.CreateRevision, pair.ModRevision, pair.Version)
-                {
-                    Lease = pair.Lease,
-                })],
-        });
-
-    /// <summary>Renames etcd's files, so that neither this program nor etcd starts from them again, and frees the index.</summary>
-    /// <returns>Their new folder.</returns>
-    public string MoveAside()
-    {
-        Dispose();
-        var target = Enumerable.Range(1, int.MaxValue).Select(number => $"{data}/member.loaded-{number}").First(it => !Path.Exists(it));
-        Directory.Move($"{data}/member", target);
-        EtcdFolder.Block(data);
-        return target;
-    }
-
-    public void Dispose()
-    {
-        file.Dispose();
-        access = null;
-        keys = [];
-    }
-
-    private static int SizeOf(string name) => Encoding.UTF8.GetByteCount(name) + OverheadBytes;
-
-    private static int SizeOf(User user) => SizeOf(user.Name) + user.PasswordHash.Length + user.Roles.Sum(SizeOf);
-
-    private static int SizeOf(UserRole role) =>
-        SizeOf(role.Name) + role.Grants.Sum(grant => grant.Range.From.Length + grant.Range.RangeEnd.Length + OverheadBytes);
-
-    private static IEnumerable<List<T>> Split<T>(IEnumerable<T> items, Func<T, int> sizeOf)
-    {
-        var (part, bytes) = (new List<T>(), 0);
-        foreach (var item in items)
-        {
-            var size = sizeOf(item);
-            if (bytes + size > PartBytes && part.Count > 0)
-            {
-                yield return part;
-                (part, bytes) = ([], 0);
-            }
-
-            part.Add(item);
-            bytes += size;
-        }
-
-        yield return part;
-    }
-
-    private void Check(int requestBytesMax)
-    {
-        if (OperationRules.Check(new LoadBackupOperation(Revision: 1, [], [], IsLast: false) { Access = access }) is { } refusal)
-        {
-            throw new DataFolderException(
-                $"The users and roles in {data}/member cannot be loaded. {refusal.Message} Change that in etcd and save again, or start "
-                + "with empty folders and run 'paxosctl snapshot restore --without-users FILE'.");
-        }
-
-        foreach (var part in ReadUsersAndLeases().Concat(ReadKeys(skip: 0)))
-        {
-            var largest = part.Keys.Select(entry => entry.Key.Length + entry.Value.Length).DefaultIfEmpty().Max();
-            if (largest > Math.Max(requestBytesMax, NodeOptions.DefaultMaxRequestBytes))
-            {
-                throw new DataFolderException(
-                    $"The store in {data}/member has a key with its value of {largest} bytes, and --max-request-bytes is "
-                    + $"{requestBytesMax}. Raise that on all members, to {StoreLimits.EntryBytesMax} at most.");
-            }
-
-            if (OperationRules.Check(part) is { } violation)
-            {
-                throw new InvalidDataException(violation.Message);
-            }
-        }
-    }
+    private DataFolderException Mismatch(string instead) => new(
+        $"member/ has {KeyCount} keys of revision {Revision}, but the cluster did not begin with them or with its users; {instead}. To "
+        + "restore, stop all members and give each a new folder from the same snapshot. To go on with the cluster's data, move member/ "
+        + "away.");
 }

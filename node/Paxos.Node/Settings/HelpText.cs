@@ -22,6 +22,7 @@ internal static class HelpText
         text.WriteLine("  --check-live    Asks the node that runs beside it with the same settings whether it lives (/healthz): exit code");
         text.WriteLine("                  0 yes, 1 no, with the reason. For a container's health check.");
         text.WriteLine("  --check-ready   The same with /readyz: whether it can do its role's work.");
+        text.WriteLine("  --verify-archive  Verifies the archive of these settings, as 'paxosctl backup verify' does, and ends: 0 good.");
         text.WriteLine("  --help          Prints this text.");
         text.WriteLine("  --version       Prints the version.");
         text.WriteLine();

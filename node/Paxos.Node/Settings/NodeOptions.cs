@@ -1,4 +1,5 @@
 using System.Net;
+using Paxos.Backup.Origins;
 using Paxos.Node.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
@@ -69,7 +70,13 @@ internal sealed record NodeOptions
     public MemoryLimit MemoryLimit { get; init; } = new(1L << 44, MemorySource.Machine);
 
     /// <summary>How the roles divide it.</summary>
-    public MemoryShares Memory => MemoryShares.For(MemoryLimit, Roles);
+    public MemoryShares Memory => MemoryShares.For(MemoryLimit, Roles, archives: Archive is not null);
+
+    /// <summary>Null without one, and without the role learner.</summary>
+    public LearnerArchive? Archive { get; init; }
+
+    /// <summary>What a blank store begins from; null for nothing, and without the role learner.</summary>
+    public OriginSource? BeginFrom { get; init; }
 
     /// <summary>Bytes that the store may take before an alarm stops writes that enlarge it; 0: no limit.</summary>
     public required long QuotaBytes { get; init; }

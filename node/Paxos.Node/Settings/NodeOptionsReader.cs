@@ -79,6 +79,8 @@ internal static class NodeOptionsReader
             Roles = [.. Enum.GetValues<Role>().Where(settings.HasRole)],
             Listeners = [.. Listeners(settings).Select(listener => listener.SecuredBy(tls))],
             Tls = tls,
+            Archive = ArchiveSettings.BindArchive(settings),
+            BeginFrom = ArchiveSettings.BindOrigin(settings),
             AuthTokenTimeToLive = TimeSpan.FromSeconds(settings.Number(SecuritySettings.AuthTokenTtl)),
             HasFixedTokens = settings.Text(SecuritySettings.AuthTokenFixed) == "true",
             ListsMembersToAnybody = settings.Text(SecuritySettings.AnonymousMemberList) == "true",

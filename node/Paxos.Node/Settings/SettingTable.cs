@@ -297,7 +297,7 @@ internal static class SettingTable
         KeepAliveInterval, KeepAliveTimeout, ClusterId, JoinOnly, ReplaceAfter, Heartbeat, ElectionMinimum, ElectionMaximum, JournalSegment,
         Snapshot, TrimCopies, TrimWithFewerCopies, Memory, Quota, QuotaCompaction, AutoCompactionMode, AutoCompactionRetention,
         WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
-        GossipSuspicionMultiplier, .. SecuritySettings.All, LogLevel, LogFormat, Config,
+        GossipSuspicionMultiplier, .. ArchiveSettings.All, .. SecuritySettings.All, LogLevel, LogFormat, Config,
     ];
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);

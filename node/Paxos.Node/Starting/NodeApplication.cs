@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Options;
 using Paxos.Api;
+using Paxos.Node.Archiving;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Http;
@@ -97,7 +98,9 @@ internal static partial class NodeApplication
 
     private static async Task StartAndServeAsync(WebApplication app, NodeOptions options, ILogger logger)
     {
-        using var restored = RestoredFolder.Open(options);
+        var origin = app.Services.GetRequiredService<OriginLoader>();
+        origin.OpenFolder();
+        var restored = origin.Folder;
         StartChecks.Run(options, restored);
         app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
         foreach (var warning in options.Warnings.Concat(restored?.Warnings ?? []))
@@ -163,9 +166,10 @@ internal static partial class NodeApplication
 
     private static async Task RunUntilRemovedAsync(IServiceProvider services, RestoredFolder? restored, CancellationToken cancellationToken)
     {
+        await services.GetRequiredService<OriginLoader>().WaitAsync(cancellationToken);
         if (restored is not null)
         {
-            await services.GetRequiredService<RestoredFolderLoader>().LoadAsync(restored, cancellationToken);
+            services.GetRequiredService<ClientRequests>().IsHeld = false;
             services.GetRequiredService<FormerCluster>().IsRestoring = false;
         }
 
@@ -259,6 +263,7 @@ internal static partial class NodeApplication
         app.MapGrpcService<RescueSourceService>().WithMetadata(new ServedPorts(PortServices.Peers));
         var grpcPorts = new ServedPorts(PortServices.Peers | PortServices.Grpc);
         app.MapGrpcService<AcceptorsService>().WithMetadata(grpcPorts);
+        app.MapGrpcService<BackupsService>().WithMetadata(grpcPorts);
         app.MapGrpcService<RescueService>().WithMetadata(grpcPorts);
         if (options.Roles.Contains(Role.Client))
         {

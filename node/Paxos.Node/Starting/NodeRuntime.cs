@@ -1,3 +1,4 @@
+using Paxos.Node.Archiving;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.Connections;
@@ -8,6 +9,7 @@ using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Peers;
 using Paxos.Node.Reporting;
+using Paxos.Node.Restoration;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
@@ -46,6 +48,7 @@ internal sealed partial class NodeRuntime : IDisposable
     private readonly PeerEvents peerEvents;
     private readonly ClusterIdFilter clusterIdFilter;
     private readonly FormerCluster former;
+    private readonly ArchiveThread archive;
     private readonly EventLog eventLog;
     private readonly NodeFailure failure;
     private readonly ILogger<NodeRuntime> logger;
@@ -78,6 +81,8 @@ internal sealed partial class NodeRuntime : IDisposable
         PeerEvents peerEvents,
         ClusterIdFilter clusterIdFilter,
         FormerCluster former,
+        OriginLoader origin,
+        ArchiveThread archive,
         EventLog eventLog,
         SecurityReporter security,
         NodeFailure failure,
@@ -96,25 +101,29 @@ internal sealed partial class NodeRuntime : IDisposable
         this.peerEvents = peerEvents;
         this.clusterIdFilter = clusterIdFilter;
         this.former = former;
+        this.archive = archive;
         this.eventLog = eventLog;
         this.failure = failure;
         this.logger = logger;
         var router = new MessageRouter(options.Name, inbox, links, requests.Complete)
         {
             OnAcceptorsResponse = acceptors.Complete,
+            OnLoadOrigin = origin.Enqueue,
             OnViewWork = new ViewThread(inbox, Guard).Enqueue,
         };
         links.LimitQueues(options.Memory.MessageBytes);
-        membership = factory.Membership;
+        (membership, factory.HasOrigin) = (factory.Membership, origin.HasSource);
         roles = factory.Create(router, failure.EndForDisk);
         ReadJournals(router);
         ReturnFreeMemory();
         requests.OnDisksRead();
         reporter = new StatusReporter(
-            options, roles, membership, addresses, peerEvents, former, requests, meters, eventLog, security, timeProvider);
+            options, roles, membership, addresses, peerEvents, former, requests, meters, eventLog, Complete, timeProvider);
         var heartbeat = TimeSpan.FromMilliseconds(options.Protocol.HeartbeatMilliseconds);
         host = new NodeHost(roles, inbox, router, OnEvent, heartbeat, timeProvider) { AfterTick = AfterTick };
         thread = new Thread(Run) { Name = "node", IsBackground = true };
+
+        NodeStatus Complete(NodeStatus status) => origin.AddTo(archive.AddTo(security.AddTo(status)));
     }
 
     public INodeStatusSource Status => reporter;
@@ -127,6 +136,7 @@ internal sealed partial class NodeRuntime : IDisposable
             hosted.Disk?.Start((hosted.Role is Acceptor ? meters.AcceptorWrites : meters.LearnerWrites).Add);
         }
 
+        archive.Start(roles);
         Action runPending = host.RunPending;
         inbox.OnArrival = () => Guard(runPending);
         thread.Start();
@@ -134,8 +144,8 @@ internal sealed partial class NodeRuntime : IDisposable
     }
 
     /// <summary>
-    /// Stops in order: sends applications away, answers the requests under way, transfers the leadership, announces by gossip that the
-    /// node leaves, and seals the journals. Each step has a time limit, because the cluster can go on without it.
+    /// Stops in order: sends applications away, answers the requests under way, transfers the leadership, uploads the rest of the log,
+    /// announces by gossip that the node leaves, and seals the journals. Each step has a time limit, because the cluster can do without it.
     /// </summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
@@ -146,6 +156,7 @@ internal sealed partial class NodeRuntime : IDisposable
         await connections.WaitForCloseAsync(cancellationToken);
         await requests.DrainAsync(DrainTimeout, cancellationToken);
         await leadership.StepDownAsync(LeadershipTransferTimeout, cancellationToken);
+        await archive.FinishAsync();
         await stopping.CancelAsync();
         thread.Join();
         foreach (var hosted in roles)
@@ -206,6 +217,7 @@ internal sealed partial class NodeRuntime : IDisposable
 
     private void AfterTick(Instant now)
     {
+        archive.AfterTick(membership);
         reporter.AfterTick(now);
         reader.RunReads(roles);
         foreach (var hosted in roles)

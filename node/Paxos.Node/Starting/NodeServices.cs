@@ -1,3 +1,4 @@
+using Paxos.Node.Archiving;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.OwnApi;
@@ -29,7 +30,8 @@ internal static class NodeServices
         services.AddSingleton<RoleFactory>();
         services.AddSingleton<ServiceManager>();
         services.AddSingleton<FormerClusterGuard>();
-        services.AddSingleton<RestoredFolderLoader>();
+        services.AddSingleton<OriginLoader>();
+        services.AddSingleton<ArchiveThread>();
         services.AddSingleton<NodeRuntime>();
         services.AddSingleton(provider => provider.GetRequiredService<NodeRuntime>().Status);
         return services.AddNetwork(options).AddApi(options);
@@ -83,6 +85,7 @@ internal static class NodeServices
         services.AddSingleton<ClientNodeService>();
         services.AddSingleton<AdminService>();
         services.AddSingleton<AcceptorsService>();
+        services.AddSingleton<BackupsService>();
         services.AddSingleton<RescueService>();
         services.AddSingleton<RescueSourceService>();
         services.AddSingleton<HealthService>();

@@ -51,6 +51,9 @@ internal sealed class RoleFactory
     /// <summary>The process's gossip, shared by its roles.</summary>
     public Membership Membership { get; }
 
+    /// <summary>Whether the process has a state for a blank store to begin from.</summary>
+    public bool HasOrigin { get; set; }
+
     /// <summary>Opens the disks, creates the roles and recovers what their disks hold.</summary>
     /// <param name="router">Takes messages that may leave.</param>
     /// <param name="onFailure">Called when a disk fails; ends the process.</param>
@@ -148,7 +151,7 @@ internal sealed class RoleFactory
             [.. options.Acceptors.Select(acceptor => acceptor.Name)],
             options.ClusterId,
             Membership,
-            options.Memory.ApplyTo(options.Protocol))
+            options.Memory.ApplyTo(options.Protocol) with { HasOrigin = HasOrigin })
         {
             LocalRoles = localRoles,
         };

@@ -2,6 +2,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.Learning;
 
@@ -20,6 +21,9 @@ internal sealed class AppliedState(ProtocolOptions options)
     public ChainHash Hash { get; private set; }
 
     public StateMachine Machine { get; private set; } = new(options.SessionTimeToLiveMilliseconds);
+
+    /// <summary>The slot in which this incarnation has begun the store from an origin; none if it has not.</summary>
+    public Slot BegunIn { get; private set; }
 
     // The lowest slot whose batch is held; the slot after the last one applied when none is.
     private Slot First => new(AppliedTo.Number + 1 - (ulong)batches.Count);
@@ -45,6 +49,18 @@ internal sealed class AppliedState(ProtocolOptions options)
         }
 
         return results;
+    }
+
+    /// <summary>The command by which the store begins in this batch, if it is the next one; null if it does not (rule O1).</summary>
+    public BeginFrom? FindBeginning(Batch batch) => Machine.Store.IsBlank ? batch.Commands.OfType<BeginFrom>().FirstOrDefault() : null;
+
+    /// <summary>Puts the origin's store in the place of the blank one. The batch that names it is applied next.</summary>
+    public void Begin(KeyValueStore origin, BeginFrom command, Batch batch)
+    {
+        Invariant.Check(Machine.Store.IsBlank, $"O1: {command.Origin} would replace a store at revision {Machine.Store.Revision}");
+        OriginStep.Begin(origin, Math.Max(Machine.ClusterTime, batch.ClusterTime), command.TokenKey);
+        Machine = new(options.SessionTimeToLiveMilliseconds, origin, Machine.Sessions) { Reconfiguration = Machine.Reconfiguration };
+        BegunIn = AppliedTo.Next;
     }
 
     public ProgressReport CreateReport(DiskId disk) =>

@@ -7,7 +7,13 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>Applies the batches that are decided, in slot order, and passes their results to the parts that wait for them.</summary>
 internal sealed class BatchApplier(
-    BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter snapshots, Subscriptions subscriptions, WaitingWatches watches)
+    BaseNode node,
+    AppliedState state,
+    LearnWindow window,
+    SnapshotWriter snapshots,
+    OriginLoad origin,
+    Subscriptions subscriptions,
+    WaitingWatches watches)
 {
     // The hash where the leadership of this ballot began; null while it is not known.
     private ChainHash? baseHash;
@@ -23,11 +29,7 @@ internal sealed class BatchApplier(
         while (true)
         {
             var next = state.AppliedTo.Next;
-            if (window.FindDecided(next) is { IsChosen: true } certain)
-            {
-                Apply(next, certain.Batch);
-            }
-            else if (!ApplyToWatermark())
+            if (!(window.FindDecided(next) is { IsChosen: true } certain ? TryApply(next, certain.Batch) : ApplyToWatermark()))
             {
                 break;
             }
@@ -79,7 +81,10 @@ internal sealed class BatchApplier(
 
         foreach (var batch in batches)
         {
-            Apply(state.AppliedTo.Next, batch);
+            if (!TryApply(state.AppliedTo.Next, batch))
+            {
+                return false;
+            }
         }
 
         return true;
@@ -105,8 +110,13 @@ internal sealed class BatchApplier(
         window.Clear();
     }
 
-    private void Apply(Slot slot, Batch batch)
+    private bool TryApply(Slot slot, Batch batch)
     {
+        if (!origin.TryPass(batch))
+        {
+            return false;
+        }
+
         node.Persist(new ChosenRecord(slot, batch));
         var results = state.Apply(slot, batch);
         snapshots.CountSlot(batch, isRecovering: false);
@@ -116,5 +126,6 @@ internal sealed class BatchApplier(
         }
 
         watches.Notify();
+        return true;
     }
 }

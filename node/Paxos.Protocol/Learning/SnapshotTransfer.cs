@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Learning;
 /// Snapshots between learners: fetches one if the acceptors have trimmed slots that this learner lacks (rule T3), and sends its own newest
 /// one to others.
 /// </summary>
-internal sealed class SnapshotTransfer(BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer)
+internal sealed class SnapshotTransfer(BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, OriginLoad origin)
 {
     // Snapshots that could not be decoded although every chunk was right. They are very rare, so the oldest ones are forgotten.
     private const int UnusableSnapshotsMax = 16;
@@ -23,11 +23,13 @@ internal sealed class SnapshotTransfer(BaseNode node, AppliedState state, LearnW
     /// <summary>Why this learner waits for a snapshot; empty if it does not.</summary>
     public string WaitingReason =>
         fetch is not null ? $"{fetch.ReceivedCount} of {fetch.Manifest.Chunks.Count} chunks of snapshot {fetch.Manifest} are here"
-        : NeedsSnapshot ? $"slots up to {window.KnownTrimmedTo} were trimmed, and it waits for a learner with a snapshot of them"
+        : IsTrimmed ? $"slots up to {window.KnownTrimmedTo} were trimmed, and it waits for a learner with a snapshot of them"
         : string.Empty;
 
-    /// <summary>Whether acceptors have trimmed slots that this learner lacks.</summary>
-    public bool NeedsSnapshot => state.AppliedTo < window.KnownTrimmedTo;
+    /// <summary>Whether acceptors have trimmed slots that this learner lacks, or it lacks the state that the cluster begins from.</summary>
+    public bool NeedsSnapshot => (IsTrimmed || origin.NeedsSnapshot) && !origin.IsLoading;
+
+    private bool IsTrimmed => state.AppliedTo < window.KnownTrimmedTo;
 
     /// <summary>Looks for a snapshot while one is needed, and requests its chunks.</summary>
     public void Tick()

@@ -19,6 +19,10 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     private Instant? retryAt;
     private bool isLate;
     private bool hasFailed;
+    private Slot requested;
+
+    /// <summary>The journal keeps the slots after this one, whatever the snapshots hold; null if nothing else needs them.</summary>
+    public Slot? KeepsLogAfter { get; set; }
 
     public SnapshotManifest? Durable { get; private set; }
 
@@ -44,7 +48,8 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// </summary>
     public void CountSlot(Batch batch, bool isRecovering)
     {
-        if (schedule.AddSlot(batch.Bytes.Length, state.Machine.Store.Bytes) || state.AppliedTo == EpochStartedIn)
+        if (schedule.AddSlot(batch.Bytes.Length, state.Machine.Store.Bytes) || state.AppliedTo == EpochStartedIn
+            || state.AppliedTo == state.BegunIn)
         {
             isLate = isRecovering || IsBusy;
             if (!isLate)
@@ -53,6 +58,9 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             }
         }
     }
+
+    /// <summary>Makes a snapshot soon, unless the newest one holds a slot, which must be applied.</summary>
+    public void Request(Slot least) => requested = Slot.Max(requested, least);
 
     public void Restart(RestoredState restored) => schedule.Restart(restored.Growth, state.Machine.Store.Bytes);
 
@@ -67,7 +75,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     public void Tick()
     {
         var isRetry = retryAt is { } at && node.Now.HasReached(at);
-        var isAwaited = retryAt is null && EpochStartedIn > (Durable?.Slot ?? Slot.None);
+        var isAwaited = retryAt is null && Slot.Max(EpochStartedIn, Slot.Max(requested, state.BegunIn)) > (Durable?.Slot ?? Slot.None);
         if ((isLate || isRetry || isAwaited) && !IsBusy && state.AppliedTo > (Durable?.Slot ?? Slot.None))
         {
             Begin();
@@ -77,6 +85,8 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         {
             WriteSlice(encoder);
         }
+
+        HurryFirstSnapshot();
     }
 
     /// <summary>
@@ -93,7 +103,11 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>The fetched snapshot is not needed, or unusable.</summary>
     public void DropFetched() => attempt.Drop();
 
-    public void OnChunkWritten(SnapshotChunkWritten written) => attempt.OnChunkWritten(written);
+    public void OnChunkWritten(SnapshotChunkWritten written)
+    {
+        attempt.OnChunkWritten(written);
+        HurryFirstSnapshot();
+    }
 
     public void OnWritten(SnapshotWritten written)
     {
@@ -107,7 +121,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         if (Durable is { } older)
         {
             // The older one and the log after it are kept, in case the new one turns out to be damaged.
-            node.Persist(new TrimRecord(older.Slot));
+            node.Persist(new TrimRecord(Slot.Min(older.Slot, KeepsLogAfter ?? older.Slot)));
         }
 
         Durable = done.Manifest;
@@ -170,6 +184,15 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
 
         var chunkBytes = node.Options.SnapshotChunkBytes;
         attempt = attempt.Next(state.AppliedTo, chunkBytes, new SnapshotEncoder(source, chunkBytes));
+    }
+
+    // Nothing is served until the origin is on this disk, so only the disk sets the pace.
+    private void HurryFirstSnapshot()
+    {
+        while (state.BegunIn > (Durable?.Slot ?? Slot.None) && attempt.Encoder is { } encoder && IsReadyForChunks)
+        {
+            WriteSlice(encoder);
+        }
     }
 
     private void WriteSlice(SnapshotEncoder making)

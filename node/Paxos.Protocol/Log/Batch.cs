@@ -117,6 +117,7 @@ public sealed class Batch : IEquatable<Batch>
         ChangeAcceptors it => writer.Byte(5).Configuration(it.To).Configuration(it.From),
         EpochStarted it => writer.Byte(6).Fixed32(it.Epoch),
         ExpectMembers it => writer.Byte(7).Expected(it),
+        BeginFrom it => it.Write(writer.Byte(9)),
         _ => throw new System.Diagnostics.UnreachableException($"No encoding for {command.GetType().Name}."),
     };
 
@@ -132,7 +133,8 @@ public sealed class Batch : IEquatable<Batch>
             5 => reader.Change(),
             6 => new EpochStarted(reader.Fixed32()),
             7 => reader.Expected(),
-            _ => throw new EncodingException($"A command's kind must be 1 to 8. It is {kind}."),
+            9 => BeginFrom.Read(ref reader),
+            _ => throw new EncodingException($"A command's kind must be 1 to 9. It is {kind}."),
         };
     }
 

@@ -22,6 +22,7 @@ public sealed class Learner : AdoptingNode
     private readonly DivergenceCheck divergence;
     private readonly SnapshotRecovery recovery;
     private readonly SnapshotWriter snapshots;
+    private readonly OriginLoad origin;
     private readonly SnapshotTransfer transfer;
     private readonly Subscriptions subscriptions;
     private readonly QueryResponder responder;
@@ -42,13 +43,14 @@ public sealed class Learner : AdoptingNode
         divergence = new DivergenceCheck(this, state);
         recovery = new SnapshotRecovery(this, state);
         snapshots = new SnapshotWriter(this, state, divergence);
-        transfer = new SnapshotTransfer(this, state, window, snapshots);
+        origin = new OriginLoad(this, state, snapshots);
+        transfer = new SnapshotTransfer(this, state, window, snapshots, origin);
         subscriptions = new Subscriptions(this, state);
         responder = new QueryResponder(this, state);
         reads = new ReadQueue(this, state, responder);
         watches = new WaitingWatches(this, state);
         passTime = new PassTimeTimer(this, state);
-        applier = new BatchApplier(this, state, window, snapshots, subscriptions, watches);
+        applier = new BatchApplier(this, state, window, snapshots, origin, subscriptions, watches);
         catchUp = new LogCatchUp(this, state, window, applier, snapshots);
         context.LocalRoles.AddLearner(slot => AppliedTo >= slot && NotReadyReason.Length == 0);
     }
@@ -92,6 +94,9 @@ public sealed class Learner : AdoptingNode
     /// <summary>What is going on with snapshots: Idle, Writing, Fetching or Failed.</summary>
     public string SnapshotState => snapshots.Activity;
 
+    /// <summary>Whether the store is going to begin from an earlier state, or has begun and is not on this disk yet.</summary>
+    public bool IsBeginning => origin.IsPending;
+
     /// <summary>Why this learner stopped, because its state differs from that of others; empty while it has not.</summary>
     public string DivergedReason => divergence.DivergedReason;
 
@@ -99,6 +104,7 @@ public sealed class Learner : AdoptingNode
     public override string NotReadyReason => NotAdoptedReason.Length > 0 ? NotAdoptedReason
         : divergence.HasDiverged ? $"{DivergedReason}; find out which is right, and empty the other's data folder"
         : transfer.WaitingReason is { Length: > 0 } reason ? reason
+        : origin.IsPending ? origin.WaitingReason
         : Leader.Length == 0 ? "no leader is known"
         : IsFarBehind ? $"applied {AppliedTo} of {KnownChosenTo}"
         : string.Empty;
@@ -114,6 +120,12 @@ public sealed class Learner : AdoptingNode
     /// <summary>A copy of its state, for a rescue; null if it has none that another cluster could begin from.</summary>
     public SalvagedState? Salvage() => !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options) : null;
 
+    /// <summary>For an archive: keeps the journal after a slot, or with null no longer.</summary>
+    public void KeepLogAfter(Slot? slot) => snapshots.KeepsLogAfter = slot;
+
+    /// <summary>For an archive: makes a snapshot soon, unless the newest one holds <paramref name="least"/>.</summary>
+    public void RequestSnapshot(Slot least) => snapshots.Request(Slot.Min(least, AppliedTo));
+
     /// <inheritdoc/>
     public override void Recover(DurableRecord record)
     {
@@ -123,12 +135,12 @@ public sealed class Learner : AdoptingNode
                 identity = recovered;
                 Configurations = recovered.FindConfigurations();
                 break;
-            case ChosenRecord chosen when chosen.Slot == AppliedTo.Next:
+            case ChosenRecord chosen when chosen.Slot == AppliedTo.Next && state.FindBeginning(chosen.Batch) is null:
                 state.Apply(chosen.Slot, chosen.Batch);
                 snapshots.CountSlot(chosen.Batch, isRecovering: true);
                 break;
             case ChosenRecord or FaultyRecord or QuarantineRecord or TrimRecord:
-                // The slots after a damaged place are fetched again, and those of a snapshot are applied already.
+                // The slots after a damaged place or from an origin on are fetched again, and those of a snapshot are applied already.
                 break;
             case DivergedRecord diverged:
                 divergence.Recover(diverged);
@@ -191,6 +203,7 @@ public sealed class Learner : AdoptingNode
             return;
         }
 
+        origin.Tick(leader.Node, mayStart: AppliedTo >= KnownChosenTo);
         transfer.Tick();
         snapshots.Tick();
         Store.Repack();
@@ -280,6 +293,13 @@ public sealed class Learner : AdoptingNode
             case ProgressRequest:
                 SendAtOnce(from, state.CreateReport(identity!.Disk));
                 break;
+            case OriginLoaded loaded:
+                origin.OnLoaded(loaded);
+                applier.Advance();
+                break;
+            case OriginNotLoaded failed:
+                origin.OnNotLoaded(failed);
+                break;
             case LinkLost lost:
                 leader.OnLinkLost(lost);
                 break;
@@ -322,6 +342,8 @@ public sealed class Learner : AdoptingNode
     {
         switch (message)
         {
+            case Query or SubscribeRequest when origin.IsPending:
+                break;
             case Query { Kind: RequestKind.LinearizableRead } query:
                 reads.Add(from, query);
                 break;

@@ -47,18 +47,23 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
     /// <summary>Cluster time in milliseconds: the highest one on the batches applied.</summary>
     public long ClusterTime => Store.ClusterTime;
 
+    /// <summary>Called after each operation, with it, and after leases had their time to expire, with null.</summary>
+    public Action<Operation?>? OnExecuted { get; set; }
+
     /// <summary>Applies the batch of a slot.</summary>
-    public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch)
+    /// <param name="untilRevision">For a restore: the rest of the batch is left out once the store has this revision.</param>
+    public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch, long untilRevision = long.MaxValue)
     {
         if (batch.IsNoop)
         {
             return [];
         }
 
-        Store.PassTime(batch.ClusterTime);
+        Store.PassTime(batch.ClusterTime, untilRevision);
+        OnExecuted?.Invoke(null);
         Sessions.Expire(ClusterTime, sessionTimeToLiveMilliseconds);
         var results = new List<ApplyResult>(batch.Commands.Count);
-        for (var index = 0; index < batch.Commands.Count; index++)
+        for (var index = 0; index < batch.Commands.Count && Store.Revision < untilRevision; index++)
         {
             if (batch.Commands[index] is ReconfigurationCommand command)
             {
@@ -87,7 +92,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                     Sessions.Touch(keepAlive.Session, ClusterTime) ? CommandResponseKind.Executed : CommandResponseKind.SessionExpired);
             case Execute execute:
                 return Execute(execute);
-            case PassTime:
+            case PassTime or BeginFrom:
                 return null;
             default:
                 throw new UnreachableException($"No rule to apply {command.GetType().Name}.");
@@ -100,11 +105,13 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         switch (Sessions.Admit(command.Session, command.Sequence, command.AckedBelow, ClusterTime, out var response))
         {
             case CommandAdmission.Execute:
-                var result = Decode(command.Payload) switch
+                var decoded = Decode(command.Payload);
+                var result = decoded switch
                 {
                     ({ } operation, _) => Store.Apply(operation),
                     (_, var failure) => failure!,
                 };
+                OnExecuted?.Invoke(decoded.Operation);
                 writer.Clear();
                 response = OperationResultCodec.Encode(result, writer).ToArray();
                 Sessions.Record(command.Session, command.Sequence, response, ForgottenResult);

@@ -154,11 +154,8 @@ internal sealed class SnapshotDecoder
 
     private void TakeHeader(ref ByteReader reader)
     {
-        configuration = Configuration.Decode(reader.Bytes().ToArray());
-        var (slot, hash) = (reader.Slot(), reader.Hash());
-        growth = (long)reader.Varint();
-        store = new StoreImporter(reader.Metadata());
-        reconfiguration = reader.TrailingState();
+        (configuration, var slot, var hash, growth, var metadata, reconfiguration) = SnapshotHeader.Read(ref reader);
+        store = new StoreImporter(metadata);
         Require(
             configuration.ClusterId == manifest.ClusterId && configuration.Epoch == manifest.Epoch && slot == manifest.Slot
                 && hash == manifest.ChainHash && reconfiguration.Epoch == manifest.Epoch,

@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using System.Text;
-using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Grpc.Net.Client;
 using Paxos.Etcd.Tests.Servers;
@@ -92,44 +91,84 @@ public sealed class RestoreTests : IDisposable
     }
 
     [Fact]
-    public async Task A_load_extends_the_units_time_and_goes_on_behind_the_keys_that_are_there()
+    public async Task A_restored_folder_is_loaded_again_after_a_kill_and_the_unit_is_ready_only_with_its_keys()
     {
-        const int Keys = 60;
-        await members.ServeAsync([0]);
-        using var channel = GrpcChannel.ForAddress($"http://{members.Endpoint(0)}");
-        var value = ByteString.CopyFrom(new byte[1 << 20]);
-        for (var key = 0; key < Keys; key++)
-        {
-            await new KV.KVClient(channel).PutAsync(new() { Key = ByteString.CopyFrom((byte)(key + 1)), Value = value });
-        }
-
-        await members.EtcdctlAsync(0, "snapshot", "save", members.Backup);
-        await members.RestoreAsync(0, 0);
+        await SaveAsync([0]);
+        await members.RestoreAsync(0, 0, 1);
+        await members.RestoreAsync(1, 0, 1);
         using var systemd = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
         systemd.Bind(new UnixDomainSocketEndPoint(members.Variables["NOTIFY_SOCKET"] = $"{members.Backup}.socket"));
 
-        // The socket's queue is short, so the load waits for this reader.
+        // Without the second member nothing is decided, so the first is killed before its store has begun.
         members.Start(0);
-        var before = await ReadUntilAsync($"20 of {Keys} keys");
+        var first = await ReadAsync();
         members.Kill(0);
         members.Start(0);
-        var after = await ReadUntilAsync("READY=1");
-
-        Assert.StartsWith("EXTEND_TIMEOUT_USEC=", before[0], StringComparison.Ordinal);
-        var loaded = await members.UntilStatusAsync(
-            0, status => (long)status["chosenSlot"]! >= Keys && status["alarms"] is JsonArray { Count: 0 });
-        Assert.InRange((long)loaded["chosenSlot"]!, Keys, Keys + 19);
-        Assert.Contains($"{Keys} of {Keys} keys", after[^2], StringComparison.Ordinal);
-
-        async Task<List<string>> ReadUntilAsync(string text)
+        members.Variables.Clear();
+        members.Start(1);
+        while (!(await ReadAsync()).Contains("READY=1", StringComparison.Ordinal))
         {
-            var (seen, buffer) = (new List<string>(), new byte[256]);
-            while (seen.Count == 0 || !seen[^1].Contains(text, StringComparison.Ordinal))
+            // It reports its progress.
+        }
+
+        Assert.StartsWith("EXTEND_TIMEOUT_USEC=", first, StringComparison.Ordinal);
+        Assert.Equal("saved", await members.EtcdctlAsync(0, "get", "colour", "--print-value-only", "--consistency=s"));
+
+        async Task<string> ReadAsync()
+        {
+            var buffer = new byte[256];
+            return Encoding.ASCII.GetString(buffer, 0, await systemd.ReceiveAsync(buffer).WaitAsync(ProcessCluster.Timeout));
+        }
+    }
+
+    [Fact]
+    public async Task A_snapshot_of_etcd_with_100000_keys_leases_users_and_history_gives_the_same_keys_and_the_same_watch()
+    {
+        await using var etcd = await EtcdServer.StartForUsersAsync(isNode: false);
+        using var source = GrpcChannel.ForAddress($"http://{etcd.Endpoint}", new() { MaxReceiveMessageSize = null });
+        var (keys, random) = (new KV.KVClient(source), new Random(34));
+        await new Lease.LeaseClient(source).LeaseGrantAsync(new() { ID = 7, TTL = 3_600 });
+        await new Auth.AuthClient(source).UserAddAsync(new() { Name = "ann", Password = "secret" });
+        foreach (var names in Enumerable.Range(0, 100_000).Concat(Enumerable.Range(0, 3_000).Select(it => it * 31)).Chunk(125))
+        {
+            await keys.TxnAsync(new() { Success = { names.OrderBy(_ => random.Next()).Select(Change) } });
+        }
+
+        await keys.CompactAsync(new() { Revision = 700, Physical = true });
+        await new Transcripts.Etcdctl().RunAsync([$"--endpoints={etcd.Endpoint}", "snapshot", "save", members.Backup], "", lines: null);
+        foreach (var index in All)
+        {
+            await members.RestoreAsync(index, All);
+            members.Start(index);
+        }
+
+        await members.UntilServingAsync(All);
+        using var target = GrpcChannel.ForAddress($"http://{members.Endpoint(2)}", new() { MaxReceiveMessageSize = null });
+        var everything = new RangeRequest { Key = ByteString.CopyFrom(0), RangeEnd = ByteString.CopyFrom(0) };
+        var (expected, found) = (await keys.RangeAsync(everything), await new KV.KVClient(target).RangeAsync(everything));
+        Assert.Equal((expected.Header.Revision, expected.Count), (found.Header.Revision, found.Count));
+        Assert.True(expected.Count > 99_000 && expected.Kvs.Equals(found.Kvs));
+        Assert.Equal(await WatchAsync(source), await WatchAsync(target));
+        Assert.Equal("ann", await members.EtcdctlAsync(1, "user", "list"));
+        Assert.Contains("granted with TTL(3600s)", await members.EtcdctlAsync(1, "lease", "timetolive", "7"), StringComparison.Ordinal);
+
+        RequestOp Change(int name, int place) => ByteString.CopyFromUtf8($"key/{name}") is var key && name % 310 == 0
+            ? new() { RequestDeleteRange = new() { Key = key } }
+            : new() { RequestPut = new() { Key = key, Value = ByteString.CopyFromUtf8($"{random.Next()}"), Lease = place == 0 ? 7 : 0 } };
+
+        async Task<List<string>> WatchAsync(GrpcChannel channel)
+        {
+            using var watch = new Watch.WatchClient(channel).Watch(deadline: DateTime.UtcNow + ProcessCluster.Timeout);
+            var create = new WatchCreateRequest { Key = everything.Key, RangeEnd = everything.Key, StartRevision = 790, PrevKv = true };
+            await watch.RequestStream.WriteAsync(new() { CreateRequest = create });
+            var changes = new List<string>();
+            for (var revision = 0L; revision < expected.Header.Revision && await watch.ResponseStream.MoveNext(default);)
             {
-                seen.Add(Encoding.ASCII.GetString(buffer, 0, await systemd.ReceiveAsync(buffer).WaitAsync(ProcessCluster.Timeout)));
+                changes.AddRange(watch.ResponseStream.Current.Events.Select(change => $"{change}"));
+                revision = watch.ResponseStream.Current.Events.LastOrDefault()?.Kv.ModRevision ?? revision;
             }
 
-            return seen;
+            return changes;
         }
     }
 

@@ -2,7 +2,7 @@ using System.Text;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Api.Backups;
-using Paxos.Node.ClientApi.Etcd.Backups;
+using Paxos.Backup.Etcd;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;

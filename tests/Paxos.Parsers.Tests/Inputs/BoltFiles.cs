@@ -1,4 +1,4 @@
-using Paxos.Node.ClientApi.Etcd.Backups;
+using Paxos.Backup.Etcd;
 
 namespace Paxos.Parsers.Tests.Inputs;
 

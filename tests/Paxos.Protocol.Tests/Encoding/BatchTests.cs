@@ -7,6 +7,17 @@ namespace Paxos.Protocol.Tests.Encoding;
 public sealed class BatchTests
 {
     [Fact]
+    public void The_command_that_begins_a_store_keeps_its_bytes()
+    {
+        var origin = new Origin(ClusterId: 1, new Slot(2), Revision: 3, Hash: 4, NextRevision: 5);
+
+        var bytes = Batch.Of(0, [new BeginFrom(origin, new byte[BeginFrom.TokenKeyBytes])]).Bytes;
+
+        Assert.EndsWith($"090100000000000000020604000000000000000A20{0:D64}", Convert.ToHexString(bytes.Span), StringComparison.Ordinal);
+        Assert.Equal(origin, Assert.IsType<BeginFrom>(Assert.Single(Batch.Decode(bytes).Commands)).Origin);
+    }
+
+    [Fact]
     public void Batch_keeps_its_commands_and_cluster_time()
     {
         Command[] commands = [new OpenSession(5), new Execute(SessionId.Of(At(2), 1), 3, 2, Append("v")), new KeepAlive(new SessionId(4))];

@@ -102,7 +102,7 @@ public sealed class MessageCodecTests
                 typeof(ClientRequest), typeof(ClientResponse), typeof(LinkLost), typeof(DiskSpaceChanged), typeof(GroupsDurable),
                 typeof(JournalReadRequest), typeof(JournalReadResponse), typeof(JournalReadFailed),
                 typeof(Protocol.Store.Views.ViewWork), typeof(Protocol.Store.Views.ViewWorkDone),
-                typeof(TransferLeadership), typeof(Stopping),
+                typeof(TransferLeadership), typeof(Stopping), typeof(LoadOrigin), typeof(OriginLoaded), typeof(OriginNotLoaded),
                 typeof(AcceptorsRequest), typeof(AcceptorChangeRequest), typeof(ExpectationRequest), typeof(AcceptorsResponse),
                 typeof(BeginSnapshotFile), typeof(WriteSnapshotChunk), typeof(SealSnapshotFile), typeof(DropSnapshotFile),
                 typeof(ReadSnapshotChunk), typeof(SnapshotChunkWritten), typeof(SnapshotWritten), typeof(SnapshotWriteFailed),

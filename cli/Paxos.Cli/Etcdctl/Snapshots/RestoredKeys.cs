@@ -2,6 +2,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
@@ -57,7 +58,7 @@ internal sealed class RestoredKeys(CommandContext context)
     /// <summary>Writes the keys that are still missing.</summary>
     /// <param name="leases">The snapshot's leases, which must already be granted.</param>
     public async Task WriteAsync(
-        IEnumerable<KeyValue> pairs, RestoredLeases leases, SnapshotProgress progress, CancellationToken cancellationToken)
+        IEnumerable<KeyValue> pairs, RestoredLeases leases, SlowProgress progress, CancellationToken cancellationToken)
     {
         foreach (var transaction in Transactions(pairs))
         {

@@ -7,6 +7,7 @@ using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Security;
+using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
@@ -81,7 +82,7 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
         var present = (await CallAsync(Effect.None, (auth, options) => auth.RoleListAsync(new(), options))).Roles.ToHashSet();
         WarnOfPresent("roles", present, "permissions");
         var done = 0;
-        using var progress = new SnapshotProgress(context.Environment, () => $"{done} of {roles.Count} roles");
+        using var progress = new SlowProgress(context.Environment, () => $"{done} of {roles.Count} roles");
         foreach (var role in roles)
         {
             subject = $"role {Quote(role.Name)}";
@@ -113,7 +114,7 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
 
         WarnOfPresent("users", present, "passwords and roles");
         var done = 0;
-        using (var progress = new SnapshotProgress(context.Environment, () => $"{done} of {users.Count} users"))
+        using (var progress = new SlowProgress(context.Environment, () => $"{done} of {users.Count} users"))
         {
             foreach (var user in users)
             {

@@ -3,6 +3,7 @@ using Google.Protobuf;
 using Paxos.Api.Backups;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
+using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 
@@ -14,14 +15,8 @@ internal static class SavedSnapshot
     /// <summary>The most for a snapshot's revision and for its bump, so that a store accepts their sum.</summary>
     public const long RevisionMax = long.MaxValue / 4;
 
-    private const int BlockBytes = 512;
-    private const int ChunkBytes = 1 << 16;
-
-    /// <summary>Whether a hash follows the content, whose length is a multiple of 512. A copy of etcd's database has none.</summary>
-    public static bool HasHash(FileStream file) => file.Length % BlockBytes == SHA256.HashSizeInBytes;
-
     /// <summary>Whether the last 32 bytes are the hash of everything before them.</summary>
-    public static bool IsComplete(FileStream file) => HasHash(file) && MatchesHash(file, _ => { });
+    public static bool IsComplete(FileStream file) => SnapshotTrailer.IsPresent(file) && SnapshotTrailer.Matches(file, _ => { });
 
     /// <exception cref="CommandFailure">The file is damaged, or no snapshot.</exception>
     public static SnapshotHead ReadHead(FileStream file) => Read(file, checksHash: true, _ => { }).Head;
@@ -32,7 +27,7 @@ internal static class SavedSnapshot
     public static BackupIndex Read(FileStream file, bool checksHash, CommandContext context, CancellationToken cancellationToken)
     {
         var bytes = 0L;
-        using var progress = new SnapshotProgress(context.Environment, () => $"Checking the file: {GoText.Size(bytes)} read");
+        using var progress = new SlowProgress(context.Environment, () => $"Checking the file: {GoText.Size(bytes)} read");
         return Read(file, checksHash, count =>
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -52,12 +47,13 @@ internal static class SavedSnapshot
 
         try
         {
-            var content = new FileRegion(file.SafeFileHandle, 0, file.Length - (HasHash(file) ? SHA256.HashSizeInBytes : 0));
+            var trailer = SnapshotTrailer.IsPresent(file) ? SHA256.HashSizeInBytes : 0;
+            var content = new FileRegion(file.SafeFileHandle, 0, file.Length - trailer);
             var database = LegacySnapshotReader.Recognizes(content)
                 ? null
                 : BoltReader.Open(content) ?? throw Refusal(
                     file, "is no snapshot. Give a file from 'snapshot save', or etcd's member/snap/db; unpack it if it is compressed.");
-            if (checksHash && HasHash(file) && !MatchesHash(file, advance))
+            if (checksHash && SnapshotTrailer.IsPresent(file) && !SnapshotTrailer.Matches(file, advance))
             {
                 throw new InvalidDataException("its hash does not match what it holds");
             }
@@ -72,24 +68,6 @@ internal static class SavedSnapshot
             var reason = exception is InvalidDataException ? exception.Message : "an entry cannot be decoded";
             throw Refusal(file, $"is damaged: {reason}. Copy or save it again, or take another backup.");
         }
-    }
-
-    private static bool MatchesHash(FileStream file, Action<int> advance)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        var buffer = new byte[ChunkBytes];
-        file.Position = 0;
-        for (var left = file.Length - SHA256.HashSizeInBytes; left > 0; left -= ChunkBytes)
-        {
-            var chunk = buffer.AsSpan(0, (int)Math.Min(left, ChunkBytes));
-            file.ReadExactly(chunk);
-            hash.AppendData(chunk);
-            advance(chunk.Length);
-        }
-
-        var expected = buffer.AsSpan(0, SHA256.HashSizeInBytes);
-        file.ReadExactly(expected);
-        return expected.SequenceEqual(hash.GetHashAndReset());
     }
 
     private static EtcdctlFailure Refusal(FileStream file, string text) => new(EtcdctlExitCode.Error, $"'{file.Name}' {text}");

@@ -4,6 +4,7 @@ using Paxos.Api.Backups;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 
@@ -85,7 +86,7 @@ internal static class SnapshotRestore
     private static BackupIndex Read(FileStream snapshot, bool checksHash, CommandContext context, CancellationToken cancellationToken)
     {
         var index = SavedSnapshot.Read(snapshot, checksHash, context, cancellationToken);
-        return !checksHash || SavedSnapshot.HasHash(snapshot)
+        return !checksHash || SnapshotTrailer.IsPresent(snapshot)
             ? index
             : throw new EtcdctlFailure(
                 EtcdctlExitCode.Error,
@@ -129,7 +130,7 @@ internal static class SnapshotRestore
                 await leases.FindAsync(cancellationToken);
             }
 
-            using var progress = new SnapshotProgress(
+            using var progress = new SlowProgress(
                 context.Environment, () => $"{leases.Count} of {index.Leases.Count} leases, {restored.Count} of {index.Keys.Count} keys");
             foreach (var lease in index.Leases)
             {

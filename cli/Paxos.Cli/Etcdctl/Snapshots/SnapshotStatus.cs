@@ -22,7 +22,7 @@ internal static class SnapshotStatus
                 ? path
                 : throw EtcdctlFailure.BadArguments("snapshot status requires exactly one argument"));
             var index = SavedSnapshot.Read(snapshot, checksHash: !parsed.GetValue(skipsHash), context, cancellationToken);
-            if (!SavedSnapshot.HasHash(snapshot))
+            if (!SnapshotTrailer.IsPresent(snapshot))
             {
                 context.WriteWarning("The file ends without a hash, so only its structure was checked. A restore needs --skip-hash-check.");
             }

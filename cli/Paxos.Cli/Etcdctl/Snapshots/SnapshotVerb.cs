@@ -59,17 +59,22 @@ internal static class SnapshotSave
         }
     }
 
-    private static async Task<long> FetchAsync(
-        EndpointChannel channel, OpenSnapshot open, string part, ProgressLine? progress, CancellationToken cancellationToken)
+    /// <summary>A backup contains the whole store, so only its owner may read it.</summary>
+    public static FileStream CreatePrivate(string path)
     {
-        // A backup contains the whole store, so only its owner may read it.
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.ReadWrite };
         if (!OperatingSystem.IsWindows())
         {
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         }
 
-        await using var output = new FileStream(part, options);
+        return new FileStream(path, options);
+    }
+
+    private static async Task<long> FetchAsync(
+        EndpointChannel channel, OpenSnapshot open, string part, ProgressLine? progress, CancellationToken cancellationToken)
+    {
+        await using var output = CreatePrivate(part);
         using var call = open(channel);
         while (await call.ResponseStream.MoveNext(cancellationToken))
         {

@@ -47,6 +47,8 @@ internal static class CallRules
         ("paxos.v1.Acceptors", CallRule.UserWithoutQuorum, "GetAcceptors"),
         ("paxos.v1.Acceptors", CallRule.Root, "ChangeAcceptors SetExpectedMembers"),
         ("paxos.v1.Rescue", CallRule.RootWithoutQuorum, "Plan Export"),
+        ("paxos.v1.Backups", CallRule.RootWithoutQuorum, "GetArchive"),
+        ("paxos.v1.Backups", CallRule.Root, "BackUp"),
         ("paxos.Restoring", CallRule.Root, "Advance"),
         ("grpc.health.v1.Health", CallRule.Anybody, "Check Watch List"),
         ("grpc.reflection.v1.ServerReflection", CallRule.Anybody, "ServerReflectionInfo"),

@@ -145,6 +145,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         SnapshotRefused refused => new(
             Warning, 1408, "{Role}: refused a snapshot of {Source}: {Reason} It looks for another.", role, refused.Source, refused.Reason),
         SnapshotInstalled installed => new(Information, 1409, "{Role}: goes on from the snapshot {Snapshot}.", role, installed.Snapshot),
+        StoreBegun begun => new(Information, 1412, "{Role}: begins from {Origin}, with {Keys} keys.", role, begun.Origin, begun.Keys),
         Diverged diverged => new(
             Critical, 1410, "{Role}: has stopped, because its state differs from another learner's: {Reason}. Find out which is right, and "
                 + "empty the other's data folder.",

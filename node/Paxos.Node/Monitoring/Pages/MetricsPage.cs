@@ -18,6 +18,7 @@ internal static class MetricsPage
         WriteProposer(text, status.Proposer);
         WriteAcceptor(text, status.Acceptor);
         WriteLearner(text, status.Learner);
+        WriteArchive(text, status.Archive);
         WriteClient(text, status.Client);
         WriteTls(text, status.Tls);
         WriteTelemetry(text, logs, events);
@@ -117,6 +118,26 @@ internal static class MetricsPage
             "How long an fsync has been under way; 0 when none is.",
             Seconds(acceptor.FsyncUnderWayMs));
         text.Gauge("paxos_acceptor_fsync_max_seconds", "How long the slowest fsync took.", Seconds(acceptor.FsyncMaxMs));
+    }
+
+    private static void WriteArchive(PrometheusText text, ArchiveStatus? archive)
+    {
+        if (archive is null)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_archive_healthy", "1 while it has a backup and the log up to twice the interval ago.", Flag(archive.Healthy));
+        text.Gauge("paxos_archive_uploads", "1 on the learner that uploads.", Flag(archive.Uploads));
+        text.Gauge("paxos_archive_slot", "The last slot in the archive.", archive.ArchivedSlot);
+        text.Gauge("paxos_archive_lag_seconds", "The age of the oldest slot that it lacks.", Seconds(archive.LagMilliseconds));
+        text.Gauge("paxos_archive_backup_time_seconds", "The date of the newest backup; 0 without one.", UnixTime(archive.BackupAt));
+        text.Gauge("paxos_archive_verified_time_seconds", "When it was last verified; 0 if never.", UnixTime(archive.VerifiedAt));
+        text.Gauge("paxos_archive_damaged", "1 if that verification found damage.", Flag(archive.Damaged));
+        text.Counter("paxos_archive_uploaded_bytes_total", "Bytes that this learner has uploaded.", archive.UploadedBytes);
+        text.Counter("paxos_archive_gaps_total", "How often this learner has given up slots, and begun a new chain.", archive.Gaps);
+
+        static long UnixTime(DateTimeOffset? date) => date?.ToUnixTimeSeconds() ?? 0;
     }
 
     private static void WriteLearner(PrometheusText text, LearnerStatus? learner)

@@ -60,6 +60,9 @@ public sealed class KeyValueStore
     /// <summary>Whether memory of compacted revisions is still to be freed.</summary>
     public bool IsSweeping => keys.Sweep is not null;
 
+    /// <summary>Whether it was never written to, and has neither leases nor users.</summary>
+    public bool IsBlank => Revision == FirstRevision && CompactRevision == 0 && leases.Leases.IsEmpty && Access.State.IsInitial;
+
     /// <summary>What it has executed, for metrics.</summary>
     public OperationCounts Counts => operations.Counts;
 
@@ -82,10 +85,11 @@ public sealed class KeyValueStore
     /// Moves cluster time forward, never back. Leases that are due expire, each at a revision of its own (rule M3).
     /// </summary>
     /// <param name="to">The new cluster time, in milliseconds.</param>
-    public void PassTime(long to)
+    /// <param name="untilRevision">No lease expires beyond it.</param>
+    public void PassTime(long to, long untilRevision = long.MaxValue)
     {
         ClusterTime = Math.Max(ClusterTime, to);
-        for (var expired = 0; expired < StoreLimits.LeasesEndedMax && FirstLeaseEnd <= ClusterTime; expired++)
+        for (var expired = 0; expired < StoreLimits.LeasesEndedMax && FirstLeaseEnd <= ClusterTime && Revision < untilRevision; expired++)
         {
             Expire(leases.Find(leases.First)!.Value);
         }

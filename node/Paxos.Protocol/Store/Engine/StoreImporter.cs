@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// Builds a store from an export, one version at a time, so that a large one need not be in memory at once. The entries come from a disk or
 /// another node; they are checked.
 /// </summary>
-internal sealed class StoreImporter
+public sealed class StoreImporter
 {
     private readonly ImportRules rules;
     private readonly KeyValueStore store = new();

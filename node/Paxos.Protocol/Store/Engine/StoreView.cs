@@ -90,6 +90,10 @@ public sealed class StoreView
     /// </summary>
     public IEnumerable<KeyValue> ExportAll() => ReadVersions(withCompacted: true);
 
+    /// <summary>The newest version of each key, which may be a deletion, by key.</summary>
+    public IEnumerable<KeyValue> ExportNewest() =>
+        keys.From(ReadOnlyMemory<byte>.Empty).Select(held => ToKeyValue(held.Key, held.Newest, held.Newest.Order));
+
     /// <summary>
     /// A hash of all versions up to a revision. It is equal on all learners with the same compacted revision.
     /// </summary>

@@ -18,6 +18,20 @@ internal static class StatusSamples
         Version = "0.1.0",
         ClusterId = "00c0ffee12345678",
         Epoch = 1,
+        Archive = new()
+        {
+            Url = "s3://backups/orders/",
+            Uploads = true,
+            Healthy = true,
+            Sentence = "The archive reaches to 2026-12-18T14:05:00Z; its newest backup is 20261218-060000-90.",
+            ArchivedSlot = 97,
+            LagMilliseconds = 1_500,
+            BackupAt = new DateTimeOffset(2026, 12, 18, 6, 0, 0, TimeSpan.Zero),
+            VerifiedAt = null,
+            Damaged = false,
+            UploadedBytes = 4_096,
+            Gaps = 1,
+        },
         Acceptors =
         [
             new("acceptor1", "5b1de9a2c7340f6688e1d2c3b4a59687"),
@@ -97,6 +111,7 @@ internal static class StatusSamples
     {
         Name = "acceptor2",
         Tls = null,
+        Archive = null,
         PageIsOpen = true,
         Roles = ["acceptor"],
         Leader = null,

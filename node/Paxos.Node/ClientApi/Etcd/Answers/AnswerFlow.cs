@@ -24,10 +24,6 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
 
     public IReadOnlyList<ScanSize> Sizes { get; } = source.Sizes;
 
-    /// <summary>The flow of a view in this process's memory.</summary>
-    public static AnswerFlow Of(LocalView view, CancellationToken cancellationToken) =>
-        new(view, new AnswerRoom(), () => Task.FromResult<ISliceSource>(view), cancellationToken);
-
     /// <summary>The next bytes: at least one, and at most <paramref name="bytesMax"/>. They are valid until the next call.</summary>
     /// <exception cref="RpcException">They cannot be read.</exception>
     public async ValueTask<ReadOnlyMemory<byte>> ReadAsync(long bytesMax)

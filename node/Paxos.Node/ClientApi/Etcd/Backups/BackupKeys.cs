@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Paxos.Api.Backups;
+using Paxos.Backup.Etcd;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Protocol.Store;
 using Event = Paxos.Node.Protos.Etcd.Event;
@@ -19,8 +20,6 @@ internal sealed class BackupKeys(long revision, AnswerFlow flow)
     private readonly List<Entry[]> entries = [];
     private readonly HashSet<long> leases = [];
     private int count;
-
-    public long Revision => revision;
 
     /// <summary>The leases that keys are attached to.</summary>
     public IReadOnlySet<long> Leases => leases;

@@ -1,6 +1,6 @@
-using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Backup.Etcd;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Monitoring;
@@ -16,8 +16,6 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// <summary>Sends the whole store at one revision as etcd does: a bbolt file in parts, then its SHA-256.</summary>
 internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCallers callers, ServerCallContext context)
 {
-    private const int PartBytes = 32 * 1024;
-
     /// <summary>Leases that are read at once: each read goes through the log, which other clients use, too.</summary>
     private const int LeasesAtOnce = 64;
 
@@ -38,52 +36,24 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
 
         // So are the users: keys that were written after authentication was enabled are never saved as an open store.
         var access = await ReadAccessAsync(cancellationToken);
-        var file = await BackupFile.LayOutAsync(new BackupKeys(revision, flow), leases, access);
+        var keys = new BackupKeys(revision, flow);
+        var file = BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access);
         var pace = new CallerPace(context.GetHttpContext(), callers);
         var head = new SnapshotHead { ClusterId = store.Cluster.Id };
-        await SendFileAsync(file, head, part => pace.WaitAsync(target.WriteAsync(part, cancellationToken), PartBytes));
+        await SendFileAsync(file, head, part => pace.WaitAsync(target.WriteAsync(part, cancellationToken), BackupFile.PartBytes));
     }
 
     /// <summary>Sends a snapshot of a state in this process's memory.</summary>
-    public static async Task SendAsync(
-        StoreView view, SnapshotHead head, IServerStreamWriter<SnapshotResponse> target, CancellationToken cancellationToken)
-    {
-        var table = view.Metadata.Access;
-        using var flow = AnswerFlow.Of(new([.. BackupKeys.ListScans(view.Revision).Select(scan => (view, scan))]), cancellationToken);
-        var file = await BackupFile.LayOutAsync(
-            new BackupKeys(view.Revision, flow),
-            view.Leases.ToDictionary(lease => lease.Id, lease => lease.TimeToLiveSeconds),
-            new BackupAccess(table.State, [.. table.Roles.Values], [.. table.Users.Values]));
-        await SendFileAsync(file, head, part => new ValueTask(target.WriteAsync(part, cancellationToken)));
-    }
+    public static Task SendAsync(
+        StoreView view, SnapshotHead head, IServerStreamWriter<SnapshotResponse> target, CancellationToken cancellationToken) =>
+        SendFileAsync(BackupFile.LayOut(view), head, part => new ValueTask(target.WriteAsync(part, cancellationToken)));
 
     private static async Task SendFileAsync(BoltWriter file, SnapshotHead head, Func<SnapshotResponse, ValueTask> write)
     {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        var part = new byte[PartBytes];
-        var (filled, remaining) = (0, file.Length);
-        await foreach (var piece in file.EncodeAsync(note: [(byte)head.CalculateSize(), .. head.ToByteArray()]))
+        await foreach (var (part, remaining) in BackupFile.EncodeAsync(file, head))
         {
-            for (var rest = piece; rest.Length > 0;)
-            {
-                var count = Math.Min(rest.Length, PartBytes - filled);
-                rest[..count].CopyTo(part.AsMemory(filled));
-                rest = rest[count..];
-                filled += count;
-                remaining -= count;
-                if (filled == PartBytes || remaining == 0)
-                {
-                    hash.AppendData(part, 0, filled);
-                    await WriteAsync(ByteString.CopyFrom(part, 0, filled));
-                    filled = 0;
-                }
-            }
+            await write(new() { Blob = ByteString.CopyFrom(part.Span), RemainingBytes = (ulong)remaining, Version = EtcdVersion.Storage });
         }
-
-        await WriteAsync(ByteString.CopyFrom(hash.GetHashAndReset()));
-
-        ValueTask WriteAsync(ByteString blob) =>
-            write(new SnapshotResponse { Blob = blob, RemainingBytes = (ulong)remaining, Version = EtcdVersion.Storage });
     }
 
     // A compaction may pass the revision before its view is open. Nothing is sent yet, so a newer revision does as well.

@@ -1,10 +1,9 @@
 using System.Diagnostics;
-using Paxos.Cli.Streams;
 
-namespace Paxos.Cli.Etcdctl.Snapshots;
+namespace Paxos.Cli.Streams;
 
 /// <summary>Shows the progress of a step once it takes long: twice a second on a terminal, every 10 s in a log.</summary>
-internal sealed class SnapshotProgress(CommandEnvironment environment, Func<string> describe) : IDisposable
+internal sealed class SlowProgress(CommandEnvironment environment, Func<string> describe) : IDisposable
 {
     private readonly ProgressLine line = new(environment);
     private readonly TimeSpan interval = TimeSpan.FromSeconds(environment.ErrorIsTerminal ? 0.5 : 10);

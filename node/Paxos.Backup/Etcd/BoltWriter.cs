@@ -4,11 +4,11 @@ using Paxos.Api.Backups;
 using Paxos.Protocol;
 using static Paxos.Api.Backups.BoltFormat;
 
-namespace Paxos.Node.ClientApi.Etcd.Backups;
+namespace Paxos.Backup.Etcd;
 
 /// <summary>A bucket to write. Its keys and the sizes of its values are known beforehand; the values are read once, in order.</summary>
 /// <param name="KeyAt">The key at an index; keys ascend by their bytes.</param>
-internal sealed record BoltBucket(
+public sealed record BoltBucket(
     string Name, int Count, Func<int, byte[]> KeyAt, Func<int, int> ValueBytesAt, IAsyncEnumerable<ReadOnlyMemory<byte>> Values)
 {
     /// <summary>A bucket whose content is in memory, ordered by key.</summary>
@@ -21,7 +21,7 @@ internal sealed record BoltBucket(
 }
 
 /// <summary>Writes a bbolt file from front to back. All pages are laid out first, so that the length is known before any value.</summary>
-internal sealed class BoltWriter
+public sealed class BoltWriter
 {
     private const int PageBytes = 4096;
     private const int FreeListPage = 2;

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 using System.Text;
 using Google.Protobuf;
 using Paxos.Api.Backups;
@@ -7,10 +6,10 @@ using Paxos.Node.Protos;
 using Paxos.Protocol.Store;
 using Permission = Paxos.Node.Protos.Etcd.Permission;
 
-namespace Paxos.Node.ClientApi.Etcd.Backups;
+namespace Paxos.Backup.Etcd;
 
 /// <summary>Converts between the store's users and etcd's three buckets for them, which have no key of tokens.</summary>
-internal static class AuthBuckets
+public static class AuthBuckets
 {
     private static readonly Comparer<byte[]> ByBytes = Comparer<byte[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
 
@@ -28,14 +27,14 @@ internal static class AuthBuckets
         ];
     }
 
-    /// <summary>The users of a file, with a new key of tokens.</summary>
+    /// <summary>The users of a file. Its key of tokens is a stand-in, until the log brings one.</summary>
     public static BackupAccess Decode(BackupIndex index)
     {
         var (roles, users) = BackupReader.ReadUsers(index);
         var revision = Math.Max(index.AuthRevision, AccessState.Initial.Revision + 1);
         return new BackupAccess(
             index.RequiresLogin
-                ? new AccessState(revision, KeyRevision: revision, RandomNumberGenerator.GetBytes(AccessTable.TokenKeyBytes))
+                ? new AccessState(revision, KeyRevision: revision, new byte[AccessTable.TokenKeyBytes])
                 : AccessState.Initial with { Revision = revision },
             [.. roles.Select(role => new UserRole(role.Name, [.. role.Permissions.Select(ToGrant)]))],
             [.. users.Select(user => new User(user.Name, user.PasswordHash.Memory, revision, user.Roles))]);

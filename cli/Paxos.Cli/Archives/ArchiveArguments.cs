@@ -1,0 +1,123 @@
+using System.CommandLine;
+using Grpc.Core;
+using Paxos.Api;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary>The options that say where an archive is. They have the names and the variables of the node's settings.</summary>
+internal sealed class ArchiveArguments
+{
+    private readonly Option<string?> url = new("--archive")
+    {
+        Description = "The archive: a folder, or s3://BUCKET/PREFIX. [PAXOS_ARCHIVE; default: the running cluster's]",
+        HelpName = "URL",
+    };
+
+    private readonly Option<string?> keyFile = new("--archive-key-file")
+    {
+        Description = "Its keys, if it is encrypted. [PAXOS_ARCHIVE_KEY_FILE]",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string?> credentials = new("--archive-credentials")
+    {
+        Description = "A file with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. [PAXOS_ARCHIVE_CREDENTIALS; default: as any S3 program]",
+        HelpName = "FILE",
+    };
+
+    public ArchiveArguments(Command command) => Array.ForEach<Option>([url, keyFile, credentials], command.Add);
+
+    /// <exception cref="CommandFailure">The text is no moment of the past.</exception>
+    public static DateTimeOffset ParseMoment(string option, string text, CommandEnvironment environment) =>
+        AsUsage(option, () => Moment.Parse(text, environment.Time.GetUtcNow(), environment.Time.LocalTimeZone));
+
+    public static TResult AsUsage<TResult>(string option, Func<TResult> parse)
+    {
+        try
+        {
+            return parse();
+        }
+        catch (BackupException wrong)
+        {
+            throw CommandFailure.Usage($"{option}: {Output.PrintableText.FromText(wrong.Message)}");
+        }
+    }
+
+    /// <summary>Runs work that blocks on a thread of its own, and shows its progress if it takes long.</summary>
+    public static Task<TResult> RunAsync<TResult>(
+        CommandContext context, Func<WorkProgress, TResult> work, CancellationToken cancellationToken)
+    {
+        return !OpenSsl.IsAvailable ? throw CommandFailure.Rejected(OpenSsl.Missing("An archive"))
+            : Task.Factory.StartNew(Run, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+        TResult Run()
+        {
+            WorkProgress? progress = null;
+            using var line = new SlowProgress(context.Environment, () => $"{progress}");
+            return work(progress = new WorkProgress(_ =>
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                line.Update();
+            }));
+        }
+    }
+
+    /// <summary>Whether the command line or a variable names an archive.</summary>
+    public bool IsNamed(ParseResult parsed, CommandContext context) => Read(url, parsed, context) is not null;
+
+    /// <exception cref="CommandFailure">None is named, and no cluster tells one.</exception>
+    public async Task<ArchiveAccess> ResolveAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await FindAsync(parsed, context, cancellationToken)
+                ?? throw CommandFailure.Rejected("The cluster names no archive: its learners have none, or only root may ask.");
+        }
+        catch (CommandFailure failure) when (failure.ExitCode != PaxosctlExitCode.Usage)
+        {
+            throw new CommandFailure(failure.ExitCode, $"Name the archive by --archive URL. {failure.Message}");
+        }
+    }
+
+    /// <inheritdoc cref="ResolveAsync"/>
+    public async Task<Archive> OpenAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken) =>
+        (await ResolveAsync(parsed, context, cancellationToken)).Open(context.Environment.ReadVariable, cancellationToken);
+
+    /// <returns>Null if none is named, and the cluster tells none.</returns>
+    public async Task<ArchiveAccess?> FindAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
+    {
+        var text = Read(url, parsed, context) ?? await context.QueryAsync(AskAsync, cancellationToken);
+        return text is null ? null : new ArchiveAccess(
+            ArchiveLocation.Parse(text)
+                ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{Output.PrintableText.FromText(text)}'."),
+            Read(keyFile, parsed, context),
+            Read(credentials, parsed, context));
+    }
+
+    private static async Task<string?> AskAsync(EndpointChannel channel, CallOptions options)
+    {
+        try
+        {
+            return (await channel.Backups.GetArchiveAsync(new GetArchiveRequest(), options)).Url;
+        }
+        catch (RpcException none) when (none.StatusCode is StatusCode.FailedPrecondition or StatusCode.Unimplemented
+            or StatusCode.PermissionDenied)
+        {
+            return null;
+        }
+    }
+
+    private static string? Read(Option<string?> option, ParseResult parsed, CommandContext context)
+    {
+        var variable = context.Environment.ReadVariable($"PAXOS_{option.Name[2..].ToUpperInvariant().Replace('-', '_')}");
+        return parsed.GetValue(option) ?? (string.IsNullOrEmpty(variable) ? null : variable);
+    }
+}

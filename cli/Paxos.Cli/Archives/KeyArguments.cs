@@ -1,0 +1,43 @@
+using System.CommandLine;
+using Google.Protobuf;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary>A key, or all keys with a prefix.</summary>
+internal sealed class KeyArguments
+{
+    private readonly Argument<string> key = new("KEY") { Description = "The key, or with --prefix the beginning of keys." };
+    private readonly Option<bool> prefix = new("--prefix") { Description = "All keys that begin with KEY." };
+
+    public KeyArguments(Command command)
+    {
+        command.Add(key);
+        command.Add(prefix);
+    }
+
+    public KeySelection Read(ParseResult parsed) => (ByteText.Encode(parsed.GetRequiredValue(key)), parsed.GetValue(prefix)) switch
+    {
+        ({ IsEmpty: true }, false) => throw CommandFailure.Usage("KEY must not be empty. For all keys, add --prefix."),
+        ({ IsEmpty: true }, true) => new(StoreKey.Smallest, StoreKey.NoEnd),
+        (var first, var isPrefix) => new(first, isPrefix ? StoreKey.EndOfPrefix(first) : ByteString.Empty),
+    };
+}
+
+/// <summary>A range as etcd's requests have it.</summary>
+internal sealed record KeySelection(ByteString Key, ByteString End)
+{
+    public bool Contains(ReadOnlySpan<byte> key) => new KeyRange(Key.Memory, End.Memory).Contains(key);
+
+    /// <summary>The cluster's id and revision, by a read that needs the right to these keys.</summary>
+    public async Task<ResponseHeader> ReadHeaderAsync(CommandContext context, CancellationToken cancellationToken)
+    {
+        var request = new RangeRequest { Key = Key, RangeEnd = End, CountOnly = true };
+        return (await context.CallAsync(Effect.None, (channel, it) => channel.Etcd.Keys.RangeAsync(request, it), cancellationToken)).Header;
+    }
+}

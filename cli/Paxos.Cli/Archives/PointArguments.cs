@@ -1,0 +1,45 @@
+using System.CommandLine;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Streams;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary>The options that choose a state of an archive.</summary>
+internal sealed class PointArguments
+{
+    private readonly Option<string?> at = new("--at")
+    {
+        Description = $"The moment, {Moment.Forms}; local unless it has a zone. [default: the newest state]",
+        HelpName = "MOMENT",
+    };
+
+    private readonly Option<long> revision = TypedOptions.Number("--revision", "The revision, in place of a moment.", 0, long.MaxValue, 0);
+    private readonly Option<string?> backup = new("--backup") { Description = "A backup's name, likewise.", HelpName = "NAME" };
+    private readonly Option<string?> cluster = CreateCluster();
+
+    public PointArguments(Command command) => Array.ForEach<Option>([at, revision, backup, cluster], command.Add);
+
+    public static Option<string?> CreateCluster() =>
+        new("--cluster-id") { Description = "Which cluster, where the archive has several.", HelpName = "ID" };
+
+    public static ulong? ParseCluster(string? text) => text is null ? null : Archive.ParseClusterId(text) ?? throw CommandFailure.Usage(
+        $"--cluster-id must be 16 hexadecimal digits, as 'paxosctl backup list' shows them. It is '{PrintableText.FromText(text)}'.");
+
+    public RestorePoint Read(ParseResult parsed, CommandEnvironment environment)
+    {
+        var point = new RestorePoint
+        {
+            ClusterId = ParseCluster(parsed.GetValue(cluster)),
+            At = parsed.GetValue(at) is { } text ? ArchiveArguments.ParseMoment(at.Name, text, environment) : null,
+            Revision = parsed.GetValue(revision) is > 0 and var number ? number : null,
+            Backup = parsed.GetValue(backup),
+        };
+        return new object?[] { point.At, point.Revision, point.Backup }.Count(given => given is not null) <= 1
+            ? point
+            : throw CommandFailure.Usage("--at, --revision and --backup each name a state. Give one of them.");
+    }
+}

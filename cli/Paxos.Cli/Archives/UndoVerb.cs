@@ -1,0 +1,128 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using Google.Protobuf;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary><c>undo</c>: writes an earlier state of some keys again, as ordinary writes, while the store serves.</summary>
+internal static class UndoVerb
+{
+    /// <summary>Even an idle cluster logs something within this time, and the archive has it.</summary>
+    private static readonly TimeSpan ArchiveDelayMax = TimeSpan.FromSeconds(45);
+
+    public static Command Create(VerbBinder binder)
+    {
+        var to = new Option<string?>("--to") { Description = $"The moment, {Moment.Forms}. Needs the archive.", HelpName = "MOMENT" };
+        var toRevision = TypedOptions.Number("--to-revision", "The revision, in place of a moment.", 0, long.MaxValue, 0);
+        var seen = TypedOptions.Number("--seen-revision", "That of a plan: keys that changed since are left.", 0, long.MaxValue, 0);
+        var unleased = new Option<bool>("--without-leases") { Description = "Keys whose lease has ended come back too, and never expire." };
+        var yes = new Option<bool>("--yes") { Description = "Writes; without it only the plan is shown." };
+        var command = new Command("undo", "Brings keys back to an earlier state while the store serves.")
+        {
+            to, toRevision, seen, unleased, yes,
+        };
+        var (keys, arguments) = (new KeyArguments(command), new ArchiveArguments(command));
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var (selection, revision) = (keys.Read(parsed), parsed.GetValue(toRevision));
+            var point = (parsed.GetValue(to), revision) switch
+            {
+                ({ } text, 0) => new RestorePoint { At = ArchiveArguments.ParseMoment(to.Name, text, context.Environment) },
+                (null, > 0) => new RestorePoint { Revision = revision },
+                _ => throw CommandFailure.Usage("'undo' needs either --to or --to-revision. 'paxosctl history' shows the revisions."),
+            };
+            var header = await selection.ReadHeaderAsync(context, cancellationToken);
+            var now = parsed.GetValue(seen) is > 0 and var given ? given : header.Revision;
+            var store = new RangePages(context, selection);
+            await CheckRevisionsAsync(store, revision, now, header.Revision, cancellationToken);
+            StoreView? view = null;
+            if (revision == 0 || !await store.HasAsync(revision, cancellationToken))
+            {
+                using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
+                view = await ReadArchiveAsync(archive, point with { ClusterId = header.ClusterId }, context, cancellationToken);
+                revision = view.Revision;
+            }
+
+            var undo = new Undo(context, parsed.GetValue(unleased), () => store.ReadAsync(now, cancellationToken), () =>
+                view is null ? store.ReadAsync(revision, cancellationToken) : Select(view, selection).ToAsyncEnumerable());
+            await RunAsync(undo, $"--to-revision {revision} --seen-revision {now} --yes", parsed.GetValue(yes), context, cancellationToken);
+        });
+    }
+
+    private static async Task CheckRevisionsAsync(
+        RangePages store, long target, long seen, long newest, CancellationToken cancellationToken)
+    {
+        if (target > seen || seen > newest)
+        {
+            throw CommandFailure.Usage($"--to-revision must be at most --seen-revision, and that at most the store's, {newest}. They are "
+                + $"{target} and {seen}.");
+        }
+
+        if (!await store.HasAsync(seen, cancellationToken))
+        {
+            throw CommandFailure.Rejected($"--seen-revision {seen} is compacted. Leave it out, and look at the new plan.");
+        }
+    }
+
+    private static async Task RunAsync(Undo undo, string options, bool writes, CommandContext context, CancellationToken cancellationToken)
+    {
+        var plan = await undo.PlanAsync(cancellationToken);
+        var expired = plan.Expired == 0 ? ""
+            : $" {plan.Expired} stay as they are, because their leases have ended; --without-leases brings them back too.";
+        context.Printer.PrintMessage($"{plan.ComeBack} keys come back, {plan.Change} change, {plan.Go} go.{expired}");
+        var document = new JsonObject { ["comeBack"] = plan.ComeBack, ["change"] = plan.Change, ["go"] = plan.Go };
+        document["expired"] = plan.Expired;
+        if (!writes)
+        {
+            document["options"] = options;
+            context.Printer.Print(document, output => output.WriteLine($"Nothing was written. To write just this, use: {options}"));
+            return;
+        }
+
+        context.WriteError($"If this is interrupted, go on with: {options}");
+        var (written, left) = await undo.WriteAsync(plan.ComeBack + plan.Change + plan.Go, cancellationToken);
+        (document["written"], document["left"]) = (written, left);
+        context.Printer.Print(document, output => output.WriteLine($"{written} keys were written; {left} had changed, and were left."));
+    }
+
+    private static async Task<StoreView> ReadArchiveAsync(
+        Archive archive, RestorePoint point, CommandContext context, CancellationToken cancellationToken)
+    {
+        // A state that lacks the last writes before the moment would undo those too.
+        var (time, waiting) = (context.Environment.Time, new ProgressLine(context.Environment));
+        RestorePlan plan;
+        while ((plan = await RunAsync(_ => RestorePlan.Make(archive, point))).Chain.To < point.At)
+        {
+            if (time.GetUtcNow() - point.At > ArchiveDelayMax)
+            {
+                throw CommandFailure.Rejected(
+                    $"The archive ends at {Moment.Format(plan.Chain.To)}, before that moment. Give an earlier one, or --to-revision.");
+            }
+
+            waiting.Show("Waiting until the archive has that moment.");
+            await Task.Delay(CommandContext.PauseAfterFailure, time, cancellationToken);
+        }
+
+        waiting.End();
+        return await RunAsync(progress => Replay.Run(plan, progress, context.WriteWarning).State.Store.Snapshot());
+
+        Task<TResult> RunAsync<TResult>(Func<WorkProgress, TResult> work) => ArchiveArguments.RunAsync(context, work, cancellationToken);
+    }
+
+    private static IEnumerable<KeyValue> Select(StoreView view, KeySelection keys) => view.ExportNewest()
+        .Where(key => !key.IsTombstone && keys.Contains(key.Key.Span))
+        .Select(key => new KeyValue
+        {
+            Key = UnsafeByteOperations.UnsafeWrap(key.Key),
+            Value = UnsafeByteOperations.UnsafeWrap(key.Value),
+            Lease = key.Lease,
+        });
+}

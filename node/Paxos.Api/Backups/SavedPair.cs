@@ -1,0 +1,36 @@
+using Google.Protobuf;
+using Paxos.Node.Protos.Etcd;
+
+namespace Paxos.Api.Backups;
+
+/// <summary>Reads a key with its value. Protobuf's parser would copy each value, and those are nearly all of a snapshot.</summary>
+public static class SavedPair
+{
+    private const uint ValueTag = (KeyValue.ValueFieldNumber << 3) | (uint)WireFormat.WireType.LengthDelimited;
+
+    /// <param name="bytes">The result's value is a slice of them.</param>
+    /// <exception cref="InvalidProtocolBufferException">They are no such message.</exception>
+    public static KeyValue Parse(byte[] bytes)
+    {
+        using var input = new CodedInputStream(bytes);
+        var (pair, field) = (new KeyValue(), 0);
+        for (var tag = input.ReadTag(); tag != 0; (field, tag) = ((int)input.Position, input.ReadTag()))
+        {
+            var length = (int)input.Position;
+            input.SkipLastField();
+            var end = (int)input.Position;
+            if (tag == ValueTag)
+            {
+                // The last byte of the length is the first one without its high bit.
+                var start = length + bytes.AsSpan(length).IndexOfAnyInRange<byte>(0, 0x7F) + 1;
+                pair.Value = UnsafeByteOperations.UnsafeWrap(bytes.AsMemory(start..end));
+            }
+            else
+            {
+                pair.MergeFrom(bytes.AsSpan(field..end));
+            }
+        }
+
+        return pair;
+    }
+}

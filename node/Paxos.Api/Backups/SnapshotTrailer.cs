@@ -1,0 +1,32 @@
+using System.Security.Cryptography;
+
+namespace Paxos.Api.Backups;
+
+/// <summary>The SHA-256 that ends a saved snapshot.</summary>
+public static class SnapshotTrailer
+{
+    private const int BlockBytes = 512;
+    private const int ChunkBytes = 1 << 16;
+
+    /// <summary>Whether a hash follows the content, whose length is a multiple of 512. A copy of etcd's database has none.</summary>
+    public static bool IsPresent(FileStream file) => file.Length % BlockBytes == SHA256.HashSizeInBytes;
+
+    /// <param name="advance">Takes the number of bytes that were just read.</param>
+    public static bool Matches(FileStream file, Action<int> advance)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var buffer = new byte[ChunkBytes];
+        file.Position = 0;
+        for (var left = file.Length - SHA256.HashSizeInBytes; left > 0; left -= ChunkBytes)
+        {
+            var chunk = buffer.AsSpan(0, (int)Math.Min(left, ChunkBytes));
+            file.ReadExactly(chunk);
+            hash.AppendData(chunk);
+            advance(chunk.Length);
+        }
+
+        var expected = buffer.AsSpan(0, SHA256.HashSizeInBytes);
+        file.ReadExactly(expected);
+        return expected.SequenceEqual(hash.GetHashAndReset());
+    }
+}

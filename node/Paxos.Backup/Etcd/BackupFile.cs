@@ -1,0 +1,118 @@
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+using System.Text;
+using Google.Protobuf;
+using Paxos.Api.Backups;
+using Paxos.Node.Protos;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+using KeyValue = Paxos.Protocol.Store.KeyValue;
+
+namespace Paxos.Backup.Etcd;
+
+/// <summary>The database of an etcd 3.6 that is compacted at its newest revision, and has no members or alarms.</summary>
+public static class BackupFile
+{
+    /// <summary>The files have nothing that came with 3.7, and etcd 3.6 would refuse one that names it.</summary>
+    public const string StorageVersion = "3.6.0";
+
+    public const int PartBytes = 32 * 1024;
+
+    private static readonly string[] EmptyBuckets = ["alarm", "cluster", "members", "members_removed"];
+
+    /// <summary>The file of a state in this process's memory.</summary>
+    public static BoltWriter LayOut(StoreView view)
+    {
+        // The deletions of the revision itself are there for a watch from it.
+        var keys = view.ExportNewest().Where(key => !key.IsTombstone || key.ModRevision == view.Revision)
+            .OrderBy(key => key.ModRevision).ThenBy(key => key.Order).ToList();
+
+        // etcdutl takes the last entry's revision for the store's. If nothing changed there, the empty key stands in.
+        if (view.Revision > 1 && keys.LastOrDefault()?.ModRevision != view.Revision)
+        {
+            keys.Add(new KeyValue(default, default, 0, view.Revision, 0));
+        }
+
+        var bucket = new BoltBucket(
+            EtcdSchema.KeyBucket,
+            keys.Count,
+            index => EtcdSchema.EncodeRevision(keys[index].ModRevision, order: index, keys[index].IsTombstone),
+            index => ToPair(keys[index]).CalculateSize(),
+            keys.Select(key => (ReadOnlyMemory<byte>)ToPair(key).ToByteArray()).ToAsyncEnumerable());
+        var users = view.Metadata.Access;
+        return LayOut(
+            view.Revision,
+            bucket,
+            [],
+            view.Leases.ToDictionary(lease => lease.Id, lease => lease.TimeToLiveSeconds),
+            new BackupAccess(users.State, [.. users.Roles.Values], [.. users.Users.Values]));
+    }
+
+    /// <summary>The file in parts, and last its SHA-256. A part is valid until the next one.</summary>
+    public static async IAsyncEnumerable<(ReadOnlyMemory<byte> Part, long Remaining)> EncodeAsync(BoltWriter file, SnapshotHead head)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var part = new byte[PartBytes];
+        var (filled, remaining) = (0, file.Length);
+        await foreach (var piece in file.EncodeAsync(note: [(byte)head.CalculateSize(), .. head.ToByteArray()]))
+        {
+            for (var rest = piece; rest.Length > 0;)
+            {
+                var count = Math.Min(rest.Length, PartBytes - filled);
+                rest[..count].CopyTo(part.AsMemory(filled));
+                rest = rest[count..];
+                filled += count;
+                remaining -= count;
+                if (filled == PartBytes || remaining == 0)
+                {
+                    hash.AppendData(part, 0, filled);
+                    yield return (part.AsMemory(0, filled), remaining);
+                    filled = 0;
+                }
+            }
+        }
+
+        yield return (hash.GetHashAndReset(), 0);
+    }
+
+    /// <param name="attached">The leases that keys are attached to.</param>
+    /// <param name="leases">The granted seconds of each lease, read at the keys' revision or later.</param>
+    public static BoltWriter LayOut(
+        long revision, BoltBucket keyBucket, IEnumerable<long> attached, Dictionary<long, long> leases, BackupAccess access)
+    {
+        // A key whose lease is missing would live for ever in etcd. So a lease that has ended since is saved with 0 seconds.
+        var savedLeases = leases.Keys.Union(attached).OrderBy(id => unchecked((ulong)id))
+            .Select(id => EncodeLease(id, leases.GetValueOrDefault(id)));
+
+        string[] marks = revision > 1 ? [EtcdSchema.FinishedCompaction, EtcdSchema.ScheduledCompaction] : [];
+        var compacted = EtcdSchema.EncodeRevision(revision, order: 0, isTombstone: false);
+        var meta = marks.Select(mark => (Encoding.UTF8.GetBytes(mark), compacted))
+            .Append((Encoding.UTF8.GetBytes(EtcdSchema.StorageVersion), Encoding.UTF8.GetBytes(StorageVersion)));
+        return new BoltWriter(
+        [
+            keyBucket,
+            BoltBucket.From(EtcdSchema.LeaseBucket, [.. savedLeases]),
+            BoltBucket.From(EtcdSchema.MetaBucket, [.. meta]),
+            .. AuthBuckets.Encode(access),
+            .. EmptyBuckets.Select(name => BoltBucket.From(name)),
+        ]);
+    }
+
+    private static Node.Protos.Etcd.KeyValue ToPair(KeyValue key) => new()
+    {
+        Key = UnsafeByteOperations.UnsafeWrap(key.Key),
+        Value = UnsafeByteOperations.UnsafeWrap(key.Value),
+        CreateRevision = key.CreateRevision,
+        ModRevision = key.ModRevision,
+        Version = key.Version,
+        Lease = key.Lease,
+    };
+
+    // The time left is omitted: an etcd without lease checkpoints would renew the lease for only that long ever after.
+    private static (byte[] Key, byte[] Value) EncodeLease(long id, long seconds)
+    {
+        var key = new byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(key, id);
+        return (key, new SnapshotLease { Id = id, GrantedSeconds = seconds }.ToByteArray());
+    }
+}

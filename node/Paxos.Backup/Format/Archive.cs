@@ -1,0 +1,63 @@
+using System.Globalization;
+using Paxos.Backup.Storage;
+
+namespace Paxos.Backup.Format;
+
+/// <summary>How to reach an archive. The files are read at each opening, so keys and credentials may change while a node runs.</summary>
+public sealed record ArchiveAccess(ArchiveLocation Location, string? KeyFile = null, string? Credentials = null)
+{
+    /// <exception cref="BackupException">A file cannot be used.</exception>
+    public Archive Open(Func<string, string?> readVariable, CancellationToken cancellationToken)
+    {
+        var keys = ArchiveKeys.Read(KeyFile);
+        IObjectStore store = Location.Bucket is null
+            ? new FolderStore(Location.Path)
+            : new S3Store(Location, SecretText.ReadCredentials(Credentials, readVariable), readVariable, cancellationToken);
+        return new Archive(store, keys, Location.ToString(), cancellationToken);
+    }
+}
+
+/// <summary>An open archive, which has a folder for each cluster. Every call may throw <see cref="BackupException"/>.</summary>
+/// <param name="url">For messages.</param>
+public sealed class Archive(IObjectStore store, ArchiveKeys keys, string url, CancellationToken cancellationToken) : IDisposable
+{
+    private const string ClusterPrefix = "cluster-";
+
+    private readonly ObjectCodec codec = new(keys);
+
+    public string Url => url;
+
+    /// <summary>Reads a cluster's id as people see it; null for any other text.</summary>
+    public static ulong? ParseClusterId(string text) =>
+        text.Length == 16 && ulong.TryParse(text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id) ? id : null;
+
+    public IReadOnlyList<ulong> ListClusters() =>
+    [
+        .. List("").Where(name => name.StartsWith(ClusterPrefix, StringComparison.Ordinal))
+            .Select(name => ParseClusterId(name[ClusterPrefix.Length..].TrimEnd('/'))).OfType<ulong>(),
+    ];
+
+    public ClusterArchive Of(ulong clusterId) => new(this, clusterId, $"{ClusterPrefix}{clusterId:x16}/");
+
+    public void Dispose() => store.Dispose();
+
+    internal IEnumerable<string> List(string folder, string after = "") => Store().List(folder, after);
+
+    internal void Delete(string name) => Store().Delete(name);
+
+    /// <returns>The object's size.</returns>
+    internal int Write(string name, ReadOnlySpan<byte> content)
+    {
+        var encoded = codec.Encode(name, content);
+        Store().Write(name, encoded);
+        return encoded.Count;
+    }
+
+    internal byte[] Read(string name) => codec.Decode(name, Store().Read(name) ?? throw new DamagedArchiveException($"{name} is missing."));
+
+    private IObjectStore Store()
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        return store;
+    }
+}

@@ -1,0 +1,103 @@
+using System.Security.Cryptography;
+using Google.Protobuf;
+using Paxos.Api.Backups;
+using Paxos.Backup.Etcd;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Backup.Origins;
+
+/// <summary>What a new cluster begins from: a state of an archive, or a snapshot file of etcd or of this store.</summary>
+/// <param name="Access">Its location is the archive, or the file.</param>
+/// <param name="Bump">How far revisions go on above the highest one that the source knows; 0 keeps revision and history.</param>
+public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long Bump)
+{
+    public const int BumpDefault = 1_000_000_000;
+
+    /// <summary>Splits <c>SOURCE#POINT</c>.</summary>
+    /// <exception cref="BackupException">It has another form.</exception>
+    public static (ArchiveLocation Location, RestorePoint Point) Parse(string text)
+    {
+        // A path may have a '#' of its own.
+        var mark = text.LastIndexOf('#') is >= 0 and var at && text.IndexOf('=', at) > 0 ? at : text.Length;
+        return (
+            ArchiveLocation.Parse(text[..mark]) ?? throw new BackupException($"'{text[..mark]}' must be a file, {ArchiveLocation.Forms}."),
+            RestorePoint.Parse(text[Math.Min(text.Length, mark + 1)..]));
+    }
+
+    /// <summary>Makes a store ready for a learner, with the command that names it.</summary>
+    public static OriginLoaded Offer(KeyValueStore store, Origin origin)
+    {
+        // An archive's leases were renewed after the last upload, but etcd's checkpoints say what a long lease has left.
+        OriginStep.Prepare(store, origin.NextRevision, keepsTimeLeft: origin.ClusterId == 0);
+        return new OriginLoaded(new BeginFrom(origin, RandomNumberGenerator.GetBytes(BeginFrom.TokenKeyBytes)), store);
+    }
+
+    /// <param name="decided">The origin that the log names, which counts instead of <see cref="Point"/> and <see cref="Bump"/>.</param>
+    /// <param name="warn">Takes sentences about what the state lacks.</param>
+    /// <exception cref="BackupException">The source has no such state, or cannot be read.</exception>
+    public OriginLoaded Load(
+        Origin? decided,
+        Func<string, string?> readVariable,
+        WorkProgress progress,
+        Action<string> warn,
+        CancellationToken cancellationToken)
+    {
+        var isFile = Access.Location.Bucket is null && File.Exists(Access.Location.Path);
+        var (store, origin) = isFile ? LoadFile(progress, warn) : LoadArchive();
+        return decided is null || decided == origin with { NextRevision = decided.NextRevision }
+            ? Offer(store, decided ?? origin)
+            : throw Mismatch(decided);
+
+        (KeyValueStore, Origin) LoadArchive()
+        {
+            using var archive = Access.Open(readVariable, cancellationToken);
+            var point = decided is null ? Point : decided.ClusterId != 0 ? RestorePoint.Of(decided) : throw Mismatch(decided);
+            var plan = RestorePlan.Make(archive, point);
+            var state = Replay.Run(plan, progress, warn).State;
+            var (revision, id) = (state.Store.Revision, plan.Chain.Archive.ClusterId);
+            var next = Bump == 0 ? revision : Math.Max(revision, plan.HighestRevision) + Bump;
+            return (state.Store, new Origin(id, state.AppliedTo, revision, state.Hash.Value, next));
+        }
+    }
+
+    private BackupException Mismatch(Origin decided) => new(
+        $"The cluster begins from {decided}, and {Access.Location} has another state. Give all learners the same source.");
+
+    private (KeyValueStore, Origin) LoadFile(WorkProgress progress, Action<string> warn)
+    {
+        var path = Access.Location.Path;
+        if (Point != new RestorePoint())
+        {
+            throw new BackupException($"{path} is a file, which has one state. Leave out {Point}, or name an archive.");
+        }
+
+        try
+        {
+            using var file = File.OpenRead(path);
+            progress.Begin("Checking the snapshot's hash", file.Length);
+            if (SnapshotTrailer.IsPresent(file) && !SnapshotTrailer.Matches(file, bytes => progress.Add(bytes)))
+            {
+                throw new InvalidDataException("its hash does not match what it holds");
+            }
+
+            var index = EtcdImport.ReadIndex(new FileRegion(file.SafeFileHandle, 0, file.Length), progress);
+            string[] unproven = SnapshotTrailer.IsPresent(file) ? [] : [$"{path} has no hash, so a changed value would go unnoticed."];
+            unproven.Concat(index.DescribeOmissions()).ToList().ForEach(warn);
+            var (store, hash, _) = EtcdImport.Load(index, progress);
+            return (store, new Origin(0, Slot.None, store.Revision, hash, store.Revision + Bump));
+        }
+        catch (Exception failure) when (failure is InvalidDataException or InvalidProtocolBufferException or IOException
+            or UnauthorizedAccessException)
+        {
+            throw new BackupException(
+                $"{path} cannot be loaded: {failure.Message.TrimEnd('.')}. Give a readable file from 'snapshot save' of etcd or of "
+                + "version 0.3.0 or later; 'paxosctl snapshot restore' takes older ones.",
+                failure);
+        }
+    }
+}

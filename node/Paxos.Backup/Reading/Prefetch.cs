@@ -1,0 +1,40 @@
+namespace Paxos.Backup.Reading;
+
+/// <summary>Reads the next objects while the caller applies one: an idle day has thousands of small segments, each a round trip.</summary>
+internal static class Prefetch
+{
+    private const int ObjectsMax = 8;
+    private const long BytesMax = 16 << 20;
+
+    /// <summary>Like <c>Select</c>, in order. No read is under way once the enumeration has ended.</summary>
+    public static IEnumerable<TResult> ReadAhead<TName, TResult>(
+        this IEnumerable<TName> names, Func<TName, long> sizeOf, Func<TName, TResult> read)
+    {
+        var reads = new Queue<(Task<TResult> Result, long Bytes)>();
+        using var rest = names.GetEnumerator();
+        try
+        {
+            while (true)
+            {
+                while (reads.Count < ObjectsMax && reads.Sum(it => it.Bytes) < BytesMax && rest.MoveNext() && rest.Current is var name)
+                {
+                    // A node's pool may have a single thread, which the library's own continuations need.
+                    reads.Enqueue((Task.Factory.StartNew(
+                        () => read(name), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default), sizeOf(name)));
+                }
+
+                if (!reads.TryDequeue(out var next))
+                {
+                    yield break;
+                }
+
+                yield return next.Result.GetAwaiter().GetResult();
+            }
+        }
+        finally
+        {
+            Task.WhenAll(reads.Select(Task (it) => it.Result))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using System.Globalization;
+using Paxos.Backup.Format;
+using Paxos.Backup.Storage;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Reading;
+
+/// <summary>Which state of an archive is meant. Without a moment, a revision or a slot it is the newest.</summary>
+public sealed record RestorePoint
+{
+    public const string Forms = "cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, with commas between";
+
+    public ulong? ClusterId { get; init; }
+
+    public DateTimeOffset? At { get; init; }
+
+    /// <summary>With <see cref="Slot"/>: that slot whole, and then on to this revision.</summary>
+    public long? Revision { get; init; }
+
+    public Slot? Slot { get; init; }
+
+    /// <summary>The <see cref="BaseName.Title"/> of a backup.</summary>
+    public string? Backup { get; init; }
+
+    public static RestorePoint Of(Origin origin) => new() { ClusterId = origin.ClusterId, Slot = origin.Slot, Revision = origin.Revision };
+
+    /// <summary>Reads what <see cref="ToString"/> writes.</summary>
+    /// <exception cref="BackupException">It has another form.</exception>
+    public static RestorePoint Parse(string text)
+    {
+        var point = new RestorePoint();
+        var pairs = text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(it => it.Split('=', 2));
+        foreach (var pair in pairs)
+        {
+            var isOpen = point is { At: null, Revision: null, Slot: null, Backup: null };
+            point = pair switch
+            {
+                ["cluster", var id] when point.ClusterId is null && Archive.ParseClusterId(id) is { } it => point with { ClusterId = it },
+                ["at", var at] when isOpen => point with { At = Moment.Parse(at, DateTimeOffset.MaxValue.AddYears(-1), zone: null) },
+                ["revision", var number] when isOpen && ToNumber(number) is { } it => point with { Revision = it },
+                ["slot", var number] when isOpen && ToNumber(number) is { } it => point with { Slot = new((ulong)it) },
+                ["backup", { Length: > 0 } name] when isOpen => point with { Backup = name },
+                _ => throw new BackupException($"'{text}' must be {Forms}."),
+            };
+        }
+
+        return point;
+    }
+
+    public override string ToString() => string.Join(',', new[]
+    {
+        ClusterId is { } id ? $"cluster={id:x16}" : null,
+        At is { } at ? $"at={at.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.FFF'Z'}" : null,
+        Revision is { } revision ? $"revision={revision}" : Slot is { } slot ? $"slot={slot}" : null,
+        Backup is null ? null : $"backup={Backup}",
+    }.OfType<string>());
+
+    private static long? ToNumber(string text) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0 ? number : null;
+}

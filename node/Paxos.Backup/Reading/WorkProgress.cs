@@ -1,0 +1,36 @@
+using System.Globalization;
+using Paxos.Api.Text;
+
+namespace Paxos.Backup.Reading;
+
+/// <summary>How far long work has come, as a sentence with bytes, rate and the time left.</summary>
+/// <param name="report">Is called often, and decides itself when to show <see cref="ToString"/>.</param>
+public sealed class WorkProgress(Action<WorkProgress> report)
+{
+    private string step = string.Empty;
+    private string unit = string.Empty;
+    private long startedAt;
+    private long total;
+    private long done;
+    private long items;
+
+    public static WorkProgress None => new(_ => { });
+
+    /// <param name="itemUnit">What is counted beside bytes, such as <c>keys</c>.</param>
+    public void Begin(string name, long totalBytes, string itemUnit = "") =>
+        (step, unit, startedAt, total, done, items) = (name, itemUnit, TimeProvider.System.GetTimestamp(), totalBytes, 0, 0);
+
+    public void Add(long bytes, long count = 0)
+    {
+        (done, items) = (done + bytes, items + count);
+        report(this);
+    }
+
+    public override string ToString()
+    {
+        var elapsed = TimeProvider.System.GetElapsedTime(startedAt);
+        var rate = items > 0 ? string.Create(CultureInfo.InvariantCulture, $", {items / elapsed.TotalSeconds:N0} {unit} a second") : "";
+        var left = done > 0 && done < total ? $", {DurationText.FormatAge(elapsed * Math.Min(1e6, (total / (double)done) - 1))} left" : "";
+        return $"{step}: {Math.Min(done, total) / 1_000_000} of {total / 1_000_000} MB{rate}{left}";
+    }
+}

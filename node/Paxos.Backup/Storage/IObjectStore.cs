@@ -1,0 +1,25 @@
+namespace Paxos.Backup.Storage;
+
+/// <summary>Where an archive's objects are. Names have slashes. Every call may throw <see cref="BackupException"/>.</summary>
+public interface IObjectStore : IDisposable
+{
+    /// <summary>Makes an object durable. Readers see all of it or nothing.</summary>
+    public void Write(string name, ArraySegment<byte> content);
+
+    /// <returns>Null if there is no such object.</returns>
+    public byte[]? Read(string name);
+
+    /// <summary>The names directly in a folder, in ordinal order, without the folder's. Those of folders end with a slash.</summary>
+    /// <param name="folder">Ends with a slash, or is empty.</param>
+    /// <param name="after">Only later names.</param>
+    public IEnumerable<string> List(string folder, string after = "");
+
+    /// <summary>Deletes an object if it is there.</summary>
+    public void Delete(string name);
+}
+
+/// <summary>An archive or a file cannot be used. The message has the cause and the next step, in whole sentences.</summary>
+public class BackupException(string message, Exception? cause = null) : Exception(message, cause);
+
+/// <summary>An object of an archive is missing, or is not what was written.</summary>
+public sealed class DamagedArchiveException(string message) : BackupException(message);

@@ -1,0 +1,56 @@
+using Paxos.Backup.Format;
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Snapshots;
+
+namespace Paxos.Backup.Writing;
+
+/// <summary>Uploads a snapshot as a base, a part at a time. Parts that are there already are not sent again.</summary>
+internal sealed class BaseUpload(IOpenSnapshot snapshot) : IDisposable
+{
+    private bool[]? uploaded;
+
+    public SnapshotManifest Manifest => snapshot.Manifest;
+
+    public bool HasAllParts => uploaded?.Contains(false) == false;
+
+    public int Percent => uploaded is null ? 0 : 100 * uploaded.Count(done => done) / uploaded.Length;
+
+    /// <returns>The bytes that were stored.</returns>
+    /// <exception cref="EncodingException">The snapshot is damaged.</exception>
+    public int WriteNextPart(ClusterArchive archive, ByteWriter scratch)
+    {
+        uploaded ??= archive.FindParts(Manifest);
+        if (Array.IndexOf(uploaded, false) is not (>= 0 and var part))
+        {
+            return 0;
+        }
+
+        scratch.Clear();
+        foreach (var index in ClusterArchive.ChunksOf(Manifest, part))
+        {
+            scratch.Raw(snapshot.ReadChunk(index).Bytes.Span);
+        }
+
+        var bytes = archive.WritePart(Manifest, part, scratch.Written);
+        uploaded[part] = true;
+        return bytes;
+    }
+
+    /// <summary>Writes the manifest, by which the base exists; null if parts have disappeared, which are then sent again.</summary>
+    public BaseName? Finish(ClusterArchive archive, SlotDates dates, DateTimeOffset latest)
+    {
+        uploaded = archive.FindParts(Manifest);
+        if (!HasAllParts)
+        {
+            return null;
+        }
+
+        var store = SnapshotHeader.Read(snapshot.ReadChunk(0).Bytes).Metadata;
+        var date = dates.Find(Manifest.Slot, store.ClusterTime) ?? latest;
+        var name = new BaseName(Manifest.Slot, store.Revision, date, Manifest.Length, Manifest.ChainHash);
+        archive.WriteManifest(name, Manifest);
+        return name;
+    }
+
+    public void Dispose() => snapshot.Dispose();
+}

@@ -1,0 +1,96 @@
+using Grpc.Core;
+using Paxos.Backup.Writing;
+using Paxos.Node.ClientApi;
+using Paxos.Node.Monitoring;
+using Paxos.Node.Protos;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Node.Archiving;
+
+/// <summary>The service Backups of backups.proto.</summary>
+internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INodeStatusSource status) : Backups.BackupsBase
+{
+    private const int BackupsMax = 100;
+
+    public override Task<ArchiveState> GetArchive(GetArchiveRequest request, ServerCallContext context) =>
+        AskLearnersAsync(context, Describe, (learner, options) => learner.GetArchiveAsync(request, options));
+
+    public override async Task<ArchiveState> BackUp(BackUpRequest request, ServerCallContext context)
+    {
+        // The learner that archives may be behind the one that has answered the caller's writes.
+        var current = await status.ReadFreshAsync(context.CancellationToken);
+        var slot = request.Slot > 0 ? request.Slot : Math.Max(1, current.ChosenSlot);
+        return await AskLearnersAsync(context, Begin, (learner, options) => learner.BackUpAsync(new() { Slot = slot }, options));
+
+        ArchiveState Begin(Archiver archiver)
+        {
+            // A slot that is never reached would hold up all later backups.
+            archiver.RequestBase(new Slot(Math.Min(slot, current.ChosenSlot)));
+            var state = Describe(archiver);
+            state.WantedSlot = slot;
+            return state;
+        }
+    }
+
+    private ArchiveState Describe(Archiver archiver)
+    {
+        var (current, progress) = (status.Current, archiver.Progress);
+        var state = new ArchiveState
+        {
+            Learner = current.Name,
+            Url = current.Archive?.Url ?? "",
+            ClusterId = current.ClusterId,
+            Failure = thread.Failure?.Reason ?? "",
+            Blank = thread.Position is { StoreBytes: 0 },
+        };
+        state.Backups.AddRange(progress.Bases.TakeLast(BackupsMax).Select(name => new ArchivedBackup
+        {
+            Name = name.Title,
+            Slot = name.Slot.Number,
+            Revision = name.Revision,
+            Date = name.Date.ToUnixTimeMilliseconds(),
+            Bytes = name.Bytes,
+            Verified = name.FindCheck(progress.Checks) is { IsGood: true } check ? check.Date.ToUnixTimeMilliseconds() : 0,
+        }));
+        if (progress.BasePercent is { } percent)
+        {
+            state.Percent = percent;
+        }
+
+        return state;
+    }
+
+    private async Task<ArchiveState> AskLearnersAsync(
+        ServerCallContext context,
+        Func<Archiver, ArchiveState> answer,
+        Func<Backups.BackupsClient, CallOptions, AsyncUnaryCall<ArchiveState>> call)
+    {
+        var current = status.Current;
+        var headers = new Metadata { { AdminRelay.ForwardedHeader, current.Name } };
+        var learners = context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null ? [current.Name]
+            : current.Members.Where(it => it.Roles.Contains("learner") && it.State is not ("Dead" or "Left")).Select(it => it.Name);
+        var refusal = new Status(StatusCode.FailedPrecondition, "No learner has an archive. Start the learners with --archive URL.");
+        ArchiveState? failing = null;
+        foreach (var name in learners)
+        {
+            try
+            {
+                var state = name == current.Name ? thread.Archiver is { } own ? answer(own) : null
+                    : await relay.CallAsync(name, (channel, it) => call(new(channel), it.WithHeaders(headers)), context.CancellationToken);
+                if (state is { Failure: "" })
+                {
+                    return state;
+                }
+
+                failing ??= state;
+            }
+            catch (RpcException failure)
+            {
+                var hasNone = failure.StatusCode is StatusCode.FailedPrecondition or StatusCode.Unimplemented;
+                refusal = hasNone ? refusal : new Status(StatusCode.Unavailable, failure.Status.Detail);
+            }
+        }
+
+        return failing ?? throw new RpcException(refusal);
+    }
+}

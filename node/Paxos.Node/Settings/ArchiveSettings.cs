@@ -1,0 +1,143 @@
+using Paxos.Api.Text;
+using Paxos.Backup.Format;
+using Paxos.Backup.Origins;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Backup.Writing;
+
+namespace Paxos.Node.Settings;
+
+/// <summary>The part of <see cref="SettingTable"/> about the archive, and about the state that a new cluster begins from.</summary>
+internal static class ArchiveSettings
+{
+    public static Setting Archive { get; } = new(
+        "archive",
+        "URL",
+        null,
+        new(ArchiveLocation.Forms, text => ArchiveLocation.Parse(text) is not null),
+        "Where backups and the log go, for a restore to any second; read by the role learner, as all settings up to bump-revision")
+    {
+        DefaultText = "none",
+    };
+
+    public static Setting Interval { get; } = new(
+        "archive-interval",
+        "duration",
+        "10s",
+        SettingRule.Duration("100ms", "1h"),
+        "How often the log is uploaded; so much is lost when every disk is");
+
+    public static Setting Keep { get; } = new(
+        "archive-keep",
+        "duration",
+        "14d",
+        new("whole days such as 14d, or a duration of at least 1h", text => Moment.ParseDuration(text) >= TimeSpan.FromHours(1)),
+        "How far back a restore reaches; the two newest backups always stay");
+
+    public static Setting KeyFile { get; } = new(
+        "archive-key-file",
+        "file",
+        null,
+        SettingRule.NotEmpty,
+        "Keys of 32 bytes in base64, one on each line; the first encrypts what is uploaded")
+    {
+        DefaultText = "no encryption",
+    };
+
+    public static Setting Credentials { get; } = new(
+        "archive-credentials",
+        "file or folder",
+        null,
+        SettingRule.NotEmpty,
+        "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3, as lines NAME=VALUE or as a file each")
+    {
+        DefaultText = "as any S3 program finds them",
+    };
+
+    public static Setting Rate { get; } = new(
+        "archive-mebibytes-per-second", "MiB", "100", SettingRule.Number(1, 10_000), "How fast it is uploaded at most");
+
+    public static Setting Backlog { get; } = new(
+        "archive-backlog-mebibytes",
+        "MiB",
+        "4096",
+        SettingRule.Number(0, 1 << 20),
+        "How much log waits on the learner's disk for an archive that is away; beyond that, or on a full disk, the archive gets a gap");
+
+    public static Setting BeginFrom { get; } = new(
+        "begin-from",
+        "URL or file",
+        null,
+        new($"a snapshot file or an archive ({ArchiveLocation.Forms}), and after a # {RestorePoint.Forms}; a moment has a zone", IsSource),
+        "The state that a new cluster begins from; a store that has data ignores it")
+    {
+        DefaultText = "an empty store",
+    };
+
+    public static Setting BeginKeyFile { get; } = new(
+        "begin-key-file", "file", null, SettingRule.NotEmpty, "The keys of the archive in begin-from")
+    {
+        DefaultText = "archive-key-file",
+    };
+
+    public static Setting BeginCredentials { get; } = new(
+        "begin-credentials", "file or folder", null, SettingRule.NotEmpty, "The credentials of the archive in begin-from")
+    {
+        DefaultText = "archive-credentials",
+    };
+
+    public static Setting Bump { get; } = new(
+        "bump-revision",
+        "number",
+        $"{OriginSource.BumpDefault}",
+        SettingRule.Number(0, int.MaxValue),
+        "How far revisions jump at begin-from, so that none is used twice; 0 keeps the history, and is right only if nothing was written "
+            + "after that state");
+
+    public static IReadOnlyList<Setting> All { get; } =
+        [Archive, Interval, Keep, KeyFile, Credentials, Rate, Backlog, BeginFrom, BeginKeyFile, BeginCredentials, Bump];
+
+    public static ArchiveAccess? BindAccess(GivenSettings settings) => settings.Optional(Archive) is not { } url ? null
+        : new ArchiveAccess(ArchiveLocation.Parse(url)!, settings.Optional(KeyFile), settings.Optional(Credentials));
+
+    public static LearnerArchive? BindArchive(GivenSettings settings) => ReadForLearner(settings, Archive) is null ? null : new(
+        BindAccess(settings)!,
+        new() { Interval = DurationText.Parse(settings.Text(Interval)), Keep = Moment.ParseDuration(settings.Text(Keep))!.Value },
+        (long)settings.Number(Rate) << 20,
+        (long)settings.Number(Backlog) << 20);
+
+    public static OriginSource? BindOrigin(GivenSettings settings)
+    {
+        if (ReadForLearner(settings, BeginFrom) is not { } text)
+        {
+            return null;
+        }
+
+        var (location, point) = OriginSource.Parse(text);
+        var access = new ArchiveAccess(
+            location,
+            settings.Optional(BeginKeyFile) ?? settings.Optional(KeyFile),
+            settings.Optional(BeginCredentials) ?? settings.Optional(Credentials));
+        return new OriginSource(access, point, settings.Number(Bump));
+    }
+
+    // Other roles take the settings too, so that all nodes can share a file.
+    private static string? ReadForLearner(GivenSettings settings, Setting setting) =>
+        settings.HasRole(Protocol.Role.Learner) ? settings.Optional(setting) : null;
+
+    private static bool IsSource(string text)
+    {
+        try
+        {
+            OriginSource.Parse(text);
+            return true;
+        }
+        catch (BackupException)
+        {
+            return false;
+        }
+    }
+}
+
+/// <summary>A learner's archive, with its limits in bytes.</summary>
+internal sealed record LearnerArchive(ArchiveAccess Access, ArchiveOptions Options, long BytesPerSecond, long BacklogBytes);

@@ -1,0 +1,36 @@
+using Paxos.Protocol.Encoding;
+
+namespace Paxos.Protocol.Log;
+
+/// <summary>Names one state of an earlier store, so that every learner which loads it has the same bytes.</summary>
+/// <param name="ClusterId">The cluster whose archive has it; 0 for a file.</param>
+/// <param name="Slot">The last slot of that cluster that the state includes whole.</param>
+/// <param name="Revision">The state's revision. It may be reached within the next slot, whose other commands are left out.</param>
+/// <param name="Hash">The chain hash at <paramref name="Slot"/>, or the hash of the file's content.</param>
+/// <param name="NextRevision">The revision at which the new store begins, compacted; <paramref name="Revision"/> keeps the history.</param>
+public sealed record Origin(ulong ClusterId, Slot Slot, long Revision, ulong Hash, long NextRevision)
+{
+    /// <summary>For people.</summary>
+    public override string ToString() =>
+        $"revision {Revision} of " + (ClusterId == 0 ? $"the snapshot {Hash:x16}" : $"cluster {ClusterId:x16}");
+}
+
+/// <summary>Makes a blank store begin from an earlier state, and does nothing to any other (rule O1).</summary>
+/// <param name="TokenKey">The new key of tokens, so that none of the earlier store is valid.</param>
+public sealed record BeginFrom(Origin Origin, ReadOnlyMemory<byte> TokenKey) : Command
+{
+    /// <summary>The length of <see cref="TokenKey"/>.</summary>
+    public const int TokenKeyBytes = 32;
+
+    internal static BeginFrom Read(ref ByteReader reader)
+    {
+        var origin = new Origin(reader.Fixed64(), reader.Slot(), reader.SignedVarint(), reader.Fixed64(), reader.SignedVarint());
+        var key = reader.Bytes();
+        return key.Length == TokenKeyBytes
+            ? new BeginFrom(origin, key.ToArray())
+            : throw new EncodingException($"The key of tokens must have {TokenKeyBytes} bytes. It has {key.Length}.");
+    }
+
+    internal ByteWriter Write(ByteWriter writer) => writer.Fixed64(Origin.ClusterId).Slot(Origin.Slot).SignedVarint(Origin.Revision)
+        .Fixed64(Origin.Hash).SignedVarint(Origin.NextRevision).Bytes(TokenKey.Span);
+}

@@ -1,0 +1,21 @@
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Protocol.Messages;
+
+// Between a learner and its host, about the state that a new cluster begins from. One load is under way at a time.
+
+/// <summary>Asks for the state; the response is <see cref="OriginLoaded"/> or <see cref="OriginNotLoaded"/>.</summary>
+/// <param name="Decided">The origin that the log names; null while it names none, and the host's settings choose.</param>
+public sealed record LoadOrigin(Origin? Decided) : Message;
+
+/// <summary>The host has a state.</summary>
+/// <param name="Store">Has passed <see cref="OriginStep.Prepare"/>, and is the learner's from now on.</param>
+public sealed record OriginLoaded(BeginFrom Command, KeyValueStore Store) : Message;
+
+/// <summary>The host cannot load the state now.</summary>
+/// <param name="Reason">For users.</param>
+public sealed record OriginNotLoaded(string Reason) : Message;
+
+/// <summary>A learner's store has begun from an earlier state.</summary>
+public sealed record StoreBegun(Origin Origin, int Keys) : Event;

@@ -1,0 +1,81 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Sessions;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Protocol.Snapshots;
+
+/// <summary>The replicated state outside any cluster: a snapshot, and the batches behind it, applied by a learner's own code.</summary>
+public sealed class ReplayedState
+{
+    private readonly StateMachine machine;
+
+    /// <summary>Loads a snapshot.</summary>
+    /// <exception cref="EncodingException">It is damaged or incomplete.</exception>
+    public ReplayedState(SnapshotManifest manifest, IEnumerable<SnapshotChunk> chunks)
+    {
+        var decoder = new SnapshotDecoder(manifest, manifest.ClusterId, new ProtocolOptions().SessionTimeToLiveMilliseconds);
+        foreach (var chunk in chunks)
+        {
+            decoder.Add(chunk);
+        }
+
+        (machine, AppliedTo, Hash) = (decoder.Finish().Machine, manifest.Slot, manifest.ChainHash);
+    }
+
+    /// <summary>The last slot that is applied whole.</summary>
+    public Slot AppliedTo { get; private set; }
+
+    /// <summary>The hash of all batches up to there.</summary>
+    public ChainHash Hash { get; private set; }
+
+    /// <summary>The store.</summary>
+    public KeyValueStore Store => machine.Store;
+
+    /// <summary>Reports each change of a key from now on, with the operation that made it; null for a lease that expired.</summary>
+    public void Observe(Action<KeyValue, Operation?> onChange)
+    {
+        var seen = Store.Revision;
+        machine.OnExecuted = operation =>
+        {
+            var changes = Store.KeySpace.Changes;
+            for (var index = seen < Store.Revision ? changes.IndexOf(seen + 1) : changes.Count; index < changes.Count; index++)
+            {
+                var version = changes.Read(index, out var key);
+                onChange(StoreView.ToKeyValue(key, version), operation);
+            }
+
+            seen = Store.Revision;
+        };
+    }
+
+    /// <summary>Applies the batch of the next slot, or its part up to a revision. Nothing may follow such a part.</summary>
+    /// <exception cref="EncodingException">The bytes are no batch.</exception>
+    public void Apply(Batch batch, long untilRevision = long.MaxValue)
+    {
+        machine.Apply(AppliedTo.Next, batch, untilRevision);
+        if (Store.Revision < untilRevision)
+        {
+            (AppliedTo, Hash) = (AppliedTo.Next, Hash.With(AppliedTo.Next, batch));
+        }
+    }
+
+    /// <summary>Whether a learner that has this state writes that very snapshot.</summary>
+    /// <param name="header">That snapshot's. It tells what a learner knows beside the log: the first acceptors, and its settings.</param>
+    public bool Matches(SnapshotManifest manifest, SnapshotHeader header)
+    {
+        var source = new SnapshotSource(header.Configuration, AppliedTo, Hash, header.Growth, Store.Snapshot(), machine.Sessions.Freeze())
+        {
+            Reconfiguration = machine.Reconfiguration,
+        };
+        var encoder = new SnapshotEncoder(source, manifest.ChunkBytes);
+        while (encoder.Manifest is null)
+        {
+            encoder.NextChunk(int.MaxValue);
+            encoder.Release(encoder.NextIndex - 1);
+        }
+
+        return encoder.Manifest.Id == manifest.Id;
+    }
+}

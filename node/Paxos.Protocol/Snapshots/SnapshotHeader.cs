@@ -1,0 +1,31 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
+
+namespace Paxos.Protocol.Snapshots;
+
+/// <summary>The first item of a snapshot.</summary>
+/// <param name="Growth">As in <see cref="SnapshotSchedule.Growth"/>.</param>
+/// <param name="Metadata">Without users and roles, which are items of their own.</param>
+public sealed record SnapshotHeader(
+    Configuration Configuration, Slot Slot, ChainHash Hash, long Growth, StoreMetadata Metadata, ReconfigurationState Reconfiguration)
+{
+    /// <summary>Reads it from the beginning of a snapshot.</summary>
+    /// <exception cref="EncodingException">The bytes end before it does.</exception>
+    public static SnapshotHeader Read(ReadOnlyMemory<byte> start)
+    {
+        var length = new ByteReader(start).Fixed32();
+        var reader = new ByteReader(start[sizeof(uint)..(int)Math.Min(start.Length, sizeof(uint) + (long)length)]);
+        reader.Byte();
+        return Read(ref reader);
+    }
+
+    internal static SnapshotHeader Read(ref ByteReader reader) => new(
+        Configuration.Decode(reader.Bytes().ToArray()),
+        reader.Slot(),
+        reader.Hash(),
+        (long)reader.Varint(),
+        reader.Metadata(),
+        reader.TrailingState());
+}

@@ -1,0 +1,85 @@
+using System.Text;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Node.Tests.Disk;
+
+namespace Paxos.Node.Tests.Archiving;
+
+/// <summary>Moments, URLs and the files with secrets, as people write them.</summary>
+public sealed class ArchiveInputTests : IDisposable
+{
+    private const string Key = "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE=";
+
+    private static readonly DateTimeOffset Now = new(2026, 12, 18, 14, 0, 0, TimeSpan.Zero);
+
+    // Central Europe, without the machine's files.
+    private static readonly TimeZoneInfo Zone = TimeZoneInfo.CreateCustomTimeZone("CET", TimeSpan.FromHours(1), "", "", "",
+    [
+        TimeZoneInfo.AdjustmentRule.CreateAdjustmentRule(
+            DateTime.MinValue, DateTime.MaxValue.Date, TimeSpan.FromHours(1), LastSunday(3, hour: 2), LastSunday(10, hour: 3)),
+    ]);
+
+    private readonly ScratchFolder folder = new();
+
+    public void Dispose() => folder.Dispose();
+
+    [Theory]
+    [InlineData("2026-12-18T13:05:00Z", "2026-12-18T13:05:00Z")]
+    [InlineData("2026-12-18 14:05", "2026-12-18T13:05:00Z")]
+    [InlineData("2026-07-01 14:05:07", "2026-07-01T12:05:07Z")]
+    [InlineData("2026-10-25 02:30 +02:00", "2026-10-25T00:30:00Z")]
+    [InlineData(" Yesterday  9:05 ", "2026-12-17T08:05:00Z")]
+    [InlineData("10 minutes ago", "2026-12-18T13:50:00Z")]
+    [InlineData("1h30m ago", "2026-12-18T12:30:00Z")]
+    [InlineData("2 days ago", "2026-12-16T14:00:00Z")]
+    public void A_moment_is_read_in_the_local_zone(string text, string moment) =>
+        Assert.Equal(moment, Moment.Format(Moment.Parse(text, Now, Zone)));
+
+    [Theory]
+    [InlineData("2026-10-25 02:30", "occurs twice in CET. Add the offset that you mean: +01:00 or +02:00")]
+    [InlineData("2026-03-29 02:30", "the clocks skipped it")]
+    [InlineData("01/02/2026 10:00", "is no moment. Give year, month, day and time")]
+    [InlineData("2026-12-18", "is no moment")]
+    [InlineData("2026-02-30 10:00", "is in no calendar")]
+    [InlineData("2026-12-18 15:01", "is in the future")]
+    [InlineData("3 months ago", "has no duration")]
+    public void A_moment_that_is_none_or_two_is_refused(string text, string words) =>
+        Assert.Contains(words, Assert.Throws<BackupException>(() => Moment.Parse(text, Now, Zone)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("file:///var/my%20backups/", "/var/my backups")]
+    [InlineData("s3://b/orders", "s3://b/orders/")]
+    [InlineData("s3://b?region=eu-west-1&endpoint=http://s3:9000", "s3://b/?endpoint=http://s3:9000&region=eu-west-1")]
+    [InlineData("s3:/b", null)]
+    [InlineData("gs://b", null)]
+    [InlineData("s3://b?endpoint=http://ann:secret@s3", null)]
+    public void A_URL_has_one_form_or_is_refused(string text, string? url) => Assert.Equal(url, ArchiveLocation.Parse(text)?.ToString());
+
+    [Theory]
+    [InlineData("utf-8")]
+    [InlineData("utf-16")]
+    public void Files_with_a_byte_order_mark_comments_and_carriage_returns_are_read(string encoding)
+    {
+        File.WriteAllText(folder.Sub("keys"), $"# new\r\n{Key} \r\n\r\nnone", Encoding.GetEncoding(encoding));
+        File.WriteAllText(
+            folder.Sub("s3"), "[default]\r\naws_access_key_id = id\r\nexport AWS_SECRET_ACCESS_KEY='a='", Encoding.GetEncoding(encoding));
+
+        Assert.Equal([Convert.FromBase64String(Key), null], ArchiveKeys.Read(folder.Sub("keys")).Keys);
+        Assert.Equal("a=", SecretText.ReadCredentials(folder.Sub("s3"), _ => null)!.GetCredentials().SecretKey);
+    }
+
+    [Fact]
+    public void A_wrong_key_is_refused_by_its_line_and_not_quoted()
+    {
+        File.WriteAllText(folder.Sub("keys"), $"{Key}\nhunter2\n");
+
+        var refusal = Assert.Throws<BackupException>(() => ArchiveKeys.Read(folder.Sub("keys"))).Message;
+
+        Assert.StartsWith("Line 2 of", refusal, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", refusal, StringComparison.Ordinal);
+    }
+
+    private static TimeZoneInfo.TransitionTime LastSunday(int month, int hour) =>
+        TimeZoneInfo.TransitionTime.CreateFloatingDateRule(DateTime.MinValue.AddHours(hour), month, 5, DayOfWeek.Sunday);
+}

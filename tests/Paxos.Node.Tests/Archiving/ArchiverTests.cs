@@ -1,0 +1,233 @@
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Protocol.Store;
+using static Paxos.Node.Tests.Archiving.ScriptedLearner;
+using static Paxos.Protocol.Tests.Store.StoreTexts;
+
+namespace Paxos.Node.Tests.Archiving;
+
+public sealed class ArchiverTests : IDisposable
+{
+    private readonly MemoryObjects objects = new();
+    private readonly ScriptedLearner learner = new();
+
+    public void Dispose() => objects.Dispose();
+
+    [Fact]
+    public void The_archive_is_never_more_than_the_interval_behind_and_each_backup_is_proven_by_the_one_before()
+    {
+        using var archiver = learner.NewArchiver(() => objects.Open());
+
+        for (var second = 0; second < 200; second++)
+        {
+            learner.Write(1, archiver);
+            Assert.InRange(Restore(objects.Open()).State.Store.Revision, learner.Store.Revision - 10, learner.Store.Revision);
+        }
+
+        Assert.InRange(archiver.Progress.Bases.Count, 3, 8);
+        Assert.Equal(archiver.Progress.Bases.Count - 1, AssertWhole().Proven);
+    }
+
+    [Fact]
+    public void A_blank_store_is_not_archived()
+    {
+        using var archiver = learner.NewArchiver(() => objects.Open());
+
+        Drain(archiver);
+
+        Assert.Empty(objects.Objects);
+    }
+
+    [Fact]
+    public void An_uploader_that_is_killed_after_any_call_leaves_a_good_archive_and_its_successor_sends_nothing_twice()
+    {
+        for (var (fatal, wasKilled) = (1, true); wasKilled; fatal++)
+        {
+            var (calls, own, store) = (0, new ScriptedLearner(), new MemoryObjects());
+            (store.AfterCall, wasKilled) = (() => _ = ++calls == fatal ? throw new OperationCanceledException() : 0, false);
+            own.Options = own.Options with { Keep = TimeSpan.FromSeconds(30) };
+            var archiver = own.NewArchiver(() => store.Open());
+            for (var second = 0; second < 150; second++)
+            {
+                own.Clock.Advance(TimeSpan.FromHours(second == 140 ? 1 : 0));
+                try
+                {
+                    own.Write(1, archiver);
+                }
+                catch (OperationCanceledException)
+                {
+                    (archiver, wasKilled) = (own.NewArchiver(() => store.Open()), true);
+                    Assert.Empty(RestorePlan.ListChains(store.Open(), null).Count == 0 ? [] : own.Verify(store.Open()).Damage);
+                    Drain(archiver);
+                }
+            }
+
+            store.AfterCall = () => { };
+            archiver.Step(isLast: true);
+            Assert.Equal(store.Written.Distinct(), store.Written);
+            Assert.Empty(own.Verify(store.Open()).Damage);
+            Assert.Null(Assert.Single(RestorePlan.ListChains(store.Open(), null)).Gap);
+            Assert.Equal(own.Store.Revision, Restore(store.Open()).State.Store.Revision);
+            Assert.True(wasKilled || (fatal > 50 && store.Objects.Count < store.Written.Count), "the run is too short to delete anything");
+        }
+    }
+
+    [Fact]
+    public void A_large_backup_goes_on_behind_the_parts_that_are_there()
+    {
+        learner.Do(1, [.. Enumerable.Range(0, 20).Select(key => new PutOperation(Bytes($"{key}"), new byte[1 << 20]))]);
+        using (var first = learner.NewArchiver(() => objects.Open()))
+        {
+            while (objects.Written.Count < 2)
+            {
+                first.Step();
+            }
+        }
+
+        using var second = learner.NewArchiver(() => objects.Open());
+        Drain(second);
+
+        Assert.Equal(["bases", "bases", "bases", "backups"], objects.Written.Select(name => name.Split('/')[1]));
+        Assert.Equal(20, Restore(objects.Open()).State.Store.KeyCount);
+    }
+
+    [Fact]
+    public void A_second_learner_writes_nothing_until_the_first_is_silent_for_twice_the_interval()
+    {
+        using var first = learner.NewArchiver(() => objects.Open());
+        using var second = learner.NewArchiver(() => objects.Open());
+        for (var count = 0; count < 61; count++)
+        {
+            learner.IsFirst = true;
+            learner.Write(1, first);
+            learner.IsFirst = false;
+            Drain(second);
+        }
+
+        Assert.Equal(0, second.Progress.UploadedBytes);
+        learner.Write(26, second);
+
+        Assert.True(second.Progress is { IsUploader: true, UploadedBytes: > 0 });
+        Assert.InRange(Restore(objects.Open()).State.Store.Revision, learner.Store.Revision - 10, learner.Store.Revision);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public void Two_uploaders_at_once_do_no_harm_also_where_listings_are_late(int delay)
+    {
+        objects.ListingDelay = delay;
+        using var first = learner.NewArchiver(() => objects.Open());
+        using var second = learner.NewArchiver(() => objects.Open());
+
+        learner.Write(3, first);
+        learner.Write(200, first, second);
+        first.Step(isLast: true);
+
+        objects.ListingDelay = 0;
+        AssertWhole();
+        Assert.Equal(learner.Store.Revision, Restore(objects.Open()).State.Store.Revision);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void After_an_outage_the_chain_goes_on_or_with_a_trimmed_log_begins_anew_and_says_so(bool isTrimmed)
+    {
+        using var archiver = learner.NewArchiver(() => objects.Open());
+        learner.Write(25, archiver);
+        objects.AfterCall = () => throw new BackupException("away", new IOException());
+        learner.Write(300);
+        Assert.Throws<BackupException>(() => archiver.Step());
+        (objects.AfterCall, learner.TrimmedTo) = (() => { }, new(isTrimmed ? 200UL : 0));
+
+        learner.Write(25, archiver);
+
+        var chains = RestorePlan.ListChains(objects.Open(), null);
+        Assert.Equal(isTrimmed ? (2, 1) : (1, 0), (chains.Count, archiver.Progress.GapCount));
+        Assert.Empty(learner.Verify(objects.Open()).Damage);
+        var within = Record.Exception(() => Restore(objects.Open(), new() { At = Start.AddSeconds(150) }));
+        Assert.Equal(isTrimmed, within?.Message.Contains("Choose a moment from", StringComparison.Ordinal) == true);
+        Assert.Equal(isTrimmed, chains[0].Gap is not null && chains[0].GapText.Contains("a new chain", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Retention_keeps_every_moment_of_its_time_and_leaves_other_clusters_alone()
+    {
+        var other = new ScriptedLearner(disk: 2);
+        using var others = other.NewArchiver(() => objects.Open());
+        other.Write(30, others);
+        var foreign = objects.Objects.Keys.ToList();
+        learner.Options = learner.Options with { Keep = TimeSpan.FromHours(10) };
+        using var archiver = learner.NewArchiver(() => objects.Open());
+        var (id, counts) = (learner.Position!.ClusterId, new List<int>());
+
+        for (var hour = 0; hour < 60; hour++)
+        {
+            learner.Clock.Advance(TimeSpan.FromHours(1));
+            learner.Write(20, archiver);
+            counts.Add(objects.Objects.Count);
+            var oldest = Assert.Single(RestorePlan.ListChains(objects.Open(), id)).From;
+            Assert.True(hour < 11 || oldest <= learner.Clock.GetUtcNow() - learner.Options.Keep);
+        }
+
+        Assert.InRange(counts[^1], 1, counts[15] + 15);
+        Assert.Empty(foreign.Except(objects.Objects.Keys));
+        AssertWhole();
+    }
+
+    [Fact]
+    public void A_clock_that_is_set_back_gives_no_earlier_date()
+    {
+        using var archiver = learner.NewArchiver(() => objects.Open());
+        learner.Write(30, archiver);
+        learner.Clock.Advance(TimeSpan.FromHours(-1));
+        learner.Write(30);
+        archiver.Step(isLast: true);
+
+        var chain = Assert.Single(RestorePlan.ListChains(objects.Open(), null));
+        var dates = chain.Segments.SelectMany(chain.Archive.ReadSegment).Select(batch => batch.Date).ToList();
+        Assert.Equal(dates.Order(), dates);
+        Assert.Equal(learner.AppliedTo, chain.End);
+    }
+
+    [Fact]
+    public void An_archive_that_somebody_has_emptied_gets_a_new_backup()
+    {
+        using var archiver = learner.NewArchiver(() => objects.Open());
+        learner.Write(30, archiver);
+        objects.Objects.Clear();
+
+        learner.Write(310, archiver);
+
+        Assert.InRange(Restore(objects.Open()).State.Store.Revision, learner.Store.Revision - 10, learner.Store.Revision);
+    }
+
+    [Fact]
+    public void Keys_may_change_and_a_wrong_key_is_told_from_damage()
+    {
+        byte[] old = [.. Enumerable.Repeat((byte)1, 32)], next = [.. Enumerable.Repeat((byte)2, 32)];
+        var keys = new ArchiveKeys([old]);
+        using var archiver = learner.NewArchiver(() => objects.Open(keys));
+        learner.Do(1, Put("password", "a-secret-that-no-compression-shortens"));
+        learner.Write(30, archiver);
+        keys = new([next, old]);
+        learner.Write(400, archiver);
+
+        Assert.Empty(learner.Verify(objects.Open(keys)).Damage);
+        Assert.All(objects.Objects.Values, content => Assert.Equal(-1, content.AsSpan().IndexOf("a-secret"u8)));
+        Assert.Contains("is encrypted. Give", RefusalOf(ArchiveKeys.None), StringComparison.Ordinal);
+        Assert.Contains("is whole, but encrypted with a key that the key file lacks", RefusalOf(new([old])), StringComparison.Ordinal);
+
+        string RefusalOf(ArchiveKeys given) => Assert.Throws<BackupException>(() => Restore(objects.Open(given))).Message;
+    }
+
+    private Verification AssertWhole()
+    {
+        var found = learner.Verify(objects.Open());
+        Assert.Empty(found.Damage);
+        Assert.Null(Assert.Single(RestorePlan.ListChains(objects.Open(), learner.Position!.ClusterId)).Gap);
+        return found;
+    }
+}

@@ -1,0 +1,46 @@
+using System.Text.Json.Nodes;
+using Paxos.Node.Tests.Cli;
+using Paxos.Processes;
+
+namespace Paxos.Node.Tests.Archiving;
+
+/// <summary>Real nodes that upload each second.</summary>
+internal static class ArchivingCluster
+{
+    public static async Task<ProcessCluster> StartAsync(int nodes, string archive, params string[] settings)
+    {
+        var cluster = new ProcessCluster(
+            Directory.CreateTempSubdirectory("paxos-cluster-").FullName,
+            [.. ClusterShape.PlaceCombined(nodes).Select(node => new NodePlace(node, "127.0.0.1", NodeUnderTest.Path))],
+            [$"archive: {archive}", "archiveInterval: 1s", .. settings]);
+        try
+        {
+            cluster.StartMissing();
+            await cluster.UntilReadyAsync();
+            return cluster;
+        }
+        catch
+        {
+            await cluster.DisposeAsync();
+            throw;
+        }
+    }
+
+    public static async Task<CommandLine.Outcome> ControlAsync(this ProcessCluster cluster, params string[] arguments)
+    {
+        var outcome = await CommandLine.RunAsync(["--endpoints", cluster.Clients[0].Endpoint, .. arguments]);
+        Assert.True(outcome.ExitCode == 0, outcome.Error);
+        return outcome;
+    }
+
+    /// <summary>Waits until the archive has all that was acknowledged so far.</summary>
+    public static async Task UntilArchivedAsync(this ProcessCluster cluster)
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var status = await cluster.ControlAsync("endpoint", "status", "-w", "json");
+        var slot = (ulong)JsonNode.Parse(status.Output)![0]!["Status"]!["raftIndex"]!;
+        await cluster.UntilAsync($"the archive has slot {slot}", async () =>
+            JsonNode.Parse(await http.GetStringAsync(new Uri($"http://127.0.0.1:{cluster.Nodes[0].WebPort}/status.json")))!["archive"]
+                is { } archive && (bool)archive["healthy"]! && (ulong)archive["archivedSlot"]! >= slot);
+    }
+}

@@ -1,0 +1,55 @@
+using Paxos.Backup.Format;
+using Paxos.Backup.Storage;
+
+namespace Paxos.Node.Tests.Archiving;
+
+/// <summary>Objects in memory, for faults at a chosen call. ObjectStoreTests has the real stores.</summary>
+internal sealed class MemoryObjects : IObjectStore
+{
+    public SortedDictionary<string, byte[]> Objects { get; } = new(StringComparer.Ordinal);
+
+    public List<string> Written { get; } = [];
+
+    /// <summary>Is called after each call has had its effect.</summary>
+    public Action AfterCall { get; set; } = () => { };
+
+    /// <summary>How many of the last writes a listing does not show yet.</summary>
+    public int ListingDelay { get; set; }
+
+    public Archive Open(ArchiveKeys? keys = null) => new(this, keys ?? ArchiveKeys.None, "memory", CancellationToken.None);
+
+    public void Write(string name, ArraySegment<byte> content)
+    {
+        Objects[name] = [.. content];
+        Written.Add(name);
+        AfterCall();
+    }
+
+    public byte[]? Read(string name)
+    {
+        AfterCall();
+        return Objects.GetValueOrDefault(name)?.ToArray();
+    }
+
+    public IEnumerable<string> List(string folder, string after = "")
+    {
+        AfterCall();
+        return
+        [
+            .. Objects.Keys.Except(Written.TakeLast(ListingDelay).Except(Written.SkipLast(ListingDelay)))
+                .Where(name => name.StartsWith(folder, StringComparison.Ordinal)).Select(name => name[folder.Length..])
+                .Select(name => name.Contains('/') ? name[..(name.IndexOf('/') + 1)] : name).Distinct()
+                .Where(name => string.CompareOrdinal(name, after) > 0),
+        ];
+    }
+
+    public void Delete(string name)
+    {
+        Objects.Remove(name);
+        AfterCall();
+    }
+
+    public void Dispose()
+    {
+    }
+}

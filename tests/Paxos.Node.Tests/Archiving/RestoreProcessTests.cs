@@ -1,0 +1,148 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Tests.Cli;
+using Paxos.Node.Tests.Disk;
+using Paxos.Node.Tests.Processes;
+using Paxos.Processes;
+using Xunit.Abstractions;
+
+namespace Paxos.Node.Tests.Archiving;
+
+/// <summary>The accidents that an archive is for, on real nodes.</summary>
+[Collection(ProcessCollection.Name)]
+[Trait("Area", "node")]
+public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
+{
+    private readonly ScratchFolder archive = new();
+
+    public void Dispose() => archive.Dispose();
+
+    [Fact]
+    public async Task When_all_disks_are_lost_under_load_a_new_cluster_has_a_prefix_of_the_writes_and_never_restores_twice()
+    {
+        IReadOnlyList<StoredValue> archived;
+        List<StoredValue> acknowledged;
+        await using (var lost = await ArchivingCluster.StartAsync(3, archive.Path))
+        {
+            var writers = lost.Clients.Concat(lost.Clients).Select((client, index) => WriteUntilGoneAsync(client, $"{index}")).ToList();
+            await lost.UntilAsync("writes are under way", async () => await lost.Clients[0].ReadRevisionAsync() > 500);
+            archived = await lost.Clients[0].ReadValuesAsync();
+            await lost.UntilArchivedAsync();
+            await Task.WhenAll(lost.Nodes.Select(node => node.KillAsync()));
+            acknowledged = [.. (await Task.WhenAll(writers)).SelectMany(values => values).OrderBy(value => value.Revision)];
+        }
+
+        await using var cluster = await ArchivingCluster.StartAsync(3, archive.Path, $"beginFrom: {archive.Path}");
+        var restored = await cluster.Clients[2].ReadValuesAsync();
+
+        Assert.Equal(archived, restored.Take(archived.Count));
+        Assert.Equal(Enumerable.Range(2, restored.Count).Select(it => (long)it), restored.Select(value => value.Revision));
+        Assert.Empty(acknowledged.Where(value => value.Revision <= restored[^1].Revision).Except(restored));
+        var next = await cluster.Clients[0].AppendAsync("after the restore");
+        Assert.True(next > acknowledged[^1].Revision + 1_000_000);
+
+        await Task.WhenAll(cluster.Nodes.Select(node => node.KillAsync()));
+        Directory.Delete(cluster.Nodes[2].DataFolder, recursive: true);
+        cluster.StartMissing();
+        await cluster.UntilLoggedAsync(cluster.Nodes[0], "begin-from is ignored");
+        await cluster.UntilReadyAsync(cluster.Nodes[0]);
+        Assert.Equal([.. restored, new StoredValue(next, "after the restore")], await cluster.Clients[0].ReadValuesAsync());
+    }
+
+    [Fact]
+    public async Task A_cluster_whose_source_is_wrong_serves_nothing_and_says_why()
+    {
+        await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), $"beginFrom: {archive.Path}");
+        cluster.StartMissing();
+
+        await cluster.UntilLoggedAsync(cluster["learner1"], "has no backup. Check the URL");
+
+        using var client = cluster.Clients[0].Another(TimeSpan.FromSeconds(1));
+        await Assert.ThrowsAsync<RpcException>(() => client.PutAsync("colour", "too early"));
+        Assert.Contains("cannot load the state to begin from", await cluster["learner1"].ObstacleAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Undo_brings_back_10000_compacted_keys_beside_a_writer_and_leaves_one_that_has_changed_since()
+    {
+        await using var cluster = await ArchivingCluster.StartAsync(3, archive.Path);
+        var client = cluster.Clients[0];
+        await client.PutAsync("other", "stays");
+        await cluster.ControlAsync("backup", "now", "--wait");
+        foreach (var keys in Enumerable.Range(0, 10_000).Chunk(100))
+        {
+            var puts = keys.Select(key => new PutRequest { Key = Text($"app/{key:D5}"), Value = Text($"value {key}") });
+            await new KV.KVClient(client.Channel).TxnAsync(new() { Success = { puts.Select(put => new RequestOp { RequestPut = put }) } });
+        }
+
+        var (before, revision) = ((await cluster.ControlAsync("get", "app/", "--prefix")).Output, await client.ReadRevisionAsync());
+        await cluster.ControlAsync("del", "app/", "--prefix");
+        await client.CompactAsync(revision + 1);
+        await cluster.UntilArchivedAsync();
+        var plan = JsonNode.Parse((await cluster.ControlAsync("undo", "app/", "--prefix", $"--to-revision={revision}", "-w=json")).Output)!;
+        await client.PutAsync("app/00007", "written meanwhile");
+        var (writer, clock) = (WriteUntilGoneAsync(cluster.Clients[1], "beside"), Stopwatch.StartNew());
+
+        var undone = await cluster.ControlAsync(["undo", "app/", "--prefix", .. ((string)plan["options"]!).Split(' ')]);
+
+        output.WriteLine($"undo took {clock.Elapsed.TotalSeconds:0.0} s");
+        Assert.Equal(10_000, (int)plan["comeBack"]!);
+        Assert.Equal("9999 keys were written; 1 had changed, and were left.", undone.Lines[^1]);
+        Assert.Contains("app/00007 has changed since the plan", undone.Error, StringComparison.Ordinal);
+        var after = (await cluster.ControlAsync("get", "app/", "--prefix")).Output;
+        Assert.Equal(before.Replace("value 7\n", "written meanwhile\n", StringComparison.Ordinal), after);
+        var history = JsonNode.Parse((await cluster.ControlAsync("history", "app/00001", "-w=json")).Output)!.AsArray();
+        Assert.Equal(["put", "delete", "put"], history.Select(change => (string?)change!["operation"]));
+        Assert.NotNull((string?)history[1]!["date"]);
+        await cluster.Nodes[1].KillAsync();
+        Assert.NotEmpty(await writer);
+    }
+
+    [Fact]
+    public async Task A_restore_is_tried_first_and_overwrites_no_file_and_an_export_begins_a_cluster_too()
+    {
+        using var files = new ScratchFolder();
+        string[] point = ["--archive", archive.Path, "--revision", "3"];
+        await using (var old = await ArchivingCluster.StartAsync(1, archive.Path))
+        {
+            await old.Clients[0].PutAsync("colour", "red");
+            await old.ControlAsync("backup", "now", "--wait");
+            await old.Clients[0].PutAsync("colour", "green");
+            await old.Clients[0].PutAsync("colour", "blue");
+            await old.Nodes[0].StopAsync();
+        }
+
+        Assert.Equal(0, (await CommandLine.RunAsync(["backup", "restore", "--target", files.Sub("new.yaml"), .. point])).ExitCode);
+        Assert.Equal(0, (await CommandLine.RunAsync(["backup", "export", files.Sub("etcd.db"), .. point])).ExitCode);
+        var again = await CommandLine.RunAsync(["backup", "export", files.Sub("new.yaml"), .. point]);
+
+        Assert.Contains("must be a new file", again.Error, StringComparison.Ordinal);
+        foreach (var settings in new[] { await File.ReadAllTextAsync(files.Sub("new.yaml")), $"beginFrom: {files.Sub("etcd.db")}" })
+        {
+            await using var cluster = await ArchivingCluster.StartAsync(1, archive.Path, settings);
+            Assert.Equal(["colour", "green"], (await cluster.ControlAsync("get", "colour")).Lines);
+        }
+    }
+
+    private static ByteString Text(string text) => ByteString.CopyFromUtf8(text);
+
+    private static async Task<List<StoredValue>> WriteUntilGoneAsync(StoreClient client, string name)
+    {
+        var written = new List<StoredValue>();
+        try
+        {
+            while (true)
+            {
+                var value = $"{name}-{written.Count}";
+                written.Add(new StoredValue(await client.AppendAsync(value), value));
+            }
+        }
+        catch (RpcException)
+        {
+            return written;
+        }
+    }
+}
