@@ -35,6 +35,17 @@ rules:
   - apiGroups: [paxos.dev]
     resources: [paxosclusters/finalizers]
     verbs: [update]
+  # The backups that the learners make by themselves are listed as resources.
+  - apiGroups: [paxos.dev]
+    resources: [paxosbackups]
+    verbs: [list, create, patch, delete]
+  - apiGroups: [paxos.dev]
+    resources: [paxosbackups/status]
+    verbs: [patch]
+  # The drill that verifies an archive.
+  - apiGroups: [batch]
+    resources: [cronjobs]
+    verbs: [get, create, patch, delete]
   # That of an acceptor is deleted when the cluster does not need it any more.
   - apiGroups: [apps]
     resources: [statefulsets]
@@ -86,7 +97,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
 - apiGroups: [paxos.dev]
-  resources: [paxosclusters]
+  resources: [paxosclusters, paxosbackups]
   verbs: [get, list, watch, create, update, patch, delete]
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/status]
@@ -109,7 +120,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [paxos.dev]
-  resources: [paxosclusters]
+  resources: [paxosclusters, paxosbackups]
   verbs: [get, list, watch]
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/status]
@@ -304,4 +315,4 @@ spec:
           sizeLimit: 64Mi
 ---
 # Source: paxos-operator/templates/roles-for-people.yaml
-# Extends the default roles of Kubernetes: admins and editors may change PaxosClusters, viewers may read them.
+# Extends the default roles of Kubernetes: admins and editors may change PaxosClusters and PaxosBackups, viewers may read them.

@@ -4602,6 +4602,150 @@ spec:
                           type: boolean
                           default: false
                 default: {}
+              backup:
+                description: "The archive, to which the learners upload backups and the log all the time. For nodes from 0.5.0 on."
+                type: object
+                required:
+                - destination
+                properties:
+                  destination:
+                    description: "Where the archive is. Several clusters may share one."
+                    type: object
+                    properties:
+                      s3:
+                        description: "A bucket of S3, or of a store that speaks its protocol. Either this or volume."
+                        type: object
+                        required:
+                        - bucket
+                        properties:
+                          bucket:
+                            description: "The bucket. It must be a bucket's name, without s3://."
+                            type: string
+                            pattern: "^[a-z0-9][-._a-z0-9]{1,62}$"
+                          prefix:
+                            description: "The beginning of all names in it. It must be letters, digits, '-', '.', '_', '/'."
+                            type: string
+                            pattern: "^[-._/A-Za-z0-9]{0,200}$"
+                          endpoint:
+                            description: "The server; Amazon S3 where it is not given. It must be a URL such as https://s3.example.com:9000."
+                            type: string
+                            pattern: "^(https?://[-.:A-Za-z0-9\\[\\]]{1,260}/?)?$"
+                          region:
+                            description: "The region; us-east-1 where it is not given. It must be a region such as eu-west-1."
+                            type: string
+                            pattern: "^[-A-Za-z0-9]{0,64}$"
+                          credentialsSecret:
+                            description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's identity counts. It must be a name of lower-case letters, digits, hyphens and dots."
+                            type: string
+                            pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                      volume:
+                        description: "A claim that all learners can mount at once, in Kubernetes. Either this or s3."
+                        type: object
+                        required:
+                        - claimName
+                        properties:
+                          claimName:
+                            description: "The claim's name. It must be a name of lower-case letters, digits, hyphens and dots."
+                            type: string
+                            pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                  keep:
+                    description: "How far back a restore reaches; the two newest backups always stay. It must be whole days or hours, such as 14d or 36h."
+                    type: string
+                    pattern: "^[1-9][0-9]{0,3}[dh]$"
+                    maxLength: 5
+                    default: "14d"
+                  intervalSeconds:
+                    description: "How often the log is uploaded; so much is lost when every disk is. In seconds."
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 3600
+                    default: 10
+                  encryptionSecret:
+                    description: "A Secret with the keys that encrypt the archive, one on each line; in Kubernetes under the name keys. Keep a copy elsewhere. It must be a name of lower-case letters, digits, hyphens and dots."
+                    type: string
+                    pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                  verifySchedule:
+                    description: "When a Job verifies the archive, in Kubernetes. It must be a CronJob's schedule, such as @daily or 0 3 * * 0, or never."
+                    type: string
+                    pattern: "^(never|@(hourly|daily|weekly|monthly)|[-*/,0-9]+( [-*/,0-9A-Za-z]+){4})$"
+                    maxLength: 100
+                    default: "@weekly"
+              bootstrap:
+                description: "The state that a new cluster begins from. A store that has data ignores it. For nodes from 0.5.0 on."
+                type: object
+                required:
+                - fromBackup
+                properties:
+                  fromBackup:
+                    description: "The archive, and the state in it. The newest one unless at, revision or name is given."
+                    type: object
+                    required:
+                    - destination
+                    properties:
+                      destination:
+                        description: "Where the archive is."
+                        type: object
+                        properties:
+                          s3:
+                            description: "A bucket of S3, or of a store that speaks its protocol. Either this or volume."
+                            type: object
+                            required:
+                            - bucket
+                            properties:
+                              bucket:
+                                description: "The bucket. It must be a bucket's name, without s3://."
+                                type: string
+                                pattern: "^[a-z0-9][-._a-z0-9]{1,62}$"
+                              prefix:
+                                description: "The beginning of all names in it. It must be letters, digits, '-', '.', '_', '/'."
+                                type: string
+                                pattern: "^[-._/A-Za-z0-9]{0,200}$"
+                              endpoint:
+                                description: "The server; Amazon S3 where it is not given. It must be a URL such as https://s3.example.com:9000."
+                                type: string
+                                pattern: "^(https?://[-.:A-Za-z0-9\\[\\]]{1,260}/?)?$"
+                              region:
+                                description: "The region; us-east-1 where it is not given. It must be a region such as eu-west-1."
+                                type: string
+                                pattern: "^[-A-Za-z0-9]{0,64}$"
+                              credentialsSecret:
+                                description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's identity counts. It must be a name of lower-case letters, digits, hyphens and dots."
+                                type: string
+                                pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                          volume:
+                            description: "A claim that all learners can mount at once, in Kubernetes. Either this or s3."
+                            type: object
+                            required:
+                            - claimName
+                            properties:
+                              claimName:
+                                description: "The claim's name. It must be a name of lower-case letters, digits, hyphens and dots."
+                                type: string
+                                pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                      encryptionSecret:
+                        description: "The Secret with its keys. It must be a name of lower-case letters, digits, hyphens and dots."
+                        type: string
+                        pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                      clusterId:
+                        description: "Whose state, where the archive has several clusters. It must be 16 hexadecimal digits, in quotes."
+                        type: string
+                        pattern: "^([0-9a-f]{16})?$"
+                      at:
+                        description: "The moment. It must be a date and a time with a zone, such as 2026-12-18T14:05:00Z."
+                        type: string
+                        pattern: "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]T[0-2][0-9]:[0-5][0-9]:[0-5][0-9]([.][0-9]{1,3})?(Z|[-+][01][0-9]:[0-5][0-9])$"
+                        maxLength: 29
+                      revision:
+                        description: "The revision. It must be a whole number in quotes."
+                        type: string
+                        pattern: "^[1-9][0-9]{0,17}$"
+                        maxLength: 18
+                      name:
+                        description: "A backup, as the column BACKUP of kubectl get paxosbackups has it. It must be a backup's name, such as 20261218-060000-90000."
+                        type: string
+                        pattern: "^[0-9]{8}-[0-9]{6}-[0-9]{1,20}$"
+                        maxLength: 36
               consensus:
                 description: "Timings and sizes of agreement: the node's own settings."
                 type: object
@@ -5999,6 +6143,22 @@ spec:
               message: "spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and pose as a node. (rule auth-tls)"
               messageExpression: "'spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and pose as a node. Given: %s (rule auth-tls).'.format([self.tls.source])"
               fieldPath: ".auth.enabled"
+            - rule: "!has(self.backup) || has(self.backup.destination.s3) != has(self.backup.destination.volume)"
+              message: "spec.backup.destination must have either s3 or volume. (rule backup-destination)"
+              messageExpression: "'spec.backup.destination must have either s3 or volume. Given: %s (rule backup-destination).'.format([(has(self.backup.destination.s3) ? 'both' : 'neither')])"
+              fieldPath: ".backup.destination"
+            - rule: "!has(self.bootstrap) || has(self.bootstrap.fromBackup.destination.s3) != has(self.bootstrap.fromBackup.destination.volume)"
+              message: "spec.bootstrap.fromBackup.destination must have either s3 or volume. (rule backup-destination)"
+              messageExpression: "'spec.bootstrap.fromBackup.destination must have either s3 or volume. Given: %s (rule backup-destination).'.format([(has(self.bootstrap.fromBackup.destination.s3) ? 'both' : 'neither')])"
+              fieldPath: ".bootstrap.fromBackup.destination"
+            - rule: "!has(self.bootstrap) || ((has(self.bootstrap.fromBackup.at) ? 1 : 0) + (has(self.bootstrap.fromBackup.revision) ? 1 : 0) + (has(self.bootstrap.fromBackup.name) ? 1 : 0)) <= 1"
+              message: "spec.bootstrap.fromBackup must have at most one of at, revision and name. (rule bootstrap-state)"
+              messageExpression: "'spec.bootstrap.fromBackup must have at most one of at, revision and name. Given: %s (rule bootstrap-state).'.format([((has(self.bootstrap.fromBackup.at) ? 1 : 0) + (has(self.bootstrap.fromBackup.revision) ? 1 : 0) + (has(self.bootstrap.fromBackup.name) ? 1 : 0))])"
+              fieldPath: ".bootstrap.fromBackup"
+            - rule: "!(has(self.backup) || has(self.bootstrap)) || !self.version.matches('^0+[.]0*[0-4][.]')"
+              message: "spec.version must be 0.5.0 or later with spec.backup or spec.bootstrap: older nodes have no archive. (rule backup-version)"
+              messageExpression: "'spec.version must be 0.5.0 or later with spec.backup or spec.bootstrap: older nodes have no archive. Given: %s (rule backup-version).'.format([self.version])"
+              fieldPath: ".version"
             - rule: "!has(self.podTemplate.labels) || self.podTemplate.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
               message: "A key of spec.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"
               messageExpression: "'A key of spec.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. Given: %s (rule reserved-keys).'.format([self.podTemplate.labels.map(key, key)])"
@@ -6344,7 +6504,7 @@ spec:
                     type: string
                     default: ""
               conditions:
-                description: "Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; Reconciling, Stalled, Paused and Advice only while they are true."
+                description: "Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; Reconciling, Stalled, Paused and Advice only while they are true."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map

@@ -81,7 +81,7 @@ internal static class ComposeFile
 
     private static JsonObject Secrets(StackPlan stack) => Fields(
         from secret in stack.Services.SelectMany(service => service.Secrets).DistinctBy(secret => secret.Name)
-        select (secret.Name, (JsonNode?)new JsonObject
+        select (secret.Name, secret.File is null ? new JsonObject { ["external"] = true } : (JsonNode?)new JsonObject
         {
             ["name"] = secret.Name,
             ["file"] = Escape(secret.File),

@@ -20,6 +20,7 @@ internal static class ServiceBuilder
             Name = name,
             Image = NodeImage.Reference(spec),
             Environment = Environment(cluster, role, name, roleSpec.PodTemplate),
+            Secrets = role == NodeNames.Learner ? [.. NodeArchive.SecretsOf(spec).Select(ToSecret)] : [],
             Labels = Labels(cluster, role, name, roleSpec.PodTemplate),
             ServiceLabels = spec.Auth.Enabled ? new Dictionary<string, string> { [ServicePlan.AuthLabel] = "enabled" } : [],
             Ports = Ports(spec.Publish, webPort, role == NodeNames.Client ? spec.Publish.ClientFrom + number - 1 : null),
@@ -29,12 +30,19 @@ internal static class ServiceBuilder
         };
     }
 
+    private static ServiceSecret ToSecret(ArchiveSecret secret) => new(secret.Setting, secret.Name, File: null);
+
     // Settings are variables and not a config: a stack with a config would need a second file.
     private static OrderedDictionary<string, string> Environment(PaxosCluster cluster, string role, string name, PodTemplateSpec template)
     {
         var acceptors = Enumerable.Range(1, cluster.Spec.Acceptors.Replicas).Select(number => NodeNames.NameOf(NodeNames.Acceptor, number));
         var environment = new OrderedDictionary<string, string>(
             NodeSettings.Variables(cluster, role, "0.0.0.0", name, acceptors.Select(acceptor => (acceptor, Host: acceptor))));
+
+        foreach (var (variable, value) in role == NodeNames.Learner ? NodeArchive.Variables(cluster.Spec, it => ToSecret(it).Path) : [])
+        {
+            environment[variable] = value;
+        }
 
         // SwarmRules warns of variables without a value of their own.
         foreach (var variable in new[] { cluster.Spec.PodTemplate, template }

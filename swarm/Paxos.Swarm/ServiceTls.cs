@@ -21,9 +21,11 @@ internal enum TlsStage
 /// <summary>A file that a node gets as a Swarm secret.</summary>
 /// <param name="Setting">The node's setting that names the file, which is also its name in the container.</param>
 /// <param name="Name">The secret's name. A secret cannot change, so other content must have another name.</param>
-/// <param name="File">Where the engine's client reads it.</param>
-internal sealed record ServiceSecret(string Setting, string Name, string File)
+/// <param name="File">Where the engine's client reads it; null for a secret that the user has created.</param>
+internal sealed record ServiceSecret(string Setting, string Name, string? File)
 {
+    public string Path => $"/run/secrets/{Setting}";
+
     /// <summary>The image's user and group.</summary>
     public const string Owner = "10001";
 
@@ -65,7 +67,7 @@ internal static partial class ServiceTls
         (string Setting, string? Value)[] settings =
         [
             ("cluster-name", service.Cluster),
-            .. secrets.Select(secret => (secret.Setting, $"/run/secrets/{secret.Setting}")),
+            .. secrets.Select(secret => (secret.Setting, secret.Path)),
 
             // A certificate names its user, and a client without one logs in by password.
             ("client-cert-auth", isClient ? "true" : null),
@@ -73,7 +75,9 @@ internal static partial class ServiceTls
             (AllowPlain, stage == TlsStage.Moving ? EveryPort : stage == TlsStage.Optional && isClient ? ClientPort : null),
         ];
         return settings.Where(one => one.Value is not null)
-            .Aggregate(service with { Secrets = secrets }, (plan, one) => plan.With(NodeImage.VariableOf(one.Setting), one.Value!));
+            .Aggregate(
+                service with { Secrets = [.. secrets, .. service.Secrets.Where(secret => secret.File is null)] },
+                (plan, one) => plan.With(NodeImage.VariableOf(one.Setting), one.Value!));
     }
 
     [GeneratedRegex("^PAXOS_(CLUSTER_NAME|CLIENT_CERT_.*|(PEER_)?(CERT|KEY|TRUSTED_CA|WEB_PASSWORD)_FILE)$")]

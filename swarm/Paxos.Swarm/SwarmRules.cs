@@ -36,6 +36,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
 
         CheckPublished(spec.Publish);
         CheckSecurity(spec);
+        CheckArchives(spec);
         CheckImage(spec.Image);
         CheckStorage("spec.acceptors.storage", spec.Acceptors.Storage, spec.Acceptors.Storage.Size);
         CheckStorage("spec.learners.storage", spec.Learners.Storage, spec.Learners.Storage.Size);
@@ -123,6 +124,18 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                 "spec.auth.enabled needs spec.publish.clientFrom in Swarm, because paxosctl creates the users through that port. It is "
                     + "not given; set it, to 6001 for instance.");
         }
+    }
+
+    private void CheckArchives(ClusterSpec spec)
+    {
+        foreach (var (path, destination) in NodeArchive.DestinationsOf(spec).Where(it => it.Place.Volume is not null))
+        {
+            findings.AddError("swarm-archive", $"{path}.volume",
+                $"{path} must have s3 for Swarm, where each host has its own volumes. It has the claim {destination.Volume!.ClaimName}.");
+        }
+
+        Ignore("spec.backup.verifySchedule", Unless(new BackupSpec().VerifySchedule, (spec.Backup ?? new()).VerifySchedule),
+            "Swarm has no schedules; let cron run 'paxosctl backup verify'");
     }
 
     private void CheckImage(ImageSpec image)

@@ -14,12 +14,14 @@ internal static class SharedKubernetes
     /// <summary>The custom resource definition as users get it.</summary>
     public static string Definition => File.ReadAllText(Path.Combine(ProgramFinder.Root, "manifests", "crd", "paxosclusters.yaml"));
 
+    public static string BackupDefinition => File.ReadAllText(Path.Combine(ProgramFinder.Root, "manifests", "crd", "paxosbackups.yaml"));
+
     /// <param name="store">The <c>paxos-node</c>, if this call starts it; null for that of <see cref="ProgramFinder.Node"/>.</param>
     public static Task<LocalKubernetes> GetAsync(string? store = null)
     {
         lock (Gate)
         {
-            return started ??= Task.Run(() => LocalKubernetes.StartAsync([Definition], store));
+            return started ??= Task.Run(() => LocalKubernetes.StartAsync([Definition, BackupDefinition], store));
         }
     }
 }

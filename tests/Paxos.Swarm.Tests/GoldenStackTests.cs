@@ -5,6 +5,9 @@ namespace Paxos.Swarm.Tests;
 
 public sealed class GoldenStackTests
 {
+    // Each stands in place of a field that the case has.
+    private static readonly string[] Excluded = [".volume.claimName", ".fromBackup.revision", ".fromBackup.name"];
+
     public static TheoryData<string> Names => StackCase.Names;
 
     [Theory]
@@ -46,6 +49,7 @@ public sealed class GoldenStackTests
         // A stack with TLS has random keys, so TlsVerbTests has those fields.
         var forgotten = PaxosCluster.Schema.Leaves().Where(leaf => leaf.Path.Contains('.', StringComparison.Ordinal))
             .Where(leaf => leaf.Path.Split('.')[1] is not ("tls" or "auth"))
+            .Where(leaf => !Excluded.Any(path => leaf.Path.EndsWith(path, StringComparison.Ordinal)))
             .Where(leaf => IsDefault(leaf.Field, ValueAt(cluster, leaf.Path)))
             .Select(leaf => leaf.Path);
 

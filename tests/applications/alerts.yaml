@@ -10,6 +10,9 @@ tests:
   - {series: 'paxos_service_state{instance="a", state="DoesNotServe"}', values: 0x90}
   - {series: 'paxos_leader_known{instance="a"}', values: 1x90}
   - {series: 'paxos_ready{instance="a"}', values: 1x90}
+  - {series: 'paxos_archive_healthy{instance="a"}', values: 1x90}
+  - {series: 'paxos_archive_healthy{instance="b"}', values: 0x90}
+  - {series: 'paxos_archive_verified_time_seconds{instance="a"}', values: 0x90}
   - {series: 'paxos_alarm{instance="a", alarm="NOSPACE"}', values: 0x90}
   promql_expr_test:
   - {expr: ALERTS, eval_time: 80m, exp_samples: []}
@@ -57,6 +60,10 @@ tests:
   - {series: paxos_certificate_start_timestamp_seconds, values: -100000x90}
   - {series: paxos_certificate_end_timestamp_seconds, values: 10000x90}
   - {series: paxos_certificate_refused, values: 1x90}
+  - {series: paxos_archive_healthy, values: 0x90}
+  - {series: paxos_archive_gaps_total, values: 0x60 1x30}
+  - {series: paxos_archive_damaged, values: 1x90}
+  - {series: paxos_archive_verified_time_seconds, values: -3000000x90}
   - {series: paxos_acceptor_no_space, values: 1x90}
   - {series: paxos_acceptor_disk_full_in_seconds, values: 600x90}
   - {series: paxos_acceptor_fsync_under_way_seconds, values: 9x90}
@@ -83,5 +90,9 @@ tests:
     - {labels: '{alertname="PaxosDiskFilling"}', value: 1}
     - {labels: '{alertname="PaxosDiskHangs"}', value: 1}
     - {labels: '{alertname="PaxosClaimLost"}', value: 1}
+    - {labels: '{alertname="PaxosArchiveBehind"}', value: 1}
+    - {labels: '{alertname="PaxosArchiveGap"}', value: 1}
+    - {labels: '{alertname="PaxosArchiveDamaged"}', value: 1}
+    - {labels: '{alertname="PaxosArchiveNotVerified"}', value: 1}
     - {labels: '{alertname="PaxosBackupMissing"}', value: 1}
     - {labels: '{alertname="PaxosOperatorFailing"}', value: 1}

@@ -173,8 +173,39 @@ groups:
       description: >-
         Delete a learner's claim with its pod: the other learners fill it again. Delete an acceptor's claim only once the operator has
         replaced it and labelled it paxos.dev/retired. Otherwise "kubectl paxos status" says why not: put the volume back then.
+  - alert: PaxosArchiveBehind
+    expr: max by (namespace, paxos_dev_cluster) (paxos_archive_healthy) == 0
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} lacks the newest writes.
+      description: >-
+        The store serves, but a restore would lose them. The condition BackupHealthy of the PaxosCluster, and the learners' logs, have
+        the cause and what to do.
+  - alert: PaxosArchiveGap
+    expr: sum by (namespace, paxos_dev_cluster) (increase(paxos_archive_gaps_total[1h])) > 0
+    labels: {severity: info}
+    annotations:
+      summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has begun a new chain.
+      description: >-
+        The moments in the gap cannot be restored; "paxosctl backup list" shows which. If the archive was away, give the learners larger
+        disks, and raise archive-backlog-mebibytes.
+  - alert: PaxosArchiveDamaged
+    expr: max by (namespace, paxos_dev_cluster) (paxos_archive_damaged) == 1
+    labels: {severity: critical}
+    annotations:
+      summary: The last verification of the archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} found damage.
+      description: >-
+        Make a backup now, by a PaxosBackup or "paxosctl backup now": it needs nothing older. "paxosctl backup verify" names the objects.
+  - alert: PaxosArchiveNotVerified
+    expr: time() - max by (namespace, paxos_dev_cluster) (paxos_archive_verified_time_seconds != 0) > 32 * 86400
+    labels: {severity: warning}
+    annotations:
+      summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} was last verified more than a month ago.
+      description: >-
+        "kubectl get jobs -n {{ $labels.namespace }}" shows the drills that failed, and their pods' logs have the reason.
   - alert: PaxosBackupMissing
-    # For the CronJob of docs/kubernetes.md; without one this alert never fires.
+    # For a CronJob of your own that saves snapshots; without one this alert never fires.
     expr: time() - kube_cronjob_status_last_successful_time{cronjob=~".+-paxos-backup"} > 129600
     for: 10m
     labels: {severity: warning}

@@ -72,6 +72,17 @@ capabilities:
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/finalizers]
   verbs: [update]
+# The backups that the learners make by themselves are listed as resources.
+- apiGroups: [paxos.dev]
+  resources: [paxosbackups]
+  verbs: [list, create, patch, delete]
+- apiGroups: [paxos.dev]
+  resources: [paxosbackups/status]
+  verbs: [patch]
+# The drill that verifies an archive.
+- apiGroups: [batch]
+  resources: [cronjobs]
+  verbs: [get, create, patch, delete]
 # That of an acceptor is deleted when the cluster does not need it any more.
 - apiGroups: [apps]
   resources: [statefulsets]

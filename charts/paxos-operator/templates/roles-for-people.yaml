@@ -1,4 +1,4 @@
-# Extends the default roles of Kubernetes: admins and editors may change PaxosClusters, viewers may read them.
+# Extends the default roles of Kubernetes: admins and editors may change PaxosClusters and PaxosBackups, viewers may read them.
 {{- $labels := include "paxos-operator.labels" . }}
 {{- range $role, $verbs := dict "edit" (list "get" "list" "watch" "create" "update" "patch" "delete") "view" (list "get" "list" "watch") }}
 ---
@@ -14,7 +14,7 @@ metadata:
     {{- end }}
 rules:
 - apiGroups: [paxos.dev]
-  resources: [paxosclusters]
+  resources: [paxosclusters, paxosbackups]
   verbs: [{{ join ", " $verbs }}]
 - apiGroups: [paxos.dev]
   resources: [paxosclusters/status]

@@ -39,6 +39,7 @@ public static class CelRules
         .. Service(),
         .. Compaction(),
         .. Security(),
+        .. Backups(),
         .. ReservedKeys("podTemplate"),
         .. NodeNames.AllRoles.SelectMany(role => ReservedKeys($"{role}s.podTemplate")),
     ];
@@ -218,6 +219,25 @@ public static class CelRules
                 + "change.",
             $"{Before}.source", $"{Now}.source")
         { Separator = Change };
+    }
+
+    private static IEnumerable<CelRule> Backups()
+    {
+        foreach (var (section, path) in new[] { ("backup", "backup.destination"), ("bootstrap", "bootstrap.fromBackup.destination") })
+        {
+            yield return new("backup-destination", Spec, $"spec.{path}",
+                $"!has(self.{section}) || has(self.{path}.s3) != has(self.{path}.volume)",
+                $"spec.{path} must have either s3 or volume.", $"(has(self.{path}.s3) ? 'both' : 'neither')");
+        }
+
+        const string From = "self.bootstrap.fromBackup";
+        const string Given = $"((has({From}.at) ? 1 : 0) + (has({From}.revision) ? 1 : 0) + (has({From}.name) ? 1 : 0))";
+        yield return new("bootstrap-state", Spec, "spec.bootstrap.fromBackup", $"!has(self.bootstrap) || {Given} <= 1",
+            "spec.bootstrap.fromBackup must have at most one of at, revision and name.", Given);
+        yield return new("backup-version", Spec, "spec.version",
+            "!(has(self.backup) || has(self.bootstrap)) || !self.version.matches('^0+[.]0*[0-4][.]')",
+            $"spec.version must be {NodeVersion.Archive} or later with spec.backup or spec.bootstrap: older nodes have no archive.",
+            "self.version");
     }
 
     private static IEnumerable<CelRule> ReservedKeys(string template)

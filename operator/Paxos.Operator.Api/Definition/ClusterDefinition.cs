@@ -16,33 +16,36 @@ public static class ClusterDefinition
 
     public const string Name = $"{Plural}.{PaxosCluster.Group}";
 
+    internal const string Header = "# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 makes it anew.\n";
+
     private const string ReadyCondition = ".status.conditions[?(@.type==\"Ready\")]";
 
     /// <summary>Returns the definition as YAML, with a comment on its source.</summary>
-    public static string ToYaml() =>
-        "# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 makes it anew.\n" + YamlWriter.Write(ToJson());
+    public static string ToYaml() => Header + YamlWriter.Write(ToJson());
 
-    public static JsonObject ToJson() => new()
+    public static JsonObject ToJson() => Define(PaxosCluster.KindName, Plural, "pxc", Version());
+
+    internal static JsonObject Define(string kind, string plural, string shortName, JsonObject version) => new()
     {
         ["apiVersion"] = "apiextensions.k8s.io/v1",
         ["kind"] = "CustomResourceDefinition",
-        ["metadata"] = new JsonObject { ["name"] = Name },
+        ["metadata"] = new JsonObject { ["name"] = $"{plural}.{PaxosCluster.Group}" },
         ["spec"] = new JsonObject
         {
             ["group"] = PaxosCluster.Group,
             ["names"] = new JsonObject
             {
-                ["kind"] = PaxosCluster.KindName,
-                ["listKind"] = $"{PaxosCluster.KindName}List",
-                ["plural"] = Plural,
-                ["singular"] = "paxoscluster",
-                ["shortNames"] = new JsonArray("pxc"),
+                ["kind"] = kind,
+                ["listKind"] = $"{kind}List",
+                ["plural"] = plural,
+                ["singular"] = kind.ToLowerInvariant(),
+                ["shortNames"] = new JsonArray(shortName),
 
                 // Not "all", so that 'kubectl delete all --all' does not delete clusters and their data.
                 ["categories"] = new JsonArray("paxos"),
             },
             ["scope"] = "Namespaced",
-            ["versions"] = new JsonArray(Version()),
+            ["versions"] = new JsonArray(version),
         },
     };
 
@@ -100,6 +103,6 @@ public static class ClusterDefinition
         };
     }
 
-    private static JsonObject Column(string name, string path, string type, string description, bool isWide = false) =>
+    internal static JsonObject Column(string name, string path, string type, string description, bool isWide = false) =>
         Fields(("name", name), ("type", type), ("jsonPath", path), ("description", description), ("priority", isWide ? 1 : null));
 }

@@ -75,6 +75,9 @@ public static class NodeVersion
 
     public const string AnonymousMemberList = "0.5.0";
 
+    /// <summary>The first version whose learners have an archive, and can begin from one.</summary>
+    public const string Archive = "0.5.0";
+
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
     public static bool CanReconfigure(string version) => NumbersOf(version).CompareTo(NumbersOf(Reconfiguration)) >= 0;
 

@@ -34,6 +34,12 @@ public sealed record ClusterSpec
     [Field("Users and their rights. For nodes from 0.4.0 on.")]
     public AuthSpec Auth { get; init; } = new();
 
+    [Field("The archive, to which the learners upload backups and the log all the time. For nodes from 0.5.0 on.")]
+    public BackupSpec? Backup { get; init; }
+
+    [Field("The state that a new cluster begins from. A store that has data ignores it. For nodes from 0.5.0 on.")]
+    public BootstrapSpec? Bootstrap { get; init; }
+
     [Field("Timings and sizes of agreement: the node's own settings.")]
     public ConsensusSpec Consensus { get; init; } = new();
 

@@ -58,8 +58,8 @@ public sealed record ClusterStatus
     [Field("Where applications reach the cluster.")]
     public EndpointsStatus? Endpoints { get; init; }
 
-    [Field("Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; Reconciling, Stalled, Paused and Advice only while "
-        + "they are true.", Key = "type", ItemsMax = 16)]
+    [Field("Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; "
+        + "Reconciling, Stalled, Paused and Advice only while they are true.", Key = "type", ItemsMax = 16)]
     public IReadOnlyList<StatusCondition> Conditions { get; init; } = [];
 }
 

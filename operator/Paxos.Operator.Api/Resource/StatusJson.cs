@@ -11,6 +11,7 @@ namespace Paxos.Operator.Api.Resource;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     Converters = [typeof(TimestampConverter)])]
 [JsonSerializable(typeof(ClusterStatus))]
+[JsonSerializable(typeof(PaxosBackupStatus))]
 public sealed partial class StatusJson : JsonSerializerContext
 {
     /// <summary>Returns the status as JSON. Equal statuses give equal texts, so that only changes are written.</summary>

@@ -31,6 +31,7 @@ public static class ClusterRules
         ServiceRules.Check(cluster.Spec, findings);
         CompactionRules.Check(cluster, findings);
         SecurityRules.Check(cluster, findings);
+        BackupRules.Check(cluster, findings);
         return findings.All;
     }
 

@@ -52,7 +52,8 @@ internal static class NodePod
             string.Join(',', pod.Volumes.Where(volume => volume.EmptyDir is not null).Select(volume => volume.Name)));
 
         PodTls.AddTo(template, identity, tls);
-        List<V1EnvVar> further = [.. PodTls.Variables(cluster, identity, tls), .. extras.Env];
+        var archive = identity.Role == NodeNames.Learner ? PodArchive.AddTo(pod, cluster.Spec) : [];
+        List<V1EnvVar> further = [.. PodTls.Variables(cluster, identity, tls), .. archive, .. extras.Env];
         // The hash is that of the template with which the cluster was formed. What follows it only matters to new pods, and restarts none.
         var (founders, seeds) = (AcceptorNumbers.First(layout.Founders), layout.SeedsOf(identity));
         pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, layout, isForHash: true), .. further];
@@ -74,6 +75,20 @@ internal static class NodePod
         }
 
         return template;
+    }
+
+    /// <summary>A pod that verifies the archive. It is a learner's without disk and ports, because it holds the same store.</summary>
+    public static V1PodSpec Drill(PaxosCluster cluster, string clusterId)
+    {
+        var extras = new PodExtras(cluster.Spec.PodTemplate, cluster.Spec.Learners.PodTemplate);
+        var pod = Pod(cluster, new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, 1), extras);
+        var container = pod.Containers[0];
+        (pod.RestartPolicy, pod.Affinity, pod.TopologySpreadConstraints) = ("Never", null, null);
+        (container.Ports, container.StartupProbe, container.LivenessProbe, container.ReadinessProbe) = (null, null, null, null);
+        container.Args = ["--verify-archive", "--cluster-id", clusterId];
+        container.VolumeMounts = [.. container.VolumeMounts.Where(mount => mount.Name != DataVolume)];
+        container.Env = [.. PodArchive.AddTo(pod, cluster.Spec with { Bootstrap = null }), .. extras.Env];
+        return pod;
     }
 
     private static V1PodSpec Pod(PaxosCluster cluster, PodIdentity identity, PodExtras extras) => new()

@@ -53,6 +53,9 @@ public sealed partial record NodeReport
     /// <summary>Null for a node without certificates.</summary>
     public TlsReport? Tls { get; init; }
 
+    /// <summary>Null for a node that is no learner with an archive.</summary>
+    public ArchiveReport? Archive { get; init; }
+
     /// <summary>The cluster's id; null before the node knows it.</summary>
     [JsonIgnore]
     public string? KnownCluster => ClusterId.Length == 0 || ClusterId == UnknownCluster ? null : ClusterId;
@@ -89,6 +92,10 @@ public sealed partial record NodeReport
     /// <param name="AppliedTo">The last slot that it applied.</param>
     /// <param name="SnapshotSlot">The last slot in its newest durable snapshot.</param>
     public sealed record LearnerReport(string DiskId, long AppliedTo, long SnapshotSlot);
+
+    /// <param name="Sentence">Why it is healthy or not, for people.</param>
+    /// <param name="Damaged">Whether the verification at <paramref name="VerifiedAt"/> found damage.</param>
+    public sealed record ArchiveReport(bool Uploads, bool Healthy, string Sentence, DateTimeOffset? VerifiedAt, bool Damaged);
 
     public sealed record TlsReport(IReadOnlyList<PairReport> Certificates, PlainReport PlainConnections)
     {

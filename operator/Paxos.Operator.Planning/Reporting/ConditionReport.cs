@@ -48,13 +48,15 @@ public static class ConditionReport
 
     /// <summary>Whether a condition reports neither a problem nor a change. Advice is neither.</summary>
     public static bool IsAsExpected(StatusCondition condition) =>
-        condition.Type == Advice
-        || condition.Status == (condition.Type is Ready or QuorumAvailable or CertificatesValid ? "True" : "False");
+        condition.Type is ArchiveConditions.Healthy or ArchiveConditions.Verified ? condition.Status != "False"
+        : condition.Type == Advice
+            || condition.Status == (condition.Type is Ready or QuorumAvailable or CertificatesValid ? "True" : "False");
 
     /// <summary>Whether a condition needs a person. A change in progress does not.</summary>
     public static bool NeedsAction(StatusCondition condition) =>
         !IsAsExpected(condition) && condition is not { Type: CertificatesValid, Reason: Reasons.CertificatesPending }
-        && condition.Type is Stalled or Degraded or QuorumAvailable or Paused or CertificatesValid;
+        && condition.Type is Stalled or Degraded or QuorumAvailable or Paused or CertificatesValid
+            or ArchiveConditions.Healthy or ArchiveConditions.Verified;
 
     internal static IReadOnlyList<StatusCondition> Build(ClusterView view, Plan plan)
     {
@@ -69,6 +71,7 @@ public static class ConditionReport
             found.Add(CertificatesValid, certificates.IsValid, certificates.Reason, certificates.Message);
         }
 
+        ArchiveConditions.AddTo(found, view);
         if (overdue.Count > 0)
         {
             found.Add(Stalled, true, overdue[0].Reason, Summarize(overdue, ""));
@@ -101,7 +104,7 @@ public static class ConditionReport
         var found = new ConditionList(cluster, now);
         var text = string.Join(" ", errors.Take(WaitsShownMax).Select(error => error.Text));
         found.Add(Ready, false, Reasons.SpecRefused, text);
-        foreach (var kept in new[] { QuorumAvailable, Degraded })
+        foreach (var kept in new[] { QuorumAvailable, Degraded, ArchiveConditions.Healthy, ArchiveConditions.Verified })
         {
             if (cluster.Status.Conditions.FirstOrDefault(condition => condition.Type == kept) is { } known)
             {

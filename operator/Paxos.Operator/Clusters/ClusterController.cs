@@ -20,6 +20,7 @@ internal sealed partial class ClusterController(
     KubernetesClient client,
     ClusterObserver observer,
     ActionRunner actions,
+    BackupKeeper backups,
     TransitionEvents events,
     ClusterHistory history,
     PlatformDefaults platform,
@@ -60,13 +61,24 @@ internal sealed partial class ClusterController(
         var (done, failures, retryAfter) = await actions.RunAsync(cluster, observed, plan, cancellationToken);
         LogSteps(ObjectKey.Of(entity).ToString(), done);
         await events.PublishActionsAsync(entity, done, cancellationToken);
+        var isBackingUp = false;
         if (entity.Metadata.DeletionTimestamp is null)
         {
+            // Before the status, whose conditions tell that a drill is left to delete.
+            try
+            {
+                isBackingUp = await backups.ReconcileAsync(cluster, observed, cancellationToken);
+            }
+            catch (ApiServerException failure)
+            {
+                failures = [.. failures, $"The PaxosBackups or the drill cannot be kept: {failure.Message}"];
+            }
+
             await UpdateStatusAsync(entity, cluster, StatusReport.Build(view, plan.WithFailures(failures, view)), cancellationToken);
         }
 
         return failures.Count == 0
-            ? ReconciliationResult.Success(plan.IsChanging ? ChangingInterval : SettledInterval)
+            ? ReconciliationResult.Success(plan.IsChanging || isBackingUp ? ChangingInterval : SettledInterval)
             : await ReportFailureAsync(entity, failures, retryAfter, cancellationToken);
     }
 

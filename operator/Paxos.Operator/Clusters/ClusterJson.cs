@@ -20,6 +20,8 @@ namespace Paxos.Operator.Clusters;
 [JsonSerializable(typeof(EntityPage<V1ServiceAccount>))]
 [JsonSerializable(typeof(EntityPage<V1PodDisruptionBudget>))]
 [JsonSerializable(typeof(EntityPage<V1NetworkPolicy>))]
+[JsonSerializable(typeof(EntityPage<BackupResource>))]
+[JsonSerializable(typeof(V1CronJob))]
 [JsonSerializable(typeof(V1Secret))]
 [JsonSerializable(typeof(CertManagerCertificate))]
 [JsonSerializable(typeof(Corev1Event))]

@@ -63,7 +63,8 @@ internal sealed class TransitionEvents(EventRecorder events)
     {
         (ConditionReport.Degraded or ConditionReport.Stalled, "True") => EventType.Warning,
         (ConditionReport.QuorumAvailable, not "True") when condition.Reason != Reasons.NotFormed => EventType.Warning,
-        (ConditionReport.CertificatesValid, _) when ConditionReport.NeedsAction(condition) => EventType.Warning,
+        (ConditionReport.CertificatesValid or ArchiveConditions.Healthy or ArchiveConditions.Verified, _)
+            when ConditionReport.NeedsAction(condition) => EventType.Warning,
         _ => EventType.Normal,
     };
 

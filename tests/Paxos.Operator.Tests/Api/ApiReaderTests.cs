@@ -39,12 +39,12 @@ public sealed class ApiReaderTests
     public void A_wrong_spec_is_reported_and_who_it_was_is_still_known()
     {
         var resource = JsonNode.Parse(Resource)!.AsObject();
-        resource["spec"]!["backup"] = new JsonObject();
+        resource["spec"]!["mirror"] = new JsonObject();
 
         var (cluster, reading) = ApiReader.Read(resource);
 
         Assert.Null(reading.Cluster);
-        Assert.Contains("spec has no field 'backup'", Assert.Single(reading.Errors).Text, StringComparison.Ordinal);
+        Assert.Contains("spec has no field 'mirror'", Assert.Single(reading.Errors).Text, StringComparison.Ordinal);
         Assert.Equal(("u-1", 6), (cluster.Metadata.Uid, cluster.Status.ObservedGeneration));
     }
 

@@ -42,7 +42,7 @@ public sealed class ClusterReaderTests
     [Theory]
     [InlineData("proposer: {}", "line 10, column 3", "spec has no field 'proposer'. Did you mean 'proposers'?")]
     [InlineData("learners: {replica: 2}", "line 10, column 14", "spec.learners has no field 'replica'. Did you mean 'replicas'?")]
-    [InlineData("backups: {}", "line 10, column 3", "spec has no field 'backups'. It has version, image, acceptors")]
+    [InlineData("mirrors: {}", "line 10, column 3", "spec has no field 'mirrors'. It has version, image, acceptors")]
     [InlineData("7: {}", "line 10, column 3", "spec has no field '7'.")]
     [InlineData("learners: {replicas: \"2\"}", "line 10, column 24", "spec.learners.replicas must be a whole number from 1 to 32. It is the text \"2\"; leave the quotes out.")]
     [InlineData("learners: {replicas: two}", "line 10, column 24", "must be a whole number from 1 to 32. It is two.")]

@@ -25,6 +25,13 @@ public sealed class PodSettingTests
 
         // Each role has its own in that case.
         "spec.podTemplate.priorityClassName",
+
+        // That case has others in their place.
+        "spec.backup.destination.volume.claimName", "spec.bootstrap.fromBackup.destination.volume.claimName",
+        "spec.bootstrap.fromBackup.revision", "spec.bootstrap.fromBackup.name",
+
+        // The CronJob that verifies is kept beside these objects.
+        "spec.backup.verifySchedule",
     ];
 
     public static TheoryData<string> Names => ResourceCase.Names;

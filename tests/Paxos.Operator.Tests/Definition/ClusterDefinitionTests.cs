@@ -17,6 +17,9 @@ public sealed class ClusterDefinitionTests
     public void The_file_is_what_the_types_make() => Golden.Check(Path, ClusterDefinition.ToYaml());
 
     [Fact]
+    public void So_is_that_of_backups() => Golden.Check("../manifests/crd/paxosbackups.yaml", BackupDefinition.ToYaml());
+
+    [Fact]
     public void It_is_small_enough_for_the_annotation_of_kubectl_apply() =>
         Assert.InRange(Encoding.UTF8.GetByteCount(ClusterDefinition.ToJson().ToJsonString()), 1, 256 << 10);
 

@@ -14,15 +14,14 @@ public sealed class ChartTests
     [Fact]
     public void The_charts_definition_is_what_the_types_make_and_stays_when_the_chart_goes()
     {
-        const string Name = $"  name: {ClusterDefinition.Name}\n";
-        const string Kept = Name + "  {{- if .Values.crds.keep }}\n  annotations:\n    helm.sh/resource-policy: keep\n  {{- end }}\n";
-        var definition = ClusterDefinition.ToYaml();
-        Assert.DoesNotContain("{{", definition, StringComparison.Ordinal);
+        const string Kept = "  {{- if .Values.crds.keep }}\n  annotations:\n    helm.sh/resource-policy: keep\n  {{- end }}\nspec:\n";
+        var definitions = $"{ClusterDefinition.ToYaml()}---\n{BackupDefinition.ToYaml()}";
+        Assert.DoesNotContain("{{", definitions, StringComparison.Ordinal);
 
         Golden.Check(
             $"{Chart}/templates/crd.yaml",
             "{{- if and .Values.crds.enabled (not (include \"paxos-operator.crdKeeper\" .)) }}\n"
-                + definition.Replace(Name, Kept, StringComparison.Ordinal)
+                + definitions.Replace("\nspec:\n", $"\n{Kept}", StringComparison.Ordinal)
                 + "{{- end }}\n");
     }
 

@@ -31,9 +31,9 @@ public sealed class ManifestTests : IDisposable
     {
         var installed = YamlJson.Read(await File.ReadAllTextAsync(Path.Combine(Manifests, "install.yaml")));
 
-        // Helm's own word to itself, on the definition.
-        var definition = installed.Single(one => (string?)one["kind"] == "CustomResourceDefinition");
-        Assert.True(definition["metadata"]!.AsObject().Remove("annotations"));
+        // Helm's own word to itself, on the definitions.
+        var definitions = installed.Where(one => (string?)one["kind"] == "CustomResourceDefinition");
+        Assert.All(definitions, definition => Assert.True(definition["metadata"]!.AsObject().Remove("annotations")));
         Assert.Equal(Sorted(installed), Sorted(YamlJson.Read(await chart.KustomizeAsync(Overlay("cluster-wide")))));
     }
 

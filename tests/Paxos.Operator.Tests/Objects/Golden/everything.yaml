@@ -1644,7 +1644,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: bda3505fc2ee6fa3
+    paxos.dev/applied-hash: dbe3fb19b0a3e9bf
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1678,7 +1678,7 @@ spec:
         example.com/duty: reads
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "04e0c6b6ee8c14c2"
+        paxos.dev/template-hash: "4d655106f3dec7ae"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1775,6 +1775,22 @@ spec:
           value: debug
         - name: PAXOS_LOG_FORMAT
           value: json
+        - name: PAXOS_ARCHIVE
+          value: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
+        - name: PAXOS_ARCHIVE_INTERVAL
+          value: "5s"
+        - name: PAXOS_ARCHIVE_KEEP
+          value: "36h"
+        - name: PAXOS_BEGIN_FROM
+          value: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1#cluster=00000000000000aa,at=2026-12-18T14:05:00+01:00"
+        - name: PAXOS_ARCHIVE_KEY_FILE
+          value: "/etc/paxos/archive-key-file/keys"
+        - name: PAXOS_ARCHIVE_CREDENTIALS
+          value: "/etc/paxos/archive-credentials"
+        - name: PAXOS_BEGIN_KEY_FILE
+          value: "/etc/paxos/begin-key-file/keys"
+        - name: PAXOS_BEGIN_CREDENTIALS
+          value: "/etc/paxos/begin-credentials"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1836,6 +1852,14 @@ spec:
           readOnly: true
         - mountPath: "/readers"
           name: readers
+        - mountPath: "/etc/paxos/archive-key-file"
+          name: paxos-archive-key-file
+        - mountPath: "/etc/paxos/archive-credentials"
+          name: paxos-archive-credentials
+        - mountPath: "/etc/paxos/begin-key-file"
+          name: paxos-begin-key-file
+        - mountPath: "/etc/paxos/begin-credentials"
+          name: paxos-begin-credentials
       enableServiceLinks: false
       imagePullSecrets:
       - name: registry
@@ -1891,6 +1915,30 @@ spec:
             path: b
           name: readers
         name: readers
+      - name: paxos-archive-key-file
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: orders-key
+      - name: paxos-archive-credentials
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: orders-s3
+      - name: paxos-begin-key-file
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: orders-key
+      - name: paxos-begin-credentials
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: old-s3
   updateStrategy:
     type: OnDelete
   volumeClaimTemplates:

@@ -158,4 +158,18 @@ spec:
     env: [{name: TZ, value: UTC}, {name: ROLE, value: any}]
     volumes: [{name: trust, projected: {sources: [{configMap: {name: trust}}]}}]
     volumeMounts: [{name: trust, mountPath: /etc/ssl/certs, readOnly: true}]
+  backup:
+    destination:
+      s3: {bucket: backups, prefix: orders, endpoint: "https://s3.example.com:9000", region: eu-west-1, credentialsSecret: orders-s3}
+    keep: 36h
+    intervalSeconds: 5
+    encryptionSecret: orders-key
+    verifySchedule: 0 3 * * 0
+  bootstrap:
+    fromBackup:
+      destination:
+        s3: {bucket: old, prefix: orders, endpoint: "http://old.example.com", region: eu-north-1, credentialsSecret: old-s3}
+      encryptionSecret: orders-key
+      clusterId: "00000000000000aa"
+      at: "2026-12-18T14:05:00+01:00"
   paused: true

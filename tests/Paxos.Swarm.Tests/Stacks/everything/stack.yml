@@ -772,6 +772,14 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
+      PAXOS_ARCHIVE_INTERVAL: "5s"
+      PAXOS_ARCHIVE_KEEP: "36h"
+      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1#cluster=00000000000000aa,at=2026-12-18T14:05:00+01:00"
+      PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
+      PAXOS_ARCHIVE_CREDENTIALS: "/run/secrets/archive-credentials"
+      PAXOS_BEGIN_KEY_FILE: "/run/secrets/begin-key-file"
+      PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
       TZ: UTC
       ROLE: reader
     networks:
@@ -785,6 +793,27 @@ services:
     - type: volume
       source: learner1
       target: "/data"
+    secrets:
+    - source: orders-key
+      target: archive-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: orders-s3
+      target: archive-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: orders-key
+      target: begin-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: old-s3
+      target: begin-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
     read_only: true
     cap_drop:
     - ALL
@@ -880,6 +909,14 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
+      PAXOS_ARCHIVE_INTERVAL: "5s"
+      PAXOS_ARCHIVE_KEEP: "36h"
+      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1#cluster=00000000000000aa,at=2026-12-18T14:05:00+01:00"
+      PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
+      PAXOS_ARCHIVE_CREDENTIALS: "/run/secrets/archive-credentials"
+      PAXOS_BEGIN_KEY_FILE: "/run/secrets/begin-key-file"
+      PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
       TZ: UTC
       ROLE: reader
     networks:
@@ -893,6 +930,27 @@ services:
     - type: volume
       source: learner2
       target: "/data"
+    secrets:
+    - source: orders-key
+      target: archive-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: orders-s3
+      target: archive-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: orders-key
+      target: begin-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: old-s3
+      target: begin-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
     read_only: true
     cap_drop:
     - ALL
@@ -988,6 +1046,14 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
+      PAXOS_ARCHIVE_INTERVAL: "5s"
+      PAXOS_ARCHIVE_KEEP: "36h"
+      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1#cluster=00000000000000aa,at=2026-12-18T14:05:00+01:00"
+      PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
+      PAXOS_ARCHIVE_CREDENTIALS: "/run/secrets/archive-credentials"
+      PAXOS_BEGIN_KEY_FILE: "/run/secrets/begin-key-file"
+      PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
       TZ: UTC
       ROLE: reader
     networks:
@@ -1001,6 +1067,27 @@ services:
     - type: volume
       source: learner3
       target: "/data"
+    secrets:
+    - source: orders-key
+      target: archive-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: orders-s3
+      target: archive-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: orders-key
+      target: begin-key-file
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: old-s3
+      target: begin-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
     read_only: true
     cap_drop:
     - ALL
@@ -1539,3 +1626,10 @@ volumes:
       paxos.dev/cluster: everything
       paxos.dev/role: learner
       paxos.dev/node: learner3
+secrets:
+  orders-key:
+    external: true
+  orders-s3:
+    external: true
+  old-s3:
+    external: true

@@ -1,0 +1,116 @@
+using Paxos.Operator.Api.Schema;
+
+namespace Paxos.Operator.Api.Resource;
+
+public sealed record BackupSpec
+{
+    public const string Never = "never";
+
+    [Field("Where the archive is. Several clusters may share one.")]
+    [Required]
+    public DestinationSpec Destination { get; init; } = new();
+
+    [Field(
+        "How far back a restore reaches; the two newest backups always stay.",
+        Pattern = "^[1-9][0-9]{0,3}[dh]$",
+        PatternText = "whole days or hours, such as 14d or 36h",
+        LengthMax = 5)]
+    public string Keep { get; init; } = "14d";
+
+    [Field("How often the log is uploaded; so much is lost when every disk is.", Unit = "seconds", Minimum = 1, Maximum = 3_600)]
+    public int IntervalSeconds { get; init; } = 10;
+
+    [Field(
+        "A Secret with the keys that encrypt the archive, one on each line; in Kubernetes under the name keys. Keep a copy elsewhere.",
+        Pattern = TextPatterns.ObjectPattern,
+        PatternText = TextPatterns.ObjectText)]
+    public string? EncryptionSecret { get; init; }
+
+    [Field(
+        "When a Job verifies the archive, in Kubernetes.",
+        Pattern = "^(never|@(hourly|daily|weekly|monthly)|[-*/,0-9]+( [-*/,0-9A-Za-z]+){4})$",
+        PatternText = "a CronJob's schedule, such as @daily or 0 3 * * 0, or never",
+        LengthMax = 100)]
+    public string VerifySchedule { get; init; } = "@weekly";
+}
+
+public sealed record DestinationSpec
+{
+    [Field("A bucket of S3, or of a store that speaks its protocol. Either this or volume.")]
+    public S3Spec? S3 { get; init; }
+
+    [Field("A claim that all learners can mount at once, in Kubernetes. Either this or s3.")]
+    public VolumeSpec? Volume { get; init; }
+}
+
+public sealed record S3Spec
+{
+    [Field("The bucket.", Pattern = "^[a-z0-9][-._a-z0-9]{1,62}$", PatternText = "a bucket's name, without s3://")]
+    [Required]
+    public string Bucket { get; init; } = "";
+
+    [Field("The beginning of all names in it.", Pattern = "^[-._/A-Za-z0-9]{0,200}$", PatternText = "letters, digits, '-', '.', '_', '/'")]
+    public string? Prefix { get; init; }
+
+    [Field(
+        "The server; Amazon S3 where it is not given.",
+        Pattern = "^(https?://[-.:A-Za-z0-9\\[\\]]{1,260}/?)?$",
+        PatternText = "a URL such as https://s3.example.com:9000")]
+    public string? Endpoint { get; init; }
+
+    [Field("The region; us-east-1 where it is not given.", Pattern = "^[-A-Za-z0-9]{0,64}$", PatternText = "a region such as eu-west-1")]
+    public string? Region { get; init; }
+
+    [Field(
+        "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's identity counts.",
+        Pattern = TextPatterns.ObjectPattern,
+        PatternText = TextPatterns.ObjectText)]
+    public string? CredentialsSecret { get; init; }
+}
+
+public sealed record VolumeSpec
+{
+    [Field("The claim's name.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
+    [Required]
+    public string ClaimName { get; init; } = "";
+}
+
+public sealed record BootstrapSpec
+{
+    [Field("The archive, and the state in it. The newest one unless at, revision or name is given.")]
+    [Required]
+    public FromBackupSpec FromBackup { get; init; } = new();
+}
+
+public sealed record FromBackupSpec
+{
+    [Field("Where the archive is.")]
+    [Required]
+    public DestinationSpec Destination { get; init; } = new();
+
+    [Field("The Secret with its keys.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
+    public string? EncryptionSecret { get; init; }
+
+    [Field(
+        "Whose state, where the archive has several clusters.",
+        Pattern = "^([0-9a-f]{16})?$",
+        PatternText = "16 hexadecimal digits, in quotes")]
+    public string? ClusterId { get; init; }
+
+    [Field(
+        "The moment.",
+        Pattern = "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]T[0-2][0-9]:[0-5][0-9]:[0-5][0-9]([.][0-9]{1,3})?(Z|[-+][01][0-9]:[0-5][0-9])$",
+        PatternText = "a date and a time with a zone, such as 2026-12-18T14:05:00Z",
+        LengthMax = 29)]
+    public string? At { get; init; }
+
+    [Field("The revision.", Pattern = "^[1-9][0-9]{0,17}$", PatternText = "a whole number in quotes", LengthMax = 18)]
+    public string? Revision { get; init; }
+
+    [Field(
+        "A backup, as the column BACKUP of kubectl get paxosbackups has it.",
+        Pattern = "^[0-9]{8}-[0-9]{6}-[0-9]{1,20}$",
+        PatternText = "a backup's name, such as 20261218-060000-90000",
+        LengthMax = 36)]
+    public string? Name { get; init; }
+}

@@ -1,0 +1,42 @@
+using k8s.Models;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Operator.Planning.Objects;
+
+/// <summary>What an archive adds to a pod. Secrets are files, which a learner reads again, so changing one restarts nothing.</summary>
+internal static class PodArchive
+{
+    /// <summary>Octal 440: readable by the pod's group.</summary>
+    private const int FileMode = 0b100_100_000;
+
+    /// <summary>Adds volumes and mounts, and returns the variables that name them.</summary>
+    public static IEnumerable<V1EnvVar> AddTo(V1PodSpec pod, ClusterSpec spec)
+    {
+        foreach (var secret in NodeArchive.SecretsOf(spec))
+        {
+            var files = new V1ProjectedVolumeSource { DefaultMode = FileMode, Sources = [new() { Secret = new() { Name = secret.Name } }] };
+            Mount(new() { Name = $"paxos-{secret.Setting}", Projected = files }, FolderOf(secret));
+        }
+
+        // A kubelet does not start a pod that has one claim in two volumes.
+        var claims = NodeArchive.DestinationsOf(spec).Select(it => it.Place.Volume).OfType<VolumeSpec>().Distinct();
+        foreach (var (index, volume) in claims.Index())
+        {
+            Mount(
+                new() { Name = $"paxos-archive-{index + 1}", PersistentVolumeClaim = new() { ClaimName = volume.ClaimName } },
+                NodeArchive.FolderOf(volume));
+        }
+
+        return NodeArchive.Variables(spec, secret => FolderOf(secret) + (secret.HasKeys ? "/keys" : ""))
+            .Select(variable => new V1EnvVar { Name = variable.Key, Value = variable.Value });
+
+        void Mount(V1Volume volume, string path)
+        {
+            pod.Volumes.Add(volume);
+            pod.Containers[0].VolumeMounts.Add(new() { Name = volume.Name, MountPath = path });
+        }
+    }
+
+    private static string FolderOf(ArchiveSecret secret) => $"/etc/paxos/{secret.Setting}";
+}
