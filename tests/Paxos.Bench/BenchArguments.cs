@@ -14,7 +14,7 @@ internal sealed record BenchArguments
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
-          against goals      documented, catch-up, snapshots, keys, operator
+          against goals      documented, catch-up, snapshots, keys, archive, restore, operator
           beside etcd        requests, memory, failover; under memory limits (cgroups): absence, lists, flood
           alone              growth, acceptors, security, stages
           to judge a change  paired, which is not among all
@@ -34,7 +34,7 @@ internal sealed record BenchArguments
           [--seconds N]                    how long each run is measured (default: 3 to 30, by part)
           [--kills N]                      how often each leader is killed (default: 10)
           [--changes N]                    how often acceptors replaces, grows, shrinks or moves (default: 24)
-          [--mebibytes N]                  how far behind the learner of catch-up is (default: 1024)
+          [--mebibytes N]                  how far behind catch-up begins, and the size of the snapshot in restore (default: 1024)
           [--clusters N] [--minutes N]     how many clusters the operator keeps, and for how long (default: 100 and 5)
           [--absent-megabytes N]           written in absence; three times as much disk is needed (default: 5000)
           [--list-megabytes N]             what one list returns, 500 keys of 2 KiB for each (default: 200)

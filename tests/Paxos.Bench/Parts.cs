@@ -22,7 +22,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     public static IReadOnlyList<string> OfManual { get; } =
     [
         "documented", "requests", "memory", "failover", "absence", "lists", "flood", "growth", "catch-up", "snapshots", "keys",
-        "acceptors", "security", "operator", "stages",
+        "archive", "restore", "acceptors", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -70,6 +70,10 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Goals(await new DuringSnapshots(Seconds(30)).MeasureAsync());
             case "keys":
                 return Goals(await ManyKeys.MeasureAsync());
+            case "archive":
+                return Goals(await new Archiving(arguments.Rounds * 3, progress).MeasureAsync());
+            case "restore":
+                return Goals(await new Restoring(arguments.Mebibytes, progress).MeasureAsync());
             case "acceptors":
                 return Tabled(await new AcceptorChanges(arguments.Changes, progress).MeasureAsync(), ResultTables.Of);
             case "security":

@@ -5,6 +5,7 @@ using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Etcd.Tests.Servers;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Processes;
 
 namespace Paxos.Bench.Systems;
 
@@ -99,6 +100,29 @@ internal sealed class EtcdCluster : IMemberSystem
         Directory.Delete(folder, recursive: true);
     }
 
+    /// <summary>Ends the members, restores all three from a snapshot at once, and waits until they answer.</summary>
+    /// <returns>How long that took after their end.</returns>
+    public async Task<TimeSpan> RestoreAsync(string snapshot)
+    {
+        await Task.WhenAll(Members.Select(member => member.KillAsync()));
+        Array.ForEach(Directory.GetDirectories(folder), data => Directory.Delete(data, recursive: true));
+        var clock = Stopwatch.StartNew();
+        await Task.WhenAll(Enumerable.Range(0, MemberCount).Select(async member =>
+        {
+            await Command.RunAsync(folder, EtcdPrograms.Client, ["snapshot", "restore", snapshot, .. IdentityOf(member)]);
+            Start(member, state: "new");
+        }));
+        await UntilAllAnswerAsync();
+        return clock.Elapsed;
+    }
+
+    private string[] IdentityOf(int member) =>
+    [
+        "--name", $"member{member}", "--data-dir", Path.Combine(folder, $"member{member}"),
+        "--initial-advertise-peer-urls", $"http://127.0.0.1:{peerPorts[member]}",
+        "--initial-cluster", string.Join(',', peerPorts.Select((port, other) => $"member{other}=http://127.0.0.1:{port}")),
+    ];
+
     private static Endpoint At(int port) => new("127.0.0.1", port);
 
     private void Start(int member, string state)
@@ -107,11 +131,8 @@ internal sealed class EtcdCluster : IMemberSystem
         processes[member] = Process.Start(new ProcessStartInfo(
             programs[member],
             [
-                "--name", $"member{member}", "--data-dir", Path.Combine(folder, $"member{member}"), "--log-level", "error",
-                "--listen-client-urls", client, "--advertise-client-urls", client,
-                "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster-state", state,
-                "--initial-cluster", string.Join(',', peerPorts.Select((port, other) => $"member{other}=http://127.0.0.1:{port}")),
-                .. flags,
+                .. IdentityOf(member), "--log-level", "error", "--listen-client-urls", client, "--advertise-client-urls", client,
+                "--listen-peer-urls", peer, "--initial-cluster-state", state, .. flags,
             ]))!;
     }
 

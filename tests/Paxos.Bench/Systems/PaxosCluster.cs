@@ -53,6 +53,13 @@ internal sealed class PaxosCluster : IMemberSystem
         return StartAsync(name, new ProcessCluster(SystemStart.NewFolder(), places, hasTls));
     }
 
+    /// <summary>Starts three such nodes with further lines of settings.</summary>
+    public static async Task<PaxosCluster> StartCombinedWithAsync(params IReadOnlyList<string> settings)
+    {
+        var program = await FindNodeAsync();
+        return await StartAsync("combined", PlaceCombined(), _ => program, settings);
+    }
+
     public static IReadOnlyList<LocalNode> PlaceCombined() => [.. Enumerable.Range(1, 3).Select(number =>
         new LocalNode($"node{number}", AllRoles, FreePorts.Take(), FreePorts.Take(), FreePorts.Take(), HasDisk: true))];
 
