@@ -23,7 +23,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     private const string Orders = ClusterTls.ClusterName;
 
     private static readonly ServiceDescriptor[] PeerServices =
-        [Peer.Descriptor, Admin.Descriptor, Acceptors.Descriptor, Rescue.Descriptor, RescueSource.Descriptor];
+        [Peer.Descriptor, Admin.Descriptor, Acceptors.Descriptor, Rescue.Descriptor, RescueSource.Descriptor, Backups.Descriptor];
 
     private static readonly Marshaller<byte[]> Bytes = Marshallers.Create(bytes => bytes, bytes => bytes);
 
@@ -70,11 +70,11 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     }
 
     [Theory]
-    [InlineData(Orders, "operator", "GetStatus HandOver GetAcceptors ChangeAcceptors SetExpectedMembers Plan Export Inspect")]
-    [InlineData(Orders, "client", "Frames GetStatus HandOver GetAcceptors ChangeAcceptors SetExpectedMembers Plan Export Inspect")]
-    [InlineData(Orders, "proposer", "Frames GetAcceptors ChangeAcceptors SetExpectedMembers Export Inspect")]
-    [InlineData(Orders, "acceptor", "Frames GetAcceptors ChangeAcceptors SetExpectedMembers Export Inspect")]
-    [InlineData(Orders, "learner", "Frames GetAcceptors Export Inspect")]
+    [InlineData(Orders, "operator", "GetStatus HandOver GetAcceptors ChangeAcceptors SetExpectedMembers Plan Export Inspect GetArchive BackUp")]
+    [InlineData(Orders, "client", "Frames GetStatus HandOver GetAcceptors ChangeAcceptors SetExpectedMembers Plan Export Inspect GetArchive BackUp")]
+    [InlineData(Orders, "proposer", "Frames GetAcceptors ChangeAcceptors SetExpectedMembers Export Inspect GetArchive BackUp")]
+    [InlineData(Orders, "acceptor", "Frames GetAcceptors ChangeAcceptors SetExpectedMembers Export Inspect GetArchive BackUp")]
+    [InlineData(Orders, "learner", "Frames GetAcceptors Export Inspect GetArchive BackUp")]
     [InlineData(Orders, "auditor", "")]
     [InlineData("billing", "operator", "")]
     public async Task A_role_reaches_its_methods_of_the_peer_port_and_no_others(string ofCluster, string role, string expected)
