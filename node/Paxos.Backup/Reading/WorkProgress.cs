@@ -30,7 +30,11 @@ public sealed class WorkProgress(Action<WorkProgress> report)
     {
         var elapsed = TimeProvider.System.GetElapsedTime(startedAt);
         var rate = items > 0 ? string.Create(CultureInfo.InvariantCulture, $", {items / elapsed.TotalSeconds:N0} {unit} a second") : "";
-        var left = done > 0 && done < total ? $", {DurationText.FormatAge(elapsed * Math.Min(1e6, (total / (double)done) - 1))} left" : "";
+
+        // The first bytes say little about the rest.
+        var left = done > 0 && done < total && elapsed.TotalSeconds >= 1
+            ? $", {DurationText.FormatAge(elapsed * Math.Min(1e6, (total / (double)done) - 1))} left"
+            : "";
         return $"{step}: {Math.Min(done, total) / 1_000_000} of {total / 1_000_000} MB{rate}{left}";
     }
 }
