@@ -9,6 +9,8 @@ source tests/swarm/tools.sh
 # The documented resource with the second image, as it is after the upgrade; and the same with another memory limit for the proposers.
 readonly UPGRADED=$work/upgraded.yaml
 readonly LARGER=$work/larger.yaml
+# The secrets that the golden stacks name and that their user has to make.
+readonly EXTERNAL_SECRETS=(orders-key orders-s3 old-s3)
 
 # Checks a stack with the engine's client and its manager. The host is drained, so nothing starts.
 accepts() {
@@ -26,10 +28,14 @@ accepts_golden_stacks() {
   docker swarm init --advertise-addr 127.0.0.1 > /dev/null 2>&1
   host=$(docker info --format '{{.Swarm.NodeID}}')
   docker node update --availability drain "$host" > /dev/null
+  for name in "${EXTERNAL_SECRETS[@]}"; do
+    echo unused | docker secret create "$name" - > /dev/null
+  done
   for file in swarm/stack.yml tests/Paxos.Swarm.Tests/Stacks/*/stack.yml; do
     name=$(basename "$(dirname "$file")")
     check "the engine accepts the stack '$name'" accepts "golden-$name" "$file"
   done
+  docker secret rm "${EXTERNAL_SECRETS[@]}" > /dev/null
   docker node update --availability active "$host" > /dev/null
 }
 
