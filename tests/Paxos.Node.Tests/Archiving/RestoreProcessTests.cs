@@ -62,7 +62,11 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
 
         using var client = cluster.Clients[0].Another(TimeSpan.FromSeconds(1));
         await Assert.ThrowsAsync<RpcException>(() => client.PutAsync("colour", "too early"));
-        Assert.Contains("cannot load the state to begin from", await cluster["learner1"].ObstacleAsync(), StringComparison.Ordinal);
+
+        // The log has the failure before the node's status does.
+        await cluster.UntilAsync("learner1 says why it is not ready", async () =>
+            await cluster["learner1"].ObstacleAsync() is { } reason
+            && reason.Contains("cannot load the state to begin from", StringComparison.Ordinal));
     }
 
     [Fact]
