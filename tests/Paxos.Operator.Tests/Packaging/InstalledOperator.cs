@@ -72,8 +72,22 @@ internal sealed class InstalledOperator : IAsyncDisposable
 
         const string Kinds = "deployments,services,serviceaccounts,roles,rolebindings,clusterroles,clusterrolebindings";
         await Kubectl.RunAsync("delete", Kinds, "--all-namespaces", "-l", "app.kubernetes.io/name=paxos-operator", "--wait=false");
-        await Kubectl.RunAsync("delete", "crd", "--all");
+        await RemoveDefinitionsAsync();
         Directory.Delete(Home, recursive: true);
+    }
+
+    // The API server's finalizer forgets a definition for five minutes when its own update meets a conflict, so its work is done here.
+    // It may be faster, and then a step finds nothing.
+    private async Task RemoveDefinitionsAsync()
+    {
+        foreach (var definition in await kubernetes.Api.ListAsync(Kind.Definition))
+        {
+            await Kubectl.TryAsync(null, "delete", definition.Name, "--all", "--all-namespaces");
+            await Kubectl.RunAsync("delete", "crd", definition.Name, "--ignore-not-found", "--wait=false");
+            await Kubectl.TryAsync(null, "patch", "crd", definition.Name, "--type=merge", """--patch={"metadata":{"finalizers":[]}}""");
+        }
+
+        await kubernetes.Api.UntilAsync(Kind.Definition, definitions => definitions.Count == 0);
     }
 
     // The command of a pod that is to end: its own arguments and environment, and the service that it names leads to the operator here.
