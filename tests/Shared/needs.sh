@@ -10,7 +10,14 @@ needs_of() {
       printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
         'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' 'weed artifacts'
       ;;
-    etcd) printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,pg_controldata}' artifacts' ;;
+    etcd)
+      printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,pg_controldata}' artifacts' \
+        'go golang-go' 'node nodejs' 'npm npm' 'mypy mypy' 'flake8 flake8'
+      # The samples' libraries have no programs, so their packages' names stand for them.
+      for name in golang-etcd-server-dev python3-etcd3; do
+        [[ $(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null) == installed ]] || echo "$name $name"
+      done
+      ;;
     kubernetes)
       printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' \
         {kube-apiserver,kube-controller-manager,kubeadm,kubectl,helm,etcd,promtool}' artifacts'

@@ -5,6 +5,7 @@ set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
 source build/kubernetes-tools.sh
 source tests/Shared/checks.sh
+source tests/Shared/npm.sh
 trap 'rm -rf "$work"' EXIT
 
 readonly HERE=tests/checks
@@ -16,13 +17,6 @@ shell_scripts() {
 
 check_shell_scripts() {
   shell_scripts | xargs shellcheck --shell=bash --external-sources --source-path=SCRIPTDIR --source-path=. --format=gcc
-}
-
-# The packages of the lock file, installed again only when it has changed.
-install_page_tools() {
-  cmp --silent "$HERE/package-lock.json" "$HERE/node_modules/installed.json" \
-    || { npm ci --prefix "$HERE" --cache "$work/npm" --no-audit --no-fund \
-      && cp "$HERE/package-lock.json" "$HERE/node_modules/installed.json"; }
 }
 
 check_page_scripts() {
@@ -45,7 +39,7 @@ has() {
 
 has shellcheck shellcheck && check "shell scripts (shellcheck)" check_shell_scripts
 if has npm npm; then
-  check "the page's tools are installed (npm)" install_page_tools
+  check "the page's tools are installed (npm)" install_npm_packages "$HERE"
   check "the page's scripts (eslint)" check_page_scripts
   check "the types of the page's scripts (tsc)" check_page_types
 fi

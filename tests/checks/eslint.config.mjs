@@ -15,4 +15,5 @@ export default [
       'no-implied-eval': 'error',
     },
   },
+  { files: ['samples/**'], languageOptions: { sourceType: 'module' } },
 ];

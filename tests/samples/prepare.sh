@@ -1,0 +1,11 @@
+#!/usr/bin/env bash
+# Compiles the Go samples and installs the packages of those in JavaScript. It does nothing that is done already.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+source tests/samples/tools.sh
+mkdir -p artifacts/samples
+{
+  flock 9
+  install_npm_packages samples/javascript
+  debian_go build -o artifacts/samples/go ./samples/go
+} 9> artifacts/samples/lock >&2
