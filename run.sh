@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the ten documented nodes on this machine, or three combined ones. Builds them first where their sources changed.
+# Runs the default topology of ten nodes on this machine, or three combined nodes. Builds them first where their sources changed.
 set -euo pipefail
 
 usage() {
@@ -14,7 +14,7 @@ Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archi
                                  --begin-from: a new cluster begins from such an archive, or from a snapshot file
        ./run.sh stop             stop the nodes, the ten or the three; their data stays in .paxos/
        ./run.sh status           show each node's process and whether it is ready
-       ./run.sh swarm            run them on Docker Swarm instead; see docs/swarm.md
+       ./run.sh swarm            run them on Docker Swarm instead; see docs/operate/swarm.md
 More options, such as --timeout 90s or -o json, are those of 'paxosctl local'.
 USAGE
 }

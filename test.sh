@@ -7,7 +7,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")" || exit
 readonly USAGE='Usage: ./test.sh [--install] [--all | AREA…]
   without an area   linters, a build, the tests within one process, simulated clusters, and real nodes under kills; needs the .NET SDK
   node              real processes, disks, memory limits and networks; the web page in a browser; chaos
-  etcd              the same requests and commands to a real etcd and to this store
+  etcd              the same requests and commands to a real etcd and to this store; the samples, the README and the tutorial
   kubernetes        the operator, the chart and the plugin on a real control plane
   swarm             the stack on a real Docker engine
   packages          every package, installed and used

@@ -1,4 +1,4 @@
-# The ten documented nodes on one host, without Swarm. Load the image first: docker load -i images/paxos-node-0.5.0-linux-x64.tar
+# The default topology on one host, without Swarm. Load the image first: docker load -i images/paxos-node-0.5.0-linux-x64.tar
 #   docker compose up --detach --wait       returns when every node is ready
 #   docker compose down                     the data stays in volumes; --volumes deletes it
 # Whoever reaches a client port can read and write everything, so the ports are on 127.0.0.1 unless BIND_ADDRESS names another address.

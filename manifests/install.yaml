@@ -6517,7 +6517,7 @@ spec:
                     description: "What it waits for; absent when nothing hinders it."
                     type: string
               service:
-                description: "A sentence by which the nodes say whether the cluster serves, and what hinders it. Absent while no node is heard."
+                description: "The nodes' health summary: whether the cluster serves, and what hinders it. Absent while no node answers."
                 type: string
               endpoints:
                 description: "Where applications reach the cluster."

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the ten documented nodes on Docker Swarm: the image, the swarm, the stack. Safe to run again.
+# Runs the default topology of ten nodes on Docker Swarm: the image, the swarm, the stack. Safe to run again.
 set -euo pipefail
 
 usage() {

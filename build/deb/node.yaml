@@ -1,7 +1,7 @@
 # Settings of paxos-node. After a change: systemctl restart paxos-node
 #
 # As installed, this is a single node that only this machine can reach. For a cluster, set name, acceptors and
-# listenAddress on each machine before the first start; see install.md in /usr/share/doc/paxos-node.
+# listenAddress on each machine before the first start; see /usr/share/doc/paxos-node/docs/start/install.md.
 # A setting behind '#' shows its default.
 
 # This node's name, unique in its cluster. Must be 1 to 63 lower-case letters, digits and hyphens, without a hyphen at
@@ -11,32 +11,33 @@ name: node1
 # The roles that this process holds. A list; each item must be proposer, acceptor, learner or client.
 role: [proposer, acceptor, learner, client]
 
-# The acceptors that the cluster is formed with, at their peer ports, the same on every node; later, acceptors to find
-# it through. A list; each item must be name=host:port, such as acceptor1=127.0.0.1:7004.
+# The acceptors that the cluster is formed with, at their peer ports. Until it has formed, every node needs the same
+# list. Afterwards nodes only find the cluster through it. A list; each item must be name=host:port, such as
+# acceptor1=127.0.0.1:7004.
 acceptors: ["node1=127.0.0.1:7000"]
 
 # Other nodes to find the cluster through, at their peer ports. A list; each item must be name=host:port, such as
 # acceptor1=127.0.0.1:7004. Default: none.
 # peers:
 
-# Where an acceptor or a learner keeps its disk; rejected for other roles. Must be a text that is not empty.
+# Where an acceptor or a learner keeps its data. Other roles reject this setting. Must be a text that is not empty.
 data: /var/lib/paxos
 
 # The address that all ports are opened on. Must be an IPv4 or IPv6 address, such as 127.0.0.1, 0.0.0.0 or [::].
 listenAddress: 127.0.0.1
 
-# The host that others reach this node at; required when listen-address is 0.0.0.0 or [::]. Must be a host name or an
-# IP address that others can connect to, not 0.0.0.0 or [::]. Default: listen-address.
+# The host that others reach this node at. It is required when listen-address is 0.0.0.0 or [::]. Must be a host name
+# or an IP address that others can connect to, not 0.0.0.0 or [::]. Default: listen-address.
 # advertiseAddress:
 
 # The page, status, metrics and probes (HTTP/1.1). Must be a whole number from 1 to 65535.
 # webPort: 8000
 
-# Applications, etcd's clients and paxosctl (gRPC); each port serves all; other nodes learn the first; only with the
-# role client. A list; each item must be a whole number from 1 to 65535.
+# The ports for applications, etcd's clients and paxosctl, on a node with the role client. Each serves all APIs, and
+# the node advertises the first. A list; each item must be a whole number from 1 to 65535.
 # clientPorts: 6001
 
-# The URLs that etcd's member list gives for this node; read by the role client. A list; each item must be
+# The URLs that etcd's member list gives for this node. Client nodes read this setting. A list; each item must be
 # http://host:port or unix://path, or the same with https or unixs, such as http://10.0.0.1:2379. Default:
 # advertise-address with the first of client-ports.
 # advertiseClientUrls:
@@ -44,95 +45,95 @@ listenAddress: 127.0.0.1
 # Other nodes and the admin service (gRPC). Must be a whole number from 1 to 65535.
 # peerPort: 7000
 
-# How long a gRPC connection may be silent before the node pings it; 0: no pings. Must be a duration from 0s to 8760h,
-# such as 5s or 1m30s.
+# How long a gRPC connection may be silent before the node pings it. 0 means no pings. Must be a duration from 0s to
+# 8760h, such as 5s or 1m30s.
 # grpcKeepaliveInterval: 10s
 
-# How long the answer to a ping may take before the node closes the connection; 0: no pings. Must be a duration from
-# 0s to 8760h, such as 5s or 1m30s.
+# How long the answer to a ping may take before the node closes the connection. 0 means no pings. Must be a duration
+# from 0s to 8760h, such as 5s or 1m30s.
 # grpcKeepaliveTimeout: 10s
 
 # The only cluster to belong to. Must be 16 hexadecimal digits that are not all 0. Default: whichever the acceptors
 # form.
 # clusterId:
 
-# Whether an acceptor with an empty data folder only joins a formed cluster and never forms one; the option alone
+# Whether an acceptor with an empty data folder only joins a formed cluster and never forms one. The option alone
 # means true. Must be true or false.
 # joinOnly: false
 
-# How long an acceptor's disk must be silent before a blank one under its name takes its place; 0: never; read by the
-# role proposer. Must be a whole number from 0 to 86400.
+# How long an acceptor's disk must be silent before a blank one under its name takes its place. 0 means never. The
+# leader's value counts, so give all proposers the same. Must be a whole number from 0 to 86400.
 # replaceAfterSeconds: 30
 
 # How often a leader sends heartbeats; a lower value detects its failure sooner and costs more messages. Must be a
 # whole number from 10 to 1000.
 # heartbeatMilliseconds: 100
 
-# The shortest time without a heartbeat before another proposer starts an election; at least four heartbeats. Must be
-# a whole number from 40 to 60000.
+# The shortest time without a heartbeat before another proposer starts an election. It must be at least four
+# heartbeats. Must be a whole number from 40 to 60000.
 # electionMinimumMilliseconds: 500
 
-# The longest such time; above the shortest, so that two proposers seldom start elections together. Must be a whole
-# number from 41 to 120000.
+# The longest time without a heartbeat before an election. Keep it above the shortest, so that two proposers seldom
+# start elections together. Must be a whole number from 41 to 120000.
 # electionMaximumMilliseconds: 1000
 
 # The size of one file of the journal; one more of this size is kept in reserve. Must be a whole number from 4 to
 # 1024.
 # journalSegmentMebibytes: 64
 
-# How much log may follow a learner's snapshot before the next one; a store that is larger is written less often; the
-# same on every learner. Must be a whole number from 1 to 4096.
+# How much log may follow a learner's snapshot before the next one. A store that is larger than this is written less
+# often. Give all learners the same value. Must be a whole number from 1 to 4096.
 # snapshotMebibytes: 64
 
-# How many learners must hold a slot in a durable snapshot before acceptors delete it; 1 if the cluster has one
-# learner. Must be a whole number from 1 to 8. Default: 2, or 1 on a node whose acceptors and peers name no other
-# node.
+# How many learners must hold a slot in a durable snapshot before acceptors delete it. With fewer learners than this,
+# the acceptors' disks fill and no change of the acceptors completes. Must be a whole number from 1 to 8. Default: 2,
+# or 1 on a node whose acceptors and peers name no other node.
 # trimCopies:
 
-# Whether one learner's snapshot will do when full disks are about to stop all writes; if that learner's disk is lost
-# too, so is what was trimmed; read by the role proposer. Must be true or false.
+# Whether one learner's snapshot will do when full disks are about to stop all writes. If that learner's disk is then
+# lost too, so is what was trimmed. Proposers read this setting. Must be true or false.
 # trimWithFewerCopies: false
 
-# How much memory the process may take; the store, requests and answers get shares of it; a lower limit of the
-# container counts instead. Must be a whole number from 128 to 16777216. Default: the container's limit, or the
-# machine's memory.
+# How much memory the process may take. The store, requests and answers get shares of it. If the container's limit is
+# lower, that counts. Must be a whole number from 128 to 16777216. Default: the container's limit, or the machine's
+# memory.
 # memoryMebibytes:
 
-# How much memory the store may take before an alarm stops writes that enlarge it; 0: no limit; read by the role
-# client. Must be a whole number from 0 to 1048576.
+# How much memory the store may take before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read
+# this setting. Must be a whole number from 0 to 1048576.
 # quotaMebibytes: 2048
 
-# Whether the oldest revisions are compacted before the store reaches its quota; false keeps them, and the alarm stops
-# the writes; read by the role client. Must be true or false.
+# Whether the oldest revisions are compacted before the store reaches its quota. With false they stay, and the alarm
+# stops writes. Client nodes read this setting. Must be true or false.
 # quotaCompaction: true
 
-# Whether auto-compaction-retention is a time or a number of revisions; read by the role client. Must be periodic or
-# revision.
+# Whether auto-compaction-retention is a time or a number of revisions. Client nodes read this setting. Must be
+# periodic or revision.
 # autoCompactionMode: periodic
 
-# How much history is kept; older revisions are compacted automatically: a duration or whole hours when periodic, else
-# as many revisions; 0: all is kept up to the quota; read by the role client. Must be a whole number from 0 to
-# 1000000000, or a duration from 1s to 87600h, such as 30m or 1h30m.
+# How much history is kept before it is compacted automatically. In the mode periodic it is a duration or whole hours,
+# and otherwise a number of revisions. 0 keeps all, up to the quota. Client nodes read this setting. Must be a whole
+# number from 0 to 1000000000, or a duration from 1s to 87600h, such as 30m or 1h30m.
 autoCompactionRetention: 1h
 
-# How often an idle watch that asks for progress notifications gets one; 5s for Kubernetes; read by the role client.
-# Must be a duration from 100ms to 24h, such as 5s or 1m30s.
+# How often an idle watch that asks for progress notifications gets one. Use 5s for Kubernetes. Client nodes read this
+# setting. Must be a duration from 100ms to 24h, such as 5s or 1m30s.
 # watchProgressNotifyInterval: 10m
 
-# The most comparisons, or operations of one branch, in a transaction; read by the role client. Must be a whole number
-# from 1 to 65536.
+# The most comparisons, or operations of one branch, in a transaction. Client nodes read this setting. Must be a whole
+# number from 1 to 65536.
 # maxTxnOps: 128
 
-# The largest request that writes through etcd's API; read by the role client. Must be a whole number from 1 to
+# The largest request that writes through etcd's API. Client nodes read this setting. Must be a whole number from 1 to
 # 4000000.
 # maxRequestBytes: 1572864
 
-# The time between two probes of gossip; a lower value detects failures sooner and costs more messages; the same on
-# every node. Must be a whole number from 50 to 10000.
+# The time between two probes of gossip. A lower value detects failures sooner and costs more messages. Give all nodes
+# the same value. Must be a whole number from 50 to 10000.
 # gossipProbeIntervalMilliseconds: 500
 
-# How long a probed node may take to answer before others probe it, too; below the probe interval, and above nearly
-# every round trip of the network. Must be a whole number from 10 to 5000.
+# How long a probed node may take to answer before others probe it, too. Keep it below the probe interval, and above
+# nearly every round trip of the network. Must be a whole number from 10 to 5000.
 # gossipAckTimeoutMilliseconds: 200
 
 # How many other nodes probe one that did not answer; a higher value tolerates more loss between two nodes. Must be a
@@ -143,12 +144,12 @@ autoCompactionRetention: 1h
 # pauses and detects failures later. Must be a whole number from 1 to 20.
 # gossipSuspicionMultiplier: 4
 
-# Where backups and the log go, for a restore to any second; read by the role learner, as all settings up to
+# Where backups and the log go, for a restore to any second. Learners read this setting, and those from here to
 # bump-revision. Must be a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME where needed. Default: none.
 # archive:
 
-# How often the log is uploaded; so much is lost when every disk is. Must be a duration from 100ms to 1h, such as 5s
-# or 1m30s.
+# How often the log is uploaded. If all disks are lost, so are the writes of this time. Must be a duration from 100ms
+# to 1h, such as 5s or 1m30s.
 # archiveInterval: 10s
 
 # How far back a restore reaches; the two newest backups always stay. Must be whole days such as 14d, or a duration of
@@ -197,11 +198,11 @@ autoCompactionRetention: 1h
 # that is not empty. Default: none.
 # trustedCaFile:
 
-# Whether a client must show a certificate, whose common name is the user of calls without a token; the option alone
+# Whether a client must show a certificate, whose common name is the user of calls without a token. The option alone
 # means true. Must be true or false.
 # clientCertAuth: false
 
-# Whether client-cert-auth also admits clients without a certificate, which log in by password; the option alone means
+# Whether client-cert-auth also admits clients without a certificate, which log in by password. The option alone means
 # true. Must be true or false.
 # clientCertOptional: false
 
@@ -247,20 +248,20 @@ autoCompactionRetention: 1h
 # Default: none.
 # webPasswordFile:
 
-# How long a token is valid after its login, and at each client node after its last use there; read by the role
-# client. Must be a whole number from 1 to 31536000.
+# How long a token is valid after its login, and at each client node after its last use there. Client nodes read this
+# setting. Must be a whole number from 1 to 31536000.
 # authTokenTtl: 86400
 
-# Whether a token ends auth-token-ttl after its login even while it is in use; the option alone means true. Must be
+# Whether a token ends auth-token-ttl after its login even while it is in use. The option alone means true. Must be
 # true or false.
 # authTokenFixed: false
 
-# Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0; the option alone means true.
+# Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0. The option alone means true.
 # Must be true or false.
 # anonymousMemberList: false
 
-# The cost of new password hashes; each step doubles the time of a login; read by the role client. Must be a whole
-# number from 4 to 31.
+# The cost of new password hashes; each step doubles the time of a login. Client nodes read this setting. Must be a
+# whole number from 4 to 31.
 # bcryptCost: 10
 
 # The lowest level that is logged. Must be trace, debug, information, warning, error or critical.

@@ -21,7 +21,8 @@ lay_out_deb() {
   rm "$share"/man/man1/paxos-operator*
   gzip -9n "$share"/man/man1/*
   ln -s paxosctl-operator.1.gz "$share/man/man1/kubectl-paxos.1.gz"
-  install -D -m 644 -t "$share/doc/paxos-node" "$from/copyright" "$root"/docs/{install,operations,settings,cli,etcd-command-line}.md
+  install -D -m 644 -t "$share/doc/paxos-node" "$from/copyright" "$root"/{CHANGELOG,SECURITY}.md
+  cp -r "$root/docs" "$share/doc/paxos-node/"
 }
 
 # Arguments: the platform, and the folder with its programs.

@@ -1,4 +1,4 @@
-# The smallest definition of a cluster. Everything else has a default; see 'kubectl explain pxc.spec' and docs/kubernetes.md.
+# The smallest definition of a cluster. Everything else has a default; see 'kubectl explain pxc.spec' and docs/operate/kubernetes.md.
 apiVersion: paxos.dev/v1alpha1
 kind: PaxosCluster
 metadata:

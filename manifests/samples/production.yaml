@@ -32,7 +32,7 @@ spec:
     resources:
       requests: {cpu: 500m, memory: 2Gi}
       limits: {memory: 4Gi}
-  # At most a third of that, or writes are refused before the quota is reached; see docs/memory.md.
+  # At most a third of that, or writes are refused before the quota is reached; see docs/operate/sizing.md.
   consensus:
     quotaMebibytes: 1024
   clients:

@@ -15,6 +15,23 @@ internal sealed class OperatorMetrics
     private readonly ConcurrentDictionary<(string Name, string Labels), double> counters = new();
     private readonly ConcurrentDictionary<(string Name, string Labels), Func<double>> gauges = new();
 
+    /// <summary>What each metric means. One that is missing here cannot be rendered.</summary>
+    public static IReadOnlyDictionary<string, string> Help { get; } = new SortedDictionary<string, string>(StringComparer.Ordinal)
+    {
+        ["paxos_operator_api_requests_total"] = "Requests to the API server, by verb, resource and code.",
+        ["paxos_operator_api_writes_total"] = "Requests to the API server that write, by verb and resource.",
+        ["paxos_operator_failing"] = "Objects of a resource whose last reconciliation failed.",
+        ["paxos_operator_leader"] = "1 while this operator is the active one.",
+        ["paxos_operator_list_age_seconds"] = "The time since a resource was last listed.",
+        ["paxos_operator_objects"] = "Objects of a resource in the operator's cache.",
+        ["paxos_operator_queue_depth"] = "Objects of a resource that wait for a reconciliation.",
+        ["paxos_operator_reconciliation_seconds_count"] = "Reconciliations whose time was measured, by resource.",
+        ["paxos_operator_reconciliation_seconds_sum"] = "The time that reconciliations took, by resource.",
+        ["paxos_operator_reconciliations_total"] = "Reconciliations, by resource and result.",
+        ["paxos_operator_watch_events_total"] = "Events that watches have delivered, by resource.",
+        ["paxos_operator_watch_restarts_total"] = "Watches that had to be opened again, by resource and reason.",
+    };
+
     /// <summary>Counts a request. Writes are also counted by themselves.</summary>
     public void RecordRequest(ApiRequest request, HttpStatusCode code)
     {
@@ -57,7 +74,7 @@ internal sealed class OperatorMetrics
     {
         foreach (var family in values.GroupBy(value => value.Name).OrderBy(family => family.Key, StringComparer.Ordinal))
         {
-            text.Append(CultureInfo.InvariantCulture, $"# TYPE {family.Key} {type}\n");
+            text.Append(CultureInfo.InvariantCulture, $"# HELP {family.Key} {Help[family.Key]}\n# TYPE {family.Key} {type}\n");
             foreach (var (name, labels, value) in family.OrderBy(value => value.Labels, StringComparer.Ordinal))
             {
                 text.Append(CultureInfo.InvariantCulture, $"{name}{(labels.Length > 0 ? $"{{{labels}}}" : "")} {value}\n");

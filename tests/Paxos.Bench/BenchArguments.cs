@@ -16,7 +16,7 @@ internal sealed record BenchArguments
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
           against goals      documented, catch-up, snapshots, keys, archive, restore, operator
           beside etcd        requests, memory, failover; under memory limits (cgroups): absence, lists, flood
-          alone              growth, acceptors, security, stages
+          alone              growth, sizing, acceptors, security, stages
           to judge a change  paired, which is not among all
           [--manual]                       writes the tables and pictures into docs/, and the README's figures
           [--output FOLDER]                for the samples and the picture of each part (default: artifacts/bench)

@@ -22,7 +22,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     public static IReadOnlyList<string> OfManual { get; } =
     [
         "documented", "requests", "memory", "failover", "absence", "lists", "flood", "growth", "catch-up", "snapshots", "keys",
-        "archive", "restore", "acceptors", "security", "operator", "stages",
+        "archive", "restore", "sizing", "acceptors", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -40,13 +40,12 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         switch (part)
         {
             case "documented":
-                var (figures, headline) = await new Documented(Seconds(10), arguments.Kills, progress).MeasureAsync();
-                return Goals(figures) with { Headline = headline };
+                return Goals(await new Documented(Seconds(10), arguments.Kills, progress).MeasureAsync());
             case "requests":
                 IReadOnlyList<RunSamples> runs = [];
                 var requests = new Requests(arguments, client, Seconds(5), progress);
                 await SystemStart.WithAllAsync(SystemsOf(part), arguments, async systems => runs = await requests.MeasureAsync(systems));
-                return new(runs, ResultTables.Of(runs)) { Panels = [.. Panels.OfRequests(runs)] };
+                return new(runs, ResultTables.Of(runs)) { Panels = [.. Panels.OfRequests(runs)], Headline = Headline.Of(runs) };
             case "paired":
                 return Tabled(await new Paired(arguments, progress).MeasureAsync(SystemsOf(part)), ResultTables.Of);
             case "memory":
@@ -74,6 +73,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Goals(await new Archiving(arguments.Rounds * 3, progress).MeasureAsync());
             case "restore":
                 return Goals(await new Restoring(arguments.Mebibytes, progress).MeasureAsync());
+            case "sizing":
+                return Tabled(await new Sizing(arguments, progress).MeasureAsync(), Sizing.Tabulate);
             case "acceptors":
                 return Tabled(await new AcceptorChanges(arguments.Changes, progress).MeasureAsync(), ResultTables.Of);
             case "security":

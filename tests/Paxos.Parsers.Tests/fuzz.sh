@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Coverage-guided fuzzing of the parsers, one target after another: fuzz.sh [--seconds N] [TARGET…]. See docs/fuzzing.md.
+# Coverage-guided fuzzing of the parsers, one target after another: fuzz.sh [--seconds N] [TARGET…]. See docs/internals/fuzzing.md.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../.." && pwd)

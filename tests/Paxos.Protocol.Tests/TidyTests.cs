@@ -2,14 +2,16 @@ using System.Text.RegularExpressions;
 
 namespace Paxos.Protocol.Tests;
 
-/// <summary>The hard limits of the code base, and the numbered rules: each in docs/protocol.md, each checked and tested.</summary>
+/// <summary>
+/// The hard limits of the code base, and the numbered rules: each in docs/internals/protocol.md, each checked and tested.
+/// </summary>
 public sealed partial class TidyTests
 {
     private const int FileLinesMax = 400;
     private const int MethodLinesMax = 60;
     private const int LineLengthMax = 140;
 
-    private static readonly string[] CodeFolders = ["cli", "node", "operator", "swarm", "tests"];
+    private static readonly string[] CodeFolders = ["cli", "node", "operator", "samples", "swarm", "tests"];
 
     [Fact]
     public void No_file_is_longer_than_400_lines()
@@ -67,7 +69,7 @@ public sealed partial class TidyTests
     [Fact]
     public void Every_rule_of_the_manual_has_a_test_and_a_check_or_a_scenario()
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "protocol.md"));
+        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "internals", "protocol.md"));
         var listed = Listed().Matches(page).Select(match => match.Groups[1].Value).ToHashSet();
         var tested = Sources().Where(file => Relative(file).StartsWith("tests/", StringComparison.Ordinal))
             .SelectMany(file => Tag().Matches(File.ReadAllText(file)))

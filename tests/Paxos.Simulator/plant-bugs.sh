@@ -20,7 +20,7 @@ export GIT_CEILING_DIRECTORIES
 for patch in "$repository"/tests/Paxos.Simulator/PlantedBugs/*.patch; do
   if ! message=$(git -C "$target" apply "$patch" 2>&1); then
     # The form in which MSBuild knows an error.
-    echo "$patch(1,1): error PLANT01: This planted bug no longer fits the code; docs/simulator.md says how to correct it. ${message//$'\n'/ }"
+    echo "$patch(1,1): error PLANT01: This planted bug no longer fits the code; docs/internals/simulator.md says how to correct it. ${message//$'\n'/ }"
     exit 1
   fi
 done

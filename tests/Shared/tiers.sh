@@ -115,6 +115,8 @@ test_node() {
 }
 
 test_etcd() {
+  run sample-linters tests/samples/lint.sh
+  run manual tests/applications/manual.sh
   start patroni tests/applications/patroni.sh
   run_tests etcd Paxos.Etcd.Tests
   finish patroni

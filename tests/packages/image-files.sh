@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a command whose nodes have the image's files as their root, and so none of this machine's libraries, CAs or settings of OpenSSL.
-# It needs root and no engine. The command finds the node in NODE_UNDER_TEST; see docs/packaging.md.
+# It needs root and no engine. The command finds the node in NODE_UNDER_TEST; see docs/internals/packaging.md.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 source "$root/build/programs.sh"

@@ -11,6 +11,7 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosstoredown
       summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} takes no writes.
       description: >-
         "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" names what is missing and what to do next. Most
@@ -22,6 +23,7 @@ groups:
     for: 5m
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosstoresilent
       summary: No node of the store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} reports metrics.
       description: >-
         Either all its pods are gone or Prometheus cannot reach them: "kubectl get pods -n {{ $labels.namespace }} -l
@@ -34,6 +36,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosnosparenode
       summary: The next failure stops the store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }}.
       description: >-
         A node has been missing for a quarter of an hour. "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n
@@ -43,6 +46,7 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxoswithoutleader
       summary: No proposer leads the store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }}.
       description: >-
         Nothing can be written. Look whether a proposer runs and a majority of acceptors is ready: "kubectl paxos status
@@ -53,6 +57,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosnodenotready
       summary: "{{ $labels.pod }} in {{ $labels.namespace }} has not been ready for ten minutes."
       description: >-
         "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" has its reason, and
@@ -61,6 +66,7 @@ groups:
     expr: max by (namespace, paxos_dev_cluster) (paxos_alarm{alarm="NOSPACE"}) > 0
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosstorefull
       summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} is at its limit and rejects writes that enlarge it.
       description: >-
         Delete keys that are not needed, remove old revisions with "paxosctl compaction REVISION", or raise spec.consensus.quotaMebibytes
@@ -69,15 +75,17 @@ groups:
     expr: max by (namespace, paxos_dev_cluster) (paxos_alarm{alarm="CORRUPT"}) > 0
     labels: {severity: critical}
     annotations:
-      summary: Learners of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} have different contents.
+      runbook_url: docs/operate/runbooks.md#paxosstorecorrupt
+      summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has the alarm CORRUPT, and refuses reads and writes.
       description: >-
-        Take a snapshot of each learner's claim before anything else, then "kubectl paxos report {{ $labels.paxos_dev_cluster }} -n
-        {{ $labels.namespace }}", and ask for help with both.
+        A person or a tool has raised it through etcd's API. Find out why, compare the learners with "paxosctl endpoint hashkv --cluster",
+        and end the alarm with "paxosctl alarm disarm" if they agree.
   - alert: PaxosTrimBlocked
     expr: max by (namespace, paxos_dev_cluster) (paxos_proposer_trim_blocked) > 0
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxostrimblocked
       summary: Acceptors of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} cannot trim their journals, and their disks fill.
       description: >-
         A learner is missing or cannot write its snapshots: "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n
@@ -90,6 +98,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosstorenearmemory
       summary: The store takes more than 90 % of what the memory of {{ $labels.pod }} in {{ $labels.namespace }} holds.
       description: >-
         At 100 % writes that enlarge it are refused. Raise spec.learners.resources.limits.memory, or delete keys.
@@ -98,6 +107,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosmemorynearlimit
       summary: "{{ $labels.pod }} in {{ $labels.namespace }} uses more than 90 % of its heap."
       description: >-
         The node ends when the heap is full. Raise resources.limits.memory of its role in the spec.
@@ -110,6 +120,7 @@ groups:
     for: 1h
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxoscertificateending
       summary: The {{ $labels.pair }} certificate of {{ $labels.pod }} in {{ $labels.namespace }} is in the last third of its life.
       description: >-
         After its end new connections fail. "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" says why it
@@ -119,6 +130,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxoscertificaterefused
       summary: "{{ $labels.pod }} in {{ $labels.namespace }} refuses its new {{ $labels.pair }} certificate and keeps the old one."
       description: >-
         The renewal of the other nodes waits. "kubectl logs -n {{ $labels.namespace }} {{ $labels.pod }}" has the reason, such as a clock
@@ -130,6 +142,7 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosdiskfull
       summary: The disk of {{ $labels.pod }} in {{ $labels.namespace }} is full, and it does not vote.
       description: >-
         Raise spec.acceptors.storage.size: the claims grow while the nodes run. If the storage class does not allow that, find out
@@ -139,6 +152,7 @@ groups:
     for: 2m
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosdiskfullsoon
       summary: The disk of {{ $labels.pod }} in {{ $labels.namespace }} is full in {{ $value | humanizeDuration }} at the present rate.
       description: >-
         Trimming waits for a learner: "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" names it. Bring it
@@ -151,6 +165,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosdiskfilling
       summary: The claim {{ $labels.persistentvolumeclaim }} in {{ $labels.namespace }} is more than 85 % full.
       description: >-
         Raise spec.acceptors.storage.size or spec.learners.storage.size: the claims grow while the nodes run.
@@ -159,6 +174,7 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosdiskhangs
       summary: The disk of {{ $labels.pod }} in {{ $labels.namespace }} does not finish a write.
       description: >-
         The acceptor cannot vote until it does. Look at its storage system and at the host's kernel log. If only this host is affected,
@@ -169,6 +185,7 @@ groups:
     for: 5m
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosclaimlost
       summary: The claim {{ $labels.persistentvolumeclaim }} in {{ $labels.namespace }} has lost its volume.
       description: >-
         Delete a learner's claim with its pod: the other learners fill it again. Delete an acceptor's claim only once the operator has
@@ -178,6 +195,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosarchivebehind
       summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} lacks the newest writes.
       description: >-
         The store serves, but a restore would lose them. The condition BackupHealthy of the PaxosCluster, and the learners' logs, have
@@ -186,6 +204,7 @@ groups:
     expr: sum by (namespace, paxos_dev_cluster) (increase(paxos_archive_gaps_total[1h])) > 0
     labels: {severity: info}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosarchivegap
       summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has begun a new chain.
       description: >-
         The moments in the gap cannot be restored; "paxosctl backup list" shows which. If the archive was away, give the learners larger
@@ -194,6 +213,7 @@ groups:
     expr: max by (namespace, paxos_dev_cluster) (paxos_archive_damaged) == 1
     labels: {severity: critical}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosarchivedamaged
       summary: The last verification of the archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} found damage.
       description: >-
         Make a backup now, by a PaxosBackup or "paxosctl backup now": it needs nothing older. "paxosctl backup verify" names the objects.
@@ -201,6 +221,7 @@ groups:
     expr: time() - max by (namespace, paxos_dev_cluster) (paxos_archive_verified_time_seconds != 0) > 32 * 86400
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosarchivenotverified
       summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} was last verified more than a month ago.
       description: >-
         "kubectl get jobs -n {{ $labels.namespace }}" shows the drills that failed, and their pods' logs have the reason.
@@ -210,6 +231,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosbackupmissing
       summary: The last backup by {{ $labels.cronjob }} in {{ $labels.namespace }} is older than a day and a half.
       description: >-
         "kubectl get jobs -n {{ $labels.namespace }}" shows the runs that failed, and their pods' logs have the reason. Run one by hand with
@@ -224,6 +246,7 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosoperatorwithoutleader
       summary: No paxos-operator manages the PaxosClusters.
       description: >-
         The stores keep serving, but nothing is repaired or updated. "kubectl get deployments -A -l
@@ -233,6 +256,7 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: docs/operate/runbooks.md#paxosoperatorfailing
       summary: The operator has failed to reconcile a PaxosCluster for a quarter of an hour.
       description: >-
         "kubectl get pxc -A -o wide" shows which one, and "kubectl paxos status" what to do; the operator's log has each try.

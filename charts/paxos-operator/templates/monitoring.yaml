@@ -89,7 +89,8 @@ metadata:
     {{- with .Values.monitoring.labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-spec: {{- .Files.Get "alerts/paxos.yaml" | nindent 2 }}
+{{- $manual := .Values.monitoring.manualUrl | default "docs" | trimSuffix "/" }}
+spec: {{- .Files.Get "alerts/paxos.yaml" | replace "runbook_url: docs/" (printf "runbook_url: %s/" $manual) | nindent 2 }}
 {{- end }}
 {{- if .Values.monitoring.grafanaDashboard }}
 ---

@@ -17,7 +17,7 @@ internal sealed class PointArguments
         HelpName = "MOMENT",
     };
 
-    private readonly Option<long> revision = TypedOptions.Number("--revision", "The revision, in place of a moment.", 0, long.MaxValue, 0);
+    private readonly Option<long> revision = TypedOptions.Number("--revision", "The revision, in place of a moment.", 0, long.MaxValue);
     private readonly Option<string?> backup = new("--backup") { Description = "A backup's name, likewise.", HelpName = "NAME" };
     private readonly Option<string?> cluster = CreateCluster();
 

@@ -142,7 +142,8 @@ internal static class RestoreVerbs
             ("Cluster", $"{id:x16}"),
             ("State of", $"{Moment.Format(replay.Date)}, which is {local:yyyy-MM-dd HH:mm:ss zzz} here"),
             ("Revision", $"{store.Revision}"),
-            ("Holds", $"{store.KeyCount} keys and {store.Access.Users.Count} users; {GoText.Size(store.Bytes)} with history"),
+            ("Keys", $"{store.KeyCount}; {GoText.Size(store.Bytes)} with their history"),
+            ("Users", $"{store.Access.Users.Count}"),
             ("Made of", $"the backup {replay.Base.Title} and {replay.State.AppliedTo.Number - replay.Base.Slot.Number} slots of the log"),
         ];
     }

@@ -76,8 +76,8 @@ internal static class UndoVerb
     {
         var plan = await undo.PlanAsync(cancellationToken);
         var expired = plan.Expired == 0 ? ""
-            : $" {plan.Expired} stay as they are, because their leases have ended; --without-leases brings them back too.";
-        context.Printer.PrintMessage($"{plan.ComeBack} keys come back, {plan.Change} change, {plan.Go} go.{expired}");
+            : $" Left because their leases have ended: {plan.Expired}; --without-leases brings them back too.";
+        context.Printer.PrintMessage($"Keys to bring back: {plan.ComeBack}, to change: {plan.Change}, to delete: {plan.Go}.{expired}");
         var document = new JsonObject { ["comeBack"] = plan.ComeBack, ["change"] = plan.Change, ["go"] = plan.Go };
         document["expired"] = plan.Expired;
         if (!writes)
@@ -90,7 +90,7 @@ internal static class UndoVerb
         context.WriteError($"If this is interrupted, go on with: {options}");
         var (written, left) = await undo.WriteAsync(plan.ComeBack + plan.Change + plan.Go, cancellationToken);
         (document["written"], document["left"]) = (written, left);
-        context.Printer.Print(document, output => output.WriteLine($"{written} keys were written; {left} had changed, and were left."));
+        context.Printer.Print(document, output => output.WriteLine($"Keys written: {written}, left because they had changed: {left}."));
     }
 
     private static async Task<StoreView> ReadArchiveAsync(

@@ -10,13 +10,13 @@ internal static class TypedOptions
 {
     private static readonly TimeSpan DurationMax = TimeSpan.FromHours(24);
 
-    public static Option<long> Number(string name, string description, long low, long high, long fallback)
+    public static Option<long> Number(string name, string description, long low, long high, long? fallback = null)
     {
         return new Option<long>(name)
         {
             Description = description,
             HelpName = "N",
-            DefaultValueFactory = _ => fallback,
+            DefaultValueFactory = fallback is { } number ? _ => number : null,
             CustomParser = result => ParseNumber(result, name, low, high),
         };
     }

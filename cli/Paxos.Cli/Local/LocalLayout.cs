@@ -10,7 +10,7 @@ internal static class LocalLayout
 
     private const string AllRoles = "proposer,acceptor,learner,client";
 
-    /// <summary>The ten documented nodes: three proposers, three acceptors, two learners and two clients.</summary>
+    /// <summary>The default topology: three proposers, three acceptors, two learners and two clients.</summary>
     public static IReadOnlyList<LocalNode> Documented { get; } =
     [
         new("proposer1", "proposer", 8001, 7001),
@@ -34,7 +34,7 @@ internal static class LocalLayout
     ];
 
     /// <summary>
-    /// The layout that was last started in a folder, according to its cluster file or its running nodes; the documented one by default.
+    /// The layout that was last started in a folder, according to its cluster file or its running nodes; else the default topology.
     /// </summary>
     public static IReadOnlyList<LocalNode> FindIn(string root)
     {
@@ -45,7 +45,7 @@ internal static class LocalLayout
         return isCombined ? Combined : WithAcceptors(CountAcceptorsIn(root));
     }
 
-    /// <summary>The documented nodes, and further acceptors on the ports behind theirs.</summary>
+    /// <summary>The default topology, and further acceptors on the ports behind its own.</summary>
     public static IReadOnlyList<LocalNode> WithAcceptors(int count) =>
         count == AcceptorsMin ? Documented : [.. WithAcceptors(count - 1), FurtherAcceptor(count)];
 

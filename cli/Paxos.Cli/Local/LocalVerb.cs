@@ -23,7 +23,7 @@ internal static class LocalVerb
         };
         var down = new Command("down", "Stops the nodes; their data stays.");
         var status = new Command("status", "Shows each node's process and whether it is ready.");
-        return new Command("local", "Runs the ten documented nodes, or three combined ones, as processes on this machine.")
+        return new Command("local", "Runs ten nodes with one role each, or three with all roles, as processes on this machine.")
         {
             directory,
             CreateUp(binder, Folder),

@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Paxos.Api.Backups;
 
 /// <summary>
-/// The layout of a bbolt file; see docs/disk-format.md. As in bbolt, the structures are stored as they lie in memory.
+/// The layout of a bbolt file; see docs/internals/disk-format.md. As in bbolt, the structures are stored as they lie in memory.
 /// </summary>
 public static class BoltFormat
 {

@@ -7,7 +7,7 @@ using Paxos.Backup.Storage;
 
 namespace Paxos.Backup.Format;
 
-/// <summary>Compresses, encrypts and checks the objects of an archive; see docs/disk-format.md. Any thread may decode.</summary>
+/// <summary>Compresses, encrypts and checks the objects of an archive; see docs/internals/disk-format.md. Any thread may decode.</summary>
 public sealed class ObjectCodec(ArchiveKeys keys)
 {
     private const uint Version = 1;

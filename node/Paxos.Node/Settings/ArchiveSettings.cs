@@ -15,7 +15,8 @@ internal static class ArchiveSettings
         "URL",
         null,
         new(ArchiveLocation.Forms, text => ArchiveLocation.Parse(text) is not null),
-        "Where backups and the log go, for a restore to any second; read by the role learner, as all settings up to bump-revision")
+        "Where backups and the log go, for a restore to any second. Learners read this setting, and those from here to "
+            + "bump-revision")
     {
         DefaultText = "none",
     };
@@ -25,7 +26,7 @@ internal static class ArchiveSettings
         "duration",
         "10s",
         SettingRule.Duration("100ms", "1h"),
-        "How often the log is uploaded; so much is lost when every disk is");
+        "How often the log is uploaded. If all disks are lost, so are the writes of this time");
 
     public static Setting Keep { get; } = new(
         "archive-keep",

@@ -19,7 +19,8 @@ internal static class SecuritySettings
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether a client must show a certificate, whose common name is the user of calls without a token; the option alone means true")
+        "Whether a client must show a certificate, whose common name is the user of calls without a token. The option alone means "
+            + "true")
     {
         IsSwitch = true,
     };
@@ -29,7 +30,8 @@ internal static class SecuritySettings
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether client-cert-auth also admits clients without a certificate, which log in by password; the option alone means true")
+        "Whether client-cert-auth also admits clients without a certificate, which log in by password. The option alone means "
+            + "true")
     {
         IsSwitch = true,
     };
@@ -97,14 +99,15 @@ internal static class SecuritySettings
         "seconds",
         $"{NodeOptions.DefaultAuthTokenSeconds}",
         SettingRule.Number(1, 31_536_000),
-        "How long a token is valid after its login, and at each client node after its last use there; read by the role client");
+        "How long a token is valid after its login, and at each client node after its last use there. Client nodes read this "
+            + "setting");
 
     public static Setting AuthTokenFixed { get; } = new(
         "auth-token-fixed",
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether a token ends auth-token-ttl after its login even while it is in use; the option alone means true")
+        "Whether a token ends auth-token-ttl after its login even while it is in use. The option alone means true")
     {
         IsSwitch = true,
     };
@@ -114,7 +117,7 @@ internal static class SecuritySettings
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0; the option alone means true")
+        "Whether etcd's member list needs no login, for clients such as Patroni up to 4.1.0. The option alone means true")
     {
         IsSwitch = true,
     };
@@ -124,7 +127,7 @@ internal static class SecuritySettings
         "number",
         $"{NodeOptions.DefaultBcryptCost}",
         SettingRule.Number(4, 31),
-        "The cost of new password hashes; each step doubles the time of a login; read by the role client");
+        "The cost of new password hashes; each step doubles the time of a login. Client nodes read this setting");
 
     /// <summary>Those that make the two pairs, for which etcd's flags have rules of their own.</summary>
     public static IReadOnlyList<Setting> Pairs { get; } =

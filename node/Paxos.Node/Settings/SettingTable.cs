@@ -34,7 +34,8 @@ internal static class SettingTable
         "list of name=host:port",
         null,
         SettingRule.Endpoint,
-        "The acceptors that the cluster is formed with, at their peer ports, the same on every node; later, acceptors to find it through")
+        "The acceptors that the cluster is formed with, at their peer ports. Until it has formed, every node needs the same list. "
+            + "Afterwards nodes only find the cluster through it")
     {
         IsList = true,
     };
@@ -47,7 +48,7 @@ internal static class SettingTable
     };
 
     public static Setting Data { get; } = new(
-        "data", "folder", null, SettingRule.NotEmpty, "Where an acceptor or a learner keeps its disk; rejected for other roles");
+        "data", "folder", null, SettingRule.NotEmpty, "Where an acceptor or a learner keeps its data. Other roles reject this setting");
 
     public static Setting ListenAddress { get; } = new(
         "listen-address", "IP address", "127.0.0.1", SettingRule.ListenAddress, "The address that all ports are opened on");
@@ -57,7 +58,7 @@ internal static class SettingTable
         "host",
         null,
         SettingRule.Host,
-        "The host that others reach this node at; required when listen-address is 0.0.0.0 or [::]")
+        "The host that others reach this node at. It is required when listen-address is 0.0.0.0 or [::]")
     {
         DefaultText = "listen-address",
     };
@@ -70,7 +71,8 @@ internal static class SettingTable
         "list of ports",
         "6001",
         SettingRule.Number(1, 65_535),
-        "Applications, etcd's clients and paxosctl (gRPC); each port serves all; other nodes learn the first; only with the role client")
+        "The ports for applications, etcd's clients and paxosctl, on a node with the role client. Each serves all APIs, and the "
+            + "node advertises the first")
     {
         IsList = true,
     };
@@ -80,7 +82,7 @@ internal static class SettingTable
         "list of URLs",
         null,
         SettingRule.ClientUrl,
-        "The URLs that etcd's member list gives for this node; read by the role client")
+        "The URLs that etcd's member list gives for this node. Client nodes read this setting")
     {
         IsList = true,
         DefaultText = "advertise-address with the first of client-ports",
@@ -94,14 +96,14 @@ internal static class SettingTable
         "duration",
         "10s",
         SettingRule.Duration("0s", "8760h"),
-        "How long a gRPC connection may be silent before the node pings it; 0: no pings");
+        "How long a gRPC connection may be silent before the node pings it. 0 means no pings");
 
     public static Setting KeepAliveTimeout { get; } = new(
         "grpc-keepalive-timeout",
         "duration",
         "10s",
         SettingRule.Duration("0s", "8760h"),
-        "How long the answer to a ping may take before the node closes the connection; 0: no pings");
+        "How long the answer to a ping may take before the node closes the connection. 0 means no pings");
 
     public static Setting ClusterId { get; } = new(
         "cluster-id", "16 hex digits", null, SettingRule.ClusterId, "The only cluster to belong to")
@@ -114,7 +116,8 @@ internal static class SettingTable
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether an acceptor with an empty data folder only joins a formed cluster and never forms one; the option alone means true")
+        "Whether an acceptor with an empty data folder only joins a formed cluster and never forms one. The option alone means "
+            + "true")
     {
         IsSwitch = true,
     };
@@ -124,8 +127,8 @@ internal static class SettingTable
         "seconds",
         Text(Defaults.ReplaceAfterMilliseconds / 1_000),
         SettingRule.Number(0, 86_400),
-        "How long an acceptor's disk must be silent before a blank one under its name takes its place; 0: never; read by the role "
-            + "proposer");
+        "How long an acceptor's disk must be silent before a blank one under its name takes its place. 0 means never. The "
+            + "leader's value counts, so give all proposers the same");
 
     public static Setting Heartbeat { get; } = new(
         "heartbeat-milliseconds",
@@ -139,14 +142,15 @@ internal static class SettingTable
         Milliseconds,
         Text(Defaults.ElectionMinimumMilliseconds),
         SettingRule.Number(40, 60_000),
-        "The shortest time without a heartbeat before another proposer starts an election; at least four heartbeats");
+        "The shortest time without a heartbeat before another proposer starts an election. It must be at least four heartbeats");
 
     public static Setting ElectionMaximum { get; } = new(
         "election-maximum-milliseconds",
         Milliseconds,
         Text(Defaults.ElectionMaximumMilliseconds),
         SettingRule.Number(41, 120_000),
-        "The longest such time; above the shortest, so that two proposers seldom start elections together");
+        "The longest time without a heartbeat before an election. Keep it above the shortest, so that two proposers seldom start "
+            + "elections together");
 
     public static Setting JournalSegment { get; } = new(
         "journal-segment-mebibytes",
@@ -160,15 +164,16 @@ internal static class SettingTable
         "MiB",
         "64",
         SettingRule.Number(1, 4_096),
-        "How much log may follow a learner's snapshot before the next one; a store that is larger is written less often; the same on "
-            + "every learner");
+        "How much log may follow a learner's snapshot before the next one. A store that is larger than this is written less "
+            + "often. Give all learners the same value");
 
     public static Setting TrimCopies { get; } = new(
         "trim-copies",
         "number",
         null,
         SettingRule.Number(1, 8),
-        "How many learners must hold a slot in a durable snapshot before acceptors delete it; 1 if the cluster has one learner")
+        "How many learners must hold a slot in a durable snapshot before acceptors delete it. With fewer learners than this, the "
+            + "acceptors' disks fill and no change of the acceptors completes")
     {
         DefaultText = "2, or 1 on a node whose acceptors and peers name no other node",
     };
@@ -178,16 +183,16 @@ internal static class SettingTable
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether one learner's snapshot will do when full disks are about to stop all writes; if that learner's disk is lost too, so is "
-            + "what was trimmed; read by the role proposer");
+        "Whether one learner's snapshot will do when full disks are about to stop all writes. If that learner's disk is then lost "
+            + "too, so is what was trimmed. Proposers read this setting");
 
     public static Setting Memory { get; } = new(
         "memory-mebibytes",
         "MiB",
         null,
         SettingRule.Number(128, 1 << 24),
-        "How much memory the process may take; the store, requests and answers get shares of it; a lower limit of the container counts "
-            + "instead")
+        "How much memory the process may take. The store, requests and answers get shares of it. If the container's limit is "
+            + "lower, that counts")
     {
         DefaultText = "the container's limit, or the machine's memory",
     };
@@ -197,66 +202,69 @@ internal static class SettingTable
         "MiB",
         "2048",
         SettingRule.Number(0, 1 << 20),
-        "How much memory the store may take before an alarm stops writes that enlarge it; 0: no limit; read by the role client");
+        "How much memory the store may take before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read "
+            + "this setting");
 
     public static Setting QuotaCompaction { get; } = new(
         "quota-compaction",
         "word",
         "true",
         SettingRule.Boolean,
-        "Whether the oldest revisions are compacted before the store reaches its quota; false keeps them, and the alarm stops "
-            + "the writes; read by the role client");
+        "Whether the oldest revisions are compacted before the store reaches its quota. With false they stay, and the alarm stops "
+            + "writes. Client nodes read this setting");
 
     public static Setting AutoCompactionMode { get; } = new(
         "auto-compaction-mode",
         "word",
         Periodic,
         SettingRule.OneOf(Periodic, Revision),
-        "Whether auto-compaction-retention is a time or a number of revisions; read by the role client");
+        "Whether auto-compaction-retention is a time or a number of revisions. Client nodes read this setting");
 
     public static Setting AutoCompactionRetention { get; } = new(
         "auto-compaction-retention",
         "duration or number",
         "0",
         SettingRule.Retention,
-        "How much history is kept; older revisions are compacted automatically: a duration or whole hours when periodic, else as many "
-            + "revisions; 0: all is kept up to the quota; read by the role client");
+        "How much history is kept before it is compacted automatically. In the mode periodic it is a duration or whole hours, and "
+            + "otherwise a number of revisions. 0 keeps all, up to the quota. Client nodes read this setting");
 
     public static Setting WatchProgressNotifyInterval { get; } = new(
         "watch-progress-notify-interval",
         "duration",
         "10m",
         SettingRule.Duration("100ms", "24h"),
-        "How often an idle watch that asks for progress notifications gets one; 5s for Kubernetes; read by the role client");
+        "How often an idle watch that asks for progress notifications gets one. Use 5s for Kubernetes. Client nodes read this "
+            + "setting");
 
     public static Setting MaxTxnOps { get; } = new(
         "max-txn-ops",
         "number",
         Text(NodeOptions.DefaultMaxTxnOps),
         SettingRule.Number(1, 1 << 16),
-        "The most comparisons, or operations of one branch, in a transaction; read by the role client");
+        "The most comparisons, or operations of one branch, in a transaction. Client nodes read this setting");
 
     public static Setting MaxRequestBytes { get; } = new(
         "max-request-bytes",
         "bytes",
         Text(NodeOptions.DefaultMaxRequestBytes),
         SettingRule.Number(1, 4_000_000),
-        "The largest request that writes through etcd's API; read by the role client");
+        "The largest request that writes through etcd's API. Client nodes read this setting");
 
     public static Setting GossipProbeInterval { get; } = new(
         "gossip-probe-interval-milliseconds",
         Milliseconds,
         Text(GossipDefaults.ProbeIntervalMilliseconds),
         SettingRule.Number(50, 10_000),
-        "The time between two probes of gossip; a lower value detects failures sooner and costs more messages; the same on every node");
+        "The time between two probes of gossip. A lower value detects failures sooner and costs more messages. Give all nodes the "
+            + "same value");
 
     public static Setting GossipAckTimeout { get; } = new(
         "gossip-ack-timeout-milliseconds",
         Milliseconds,
         Text(GossipDefaults.AckTimeoutMilliseconds),
         SettingRule.Number(10, 5_000),
-        "How long a probed node may take to answer before others probe it, too; below the probe interval, and above nearly every "
-            + "round trip of the network");
+        "How long a probed node may take to answer before others probe it, too. Keep it below the probe interval, and above "
+            + "nearly every round trip of the network");
 
     public static Setting GossipIndirectProbes { get; } = new(
         "gossip-indirect-probes",

@@ -52,7 +52,7 @@ public sealed record ClusterStatus
     [Field("How many nodes have the wanted template, and why others are replaced. Absent when all have it.")]
     public RolloutStatus? Rollout { get; init; }
 
-    [Field("A sentence by which the nodes say whether the cluster serves, and what hinders it. Absent while no node is heard.")]
+    [Field("The nodes' health summary: whether the cluster serves, and what hinders it. Absent while no node answers.")]
     public string? Service { get; init; }
 
     [Field("Where applications reach the cluster.")]

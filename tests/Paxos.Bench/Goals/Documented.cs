@@ -12,7 +12,7 @@ namespace Paxos.Bench.Goals;
 /// <param name="kills">How often the leader is killed.</param>
 internal sealed class Documented(int seconds, int kills, TextWriter progress)
 {
-    public async Task<(IReadOnlyList<Figure> Figures, Headline Headline)> MeasureAsync()
+    public async Task<IReadOnlyList<Figure>> MeasureAsync()
     {
         var startUp = await StartUp.MeasureAsync();
         var waits = await new Failover(kills, progress).MeasureAsync(async () => await PaxosCluster.StartApartAsync(new ClusterShape()));
@@ -24,7 +24,7 @@ internal sealed class Documented(int seconds, int kills, TextWriter progress)
         var reads = await client.RunAsync(system, new Run(EtcdWorkload.Get, Load.Writers), seconds);
         var lone = await client.RunAsync(system, new Run(EtcdWorkload.Put, 1), seconds);
         var failover = ResultTables.Percentile(waits, 0.95);
-        Figure[] figures =
+        return
         [
             new($"writes, {Load.Writers} workers", writes.PerSecond, "/s", AtLeast: 5_000, Details: Details(writes)),
             new($"linearizable reads, {Load.Writers} workers", reads.PerSecond, "/s", AtLeast: 8_000, Details: Details(reads)),
@@ -34,7 +34,6 @@ internal sealed class Documented(int seconds, int kills, TextWriter progress)
             .. idle,
             startUp,
         ];
-        return (figures, new Headline(writes.PerSecond, reads.PerSecond, failover));
     }
 
     private static string Details(Sample sample) =>

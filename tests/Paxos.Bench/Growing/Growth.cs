@@ -18,6 +18,9 @@ internal sealed class Growth(IReadOnlyList<Curve> curves, int rounds, int second
     /// <summary>Measures.</summary>
     public async Task<IReadOnlyList<Point>> MeasureAsync(CancellationToken cancellationToken)
     {
+        // This program is compiled while it runs, which would make the first step look slow.
+        await progress.WriteLineAsync("The client warms up.");
+        await MeasureAsync(curves[0], curves[0].Steps[0], cancellationToken);
         var points = new List<Point>();
         foreach (var curve in curves)
         {

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Paxos.Bench.Output;
 
 /// <summary>
@@ -9,7 +7,7 @@ namespace Paxos.Bench.Output;
 /// <param name="root">The top folder of the sources.</param>
 internal sealed class Manual(string root)
 {
-    private static readonly NumberFormatInfo Portuguese = new() { NumberGroupSeparator = ".", NumberDecimalSeparator = "," };
+    private static readonly string[] Pages = ["docs/reference/performance.md", "docs/internals/measurements.md", "docs/operate/sizing.md"];
 
     /// <param name="method">How the part was run, and on what.</param>
     /// <exception cref="NotSupportedException">A page lacks the comments of a result.</exception>
@@ -17,7 +15,8 @@ internal sealed class Manual(string root)
     {
         foreach (var section in report.Tables.GroupBy(table => table.Section, table => table.ToMarkdown()))
         {
-            Replace("docs/performance.md", section.Key, $"\n{string.Join('\n', section)}\n<sub>{method}</sub>\n");
+            var page = Pages.FirstOrDefault(one => Read(one).Contains($"<!-- {section.Key} -->", StringComparison.Ordinal), Pages[0]);
+            Replace(page, section.Key, $"\n{string.Join('\n', section)}\n<sub>{method}</sub>\n");
         }
 
         if (report.Panels.Count > 0)
@@ -27,21 +26,17 @@ internal sealed class Manual(string root)
 
         if (report.Headline is { } headline)
         {
-            var (writes, reads) = (Thousands(headline.WritesPerSecond), Thousands(headline.ReadsPerSecond));
-            var seconds = Math.Ceiling(headline.FailoverSeconds * 10) / 10;
-            Replace("README.md", "headline", Table.Text(
-                $"{writes:#,0} writes and {reads:#,0} linearizable reads a second; writes resume after {seconds:0.0} s"));
-            Replace("README.pt-BR.md", "headline", string.Create(
-                Portuguese, $"{writes:#,0} escritas e {reads:#,0} leituras linearizáveis por segundo; retomada em {seconds:0.0} s"));
+            Replace("README.md", "headline", $"\n{headline.English}");
+            Replace("README.pt-BR.md", "headline", $"\n{headline.Portuguese}");
         }
     }
 
-    private static double Thousands(double rate) => Math.Floor(rate / 1_000) * 1_000;
+    private string Read(string page) => File.ReadAllText(Path.Combine(root, page));
 
     private void Replace(string page, string name, string content)
     {
         var (path, opening, closing) = (Path.Combine(root, page), $"<!-- {name} -->", $"<!-- /{name} -->");
-        var text = File.ReadAllText(path);
+        var text = Read(page);
         var (begin, end) = (text.IndexOf(opening, StringComparison.Ordinal), text.IndexOf(closing, StringComparison.Ordinal));
         if (begin < 0 || end < begin)
         {

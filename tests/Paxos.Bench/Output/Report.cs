@@ -14,6 +14,3 @@ internal sealed record Report(object Samples, params IReadOnlyList<Table> Tables
 
     public IEnumerable<Figure> Missed => (Samples as IEnumerable<Figure> ?? []).Where(figure => !figure.IsMet);
 }
-
-/// <summary>The figures that the README states.</summary>
-internal sealed record Headline(double WritesPerSecond, double ReadsPerSecond, double FailoverSeconds);

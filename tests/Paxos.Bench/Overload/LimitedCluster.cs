@@ -22,6 +22,9 @@ internal sealed class LimitedCluster : IAsyncDisposable
 
     public IReadOnlyList<Endpoint> Endpoints => system!.Endpoints;
 
+    /// <summary>The data folders of our nodes; none for etcd.</summary>
+    public IReadOnlyList<string> DataFolders => [.. (system as PaxosCluster)?.Cluster.Nodes.Select(node => node.DataFolder) ?? []];
+
     /// <summary>The names of the processes that do not run.</summary>
     public IReadOnlyList<string> Ended => [.. Members.Where(member => member.ProcessId is null).Select(member => member.Name)];
 

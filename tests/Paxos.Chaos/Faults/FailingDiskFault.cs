@@ -7,7 +7,7 @@ namespace Paxos.Chaos.Faults;
 /// <param name="target">A node with a disk of its own.</param>
 internal sealed class FailingDiskFault(Target target) : Fault(FaultKind.FailingDisk, [target], string.Empty)
 {
-    // See docs/durability.md.
+    // See docs/internals/durability.md.
     private const int DiskFailed = 86;
 
     /// <inheritdoc/>

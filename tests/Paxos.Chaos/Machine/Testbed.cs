@@ -7,7 +7,7 @@ namespace Paxos.Chaos.Machine;
 /// <summary>The nodes, with networks, disks and cgroups of their own where this machine allows them.</summary>
 internal sealed class Testbed
 {
-    // The least that docs/memory.md recommends for a learner, and half of it for the other roles.
+    // The least that docs/operate/sizing.md recommends for a learner, and half of it for the other roles.
     private const int LearnerMebibytes = 512;
     private const int OtherMebibytes = 256;
 

@@ -94,7 +94,7 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
 
         output.WriteLine($"undo took {clock.Elapsed.TotalSeconds:0.0} s");
         Assert.Equal(10_000, (int)plan["comeBack"]!);
-        Assert.Equal("9999 keys were written; 1 had changed, and were left.", undone.Lines[^1]);
+        Assert.Equal("Keys written: 9999, left because they had changed: 1.", undone.Lines[^1]);
         Assert.Contains("app/00007 has changed since the plan", undone.Error, StringComparison.Ordinal);
         var after = (await cluster.ControlAsync("get", "app/", "--prefix")).Output;
         Assert.Equal(before.Replace("value 7\n", "written meanwhile\n", StringComparison.Ordinal), after);

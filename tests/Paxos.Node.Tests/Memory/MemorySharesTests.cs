@@ -38,6 +38,17 @@ public sealed class MemorySharesTests
     }
 
     [Fact]
+    public void The_memory_that_the_manual_gives_a_store_holds_it_with_all_roles_and_an_archive()
+    {
+        for (var store = Mebibyte; store < 1L << 37; store += store / 50)
+        {
+            var limit = new MemoryLimit(Math.Max(512 * Mebibyte, (3 * store) + (128 * Mebibyte)), MemorySource.Container);
+
+            Assert.InRange(store, 0, MemoryShares.For(limit, Enum.GetValues<Role>(), archives: true).StoreBytes);
+        }
+    }
+
+    [Fact]
     public void Little_memory_lowers_the_bounds_of_the_roles_and_much_leaves_them()
     {
         var options = new ProtocolOptions();

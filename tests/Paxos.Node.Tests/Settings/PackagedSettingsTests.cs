@@ -10,7 +10,7 @@ public sealed partial class PackagedSettingsTests
         # Settings of paxos-node. After a change: systemctl restart paxos-node
         #
         # As installed, this is a single node that only this machine can reach. For a cluster, set name, acceptors and
-        # listenAddress on each machine before the first start; see install.md in /usr/share/doc/paxos-node.
+        # listenAddress on each machine before the first start; see /usr/share/doc/paxos-node/docs/start/install.md.
         # A setting behind '#' shows its default.
 
         """;

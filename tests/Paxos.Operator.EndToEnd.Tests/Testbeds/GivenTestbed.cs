@@ -83,5 +83,5 @@ internal sealed class GivenTestbed : Testbed
 
     private static string Needed(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } value
         ? value
-        : throw new InvalidOperationException($"{variable} must be set where a Kubernetes is given; see docs/testing-kubernetes.md.");
+        : throw new InvalidOperationException($"{variable} must be set for a given Kubernetes; see docs/internals/testing-kubernetes.md.");
 }

@@ -218,7 +218,7 @@ public sealed class StatusVerbTests
     public async Task Every_field_of_the_document_is_described_in_the_manual()
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
-        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "cli.md"));
+        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "reference", "paxosctl.md"));
 
         var document = JsonNode.Parse((await CommandLine.RunAsync(staged, [.. Verb(staged), "-o", "json"])).Output)!.AsObject();
 

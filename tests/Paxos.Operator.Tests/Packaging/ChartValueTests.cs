@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Paxos.Operator.Tests.Packaging;
 
 /// <summary>Values of the chart: each means something, and what it may not be is refused by helm itself, with place and rule.</summary>
-public sealed class ChartValueTests : IDisposable
+public sealed partial class ChartValueTests : IDisposable
 {
     private readonly HelmChart chart = new();
 
@@ -33,14 +33,18 @@ public sealed class ChartValueTests : IDisposable
     }
 
     [Fact]
-    public void The_readme_has_every_value_with_its_default()
+    public void The_reference_has_every_value_with_its_comment()
     {
-        var values = Leaves(YamlJson.Read(HelmChart.Read("values.yaml")).Single(), "");
-        var rows = HelmChart.Read("README.md").Split('\n').Where(line => line.StartsWith("| `", StringComparison.Ordinal));
+        var text = HelmChart.Read("values.yaml");
+        var values = Leaves(YamlJson.Read(text).Single(), "").ToList();
 
-        Assert.Equal(
-            values.Select(leaf => (leaf.Path, leaf.Value!.ToJsonString().Trim('"'))),
-            rows.Select(row => row.Split('`')).Select(cells => (cells[1], cells[3].Trim('"'))));
+        var comments = CommentedValue().Matches(text)
+            .Select(match => string.Join(' ', match.Groups[1].Captures.Select(line => line.Value))).ToList();
+
+        Assert.True(values.Count == comments.Count, "Each value needs a comment right above it.");
+        GeneratedPage.Check("chart.md", GeneratedPage.Table(
+            ["value", "default", "meaning"],
+            values.Zip(comments, (leaf, comment) => new[] { $"`{leaf.Path}`", $"`{leaf.Value!.ToJsonString()}`", comment })));
     }
 
     [Fact]
@@ -80,4 +84,7 @@ public sealed class ChartValueTests : IDisposable
         pair.Value is JsonObject { Count: > 0 } section
             ? Leaves(section, $"{prefix}{pair.Key}.")
             : [($"{prefix}{pair.Key}", pair.Value)]);
+
+    [GeneratedRegex(@"(?: *# (.*)\n)+ *\w+: \S")]
+    private static partial Regex CommentedValue();
 }

@@ -19,7 +19,7 @@ internal sealed class JournalTarget : ParserTarget
     private const int Groups = 6;
     private const int HashBytes = 16;
 
-    // Places in the headers, as docs/disk-format.md has them.
+    // Places in the headers, as docs/internals/disk-format.md has them.
     private const int SegmentHashAt = 84;
     private const int BodyLengthAt = 112;
     private const int BodyHashAt = 116;

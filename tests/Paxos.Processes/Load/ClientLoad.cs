@@ -7,7 +7,7 @@ namespace Paxos.Processes.Load;
 
 /// <summary>
 /// The recorded workload on etcd's API: loops that write and read, one that keeps leases, one that compacts, and three watches. A call that
-/// fails is not repeated. <see cref="Audit"/> judges it; docs/testing-histories.md describes both.
+/// fails is not repeated. <see cref="Audit"/> judges it; docs/internals/testing-histories.md describes both.
 /// </summary>
 internal sealed partial class ClientLoad : IAsyncDisposable
 {

@@ -108,7 +108,7 @@ public sealed class AcceptorTests
         Assert.Equal(new SlotRange(Slot.First, new Slot(ulong.MaxValue)), promise.Covers);
     }
 
-    // Schedule L4: a promise is as short as what is in flight, even for a proposer that knows of nothing chosen.
+    // Schedule Live4: a promise is as short as what is in flight, even for a proposer that knows of nothing chosen.
     [Fact]
     public void Long_promise_comes_in_chunks_that_cover_every_slot()
     {

@@ -6,7 +6,7 @@ using static Paxos.Protocol.Tests.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 
-// Rules F1 to F3 (docs/protocol.md): however disks are lost and lists differ, one set of names forms one cluster.
+// Rules F1 to F3 (docs/internals/protocol.md): however disks are lost and lists differ, one set of names forms one cluster.
 [Trait("Rule", "F1")]
 [Trait("Rule", "F2")]
 [Trait("Rule", "F3")]

@@ -84,7 +84,7 @@ public sealed class DivergenceCheckTests : LearnerSnapshotFixture
         Assert.Single(Tick(learner).Events.OfType<Diverged>());
     }
 
-    // Schedule L8: one learner's wrong hash must not stop the others.
+    // Schedule Live8: one learner's wrong hash must not stop the others.
     [Fact]
     public void Learner_that_a_third_one_agrees_with_continues()
     {

@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Tests.Roles;
 /// <summary>A leader nominates its successor, which campaigns at once.</summary>
 public sealed class LeadershipTransferTests : ProposerFixture
 {
-    // Schedule L7.
+    // Schedule Live7.
     [Fact]
     public void Leader_goes_on_leading_if_its_successor_does_not_take_over()
     {

@@ -5,7 +5,7 @@ using static Paxos.Protocol.Tests.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 
-// Schedule S3 of docs/simulator.md.
+// Schedule S3 of docs/internals/simulator.md.
 [Trait("Rule", "L4")]
 public sealed class LearnWindowTests
 {

@@ -22,7 +22,7 @@ public sealed class ProposerTests : ProposerFixture
         Assert.Equal(3, proposer.Sent<Prepare>().Count);
     }
 
-    // Schedule L3.
+    // Schedule Live3.
     [Fact]
     public void Ballot_beats_every_promise_that_a_rejection_names()
     {
@@ -46,7 +46,7 @@ public sealed class ProposerTests : ProposerFixture
         Assert.Equal(ProposerActivity.Standby, proposer.Activity);
     }
 
-    // Schedule L2.
+    // Schedule Live2.
     [Fact]
     public void Prepare_is_sent_again_to_every_acceptor_that_has_not_answered()
     {
@@ -219,7 +219,7 @@ public sealed class ProposerTests : ProposerFixture
         Assert.Equal(ProposerActivity.Standby, proposer.Activity);
     }
 
-    // Schedule L6.
+    // Schedule Live6.
     [Fact]
     public void Leader_without_learners_steps_down_and_waits_before_it_campaigns_again()
     {

@@ -9,9 +9,9 @@ public sealed class LivenessScenarios
 {
     private static readonly Topology Documented = Topology.Apart(proposers: 3, acceptors: 3, learners: 2, clients: 2);
 
-    // L2: a phase 1 that waits and asks nobody again.
+    // Live2: a phase 1 that waits and asks nobody again.
     [Fact]
-    public void L2_Phase_1_asks_again_when_its_questions_are_lost()
+    public void Live2_Phase_1_asks_again_when_its_questions_are_lost()
     {
         using var cluster = ScenarioCluster.Running(Documented);
         var old = cluster.Leaders().Single();
@@ -25,9 +25,9 @@ public sealed class LivenessScenarios
         Assert.True(lost > 5);
     }
 
-    // L3: a refused pre-election that does not tell the ballot to beat.
+    // Live3: a refused pre-election that does not tell the ballot to beat.
     [Fact]
-    public void L3_A_candidate_learns_the_ballot_to_beat_from_a_refusal()
+    public void Live3_A_candidate_learns_the_ballot_to_beat_from_a_refusal()
     {
         using var cluster = ScenarioCluster.Running(Documented);
         var old = cluster.Leaders().Single();
@@ -48,9 +48,9 @@ public sealed class LivenessScenarios
         Assert.True(cluster.Node<Acceptor>("acceptor1").Promised > before);
     }
 
-    // L4: a Promise as long as the log when no learner answers.
+    // Live4: a Promise as long as the log when no learner answers.
     [Fact]
-    public void L4_A_promise_is_short_however_long_the_log_is_and_though_no_learner_answers()
+    public void Live4_A_promise_is_short_however_long_the_log_is_and_though_no_learner_answers()
     {
         using var cluster = ScenarioCluster.Running(Documented);
         for (var number = 0; number < 50; number++)
@@ -72,9 +72,9 @@ public sealed class LivenessScenarios
         Assert.InRange(longest, 0, 8);
     }
 
-    // L6: a leader that reaches no learner keeps its leadership and nobody is ever answered.
+    // Live6: a leader that reaches no learner keeps its leadership and nobody is ever answered.
     [Fact]
-    public void L6_A_leader_without_any_learner_steps_down()
+    public void Live6_A_leader_without_any_learner_steps_down()
     {
         using var cluster = ScenarioCluster.Running(Documented);
         var old = cluster.Leaders().Single();
@@ -90,7 +90,7 @@ public sealed class LivenessScenarios
     // Found by the simulator: client nodes hear from learners who leads, so nothing reaches a leader that no learner hears, nothing is
     // chosen there, and nothing ever seemed to be missing.
     [Fact]
-    public void L6_An_idle_leader_without_any_learner_steps_down()
+    public void Live6_An_idle_leader_without_any_learner_steps_down()
     {
         using var cluster = ScenarioCluster.Running(Documented);
         cluster.Run(600);
@@ -123,9 +123,9 @@ public sealed class LivenessScenarios
         Assert.Contains(leader, cluster.Leaders());
     }
 
-    // L7: the leadership is transferred to a dead proposer.
+    // Live7: the leadership is transferred to a dead proposer.
     [Fact]
-    public void L7_A_leader_whose_successor_is_dead_goes_on()
+    public void Live7_A_leader_whose_successor_is_dead_goes_on()
     {
         using var cluster = ScenarioCluster.Running(Documented);
         var old = cluster.Leaders().Single();

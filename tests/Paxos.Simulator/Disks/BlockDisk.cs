@@ -10,10 +10,10 @@ namespace Paxos.Simulator.Disks;
 /// </summary>
 internal sealed class BlockDisk(string path) : IDisk
 {
-    /// <summary>The superblock's name, as docs/disk-format.md has it.</summary>
+    /// <summary>The superblock's name, as docs/internals/disk-format.md has it.</summary>
     public const string SuperblockName = "superblock";
 
-    /// <summary>What the names of segments begin with, as docs/disk-format.md has it.</summary>
+    /// <summary>What the names of segments begin with, as docs/internals/disk-format.md has it.</summary>
     public const string SegmentPrefix = "segment-";
 
     private readonly SortedList<string, BlockInode> files = new(StringComparer.Ordinal);

@@ -18,8 +18,8 @@ internal sealed record MappedGroup(BlockInode File, long Block, int Bytes, ulong
 }
 
 /// <summary>
-/// Where the groups of a journal stand on a disk, read by the layout in docs/disk-format.md and not with the journal's own code, which
-/// may have a bug: faults must know what they may damage.
+/// Where the groups of a journal stand on a disk, read by the layout in docs/internals/disk-format.md and not with the journal's own code,
+/// which may have a bug: faults must know what they may damage.
 /// </summary>
 internal static class JournalMap
 {

@@ -52,7 +52,7 @@ internal enum PlantedBug
     /// <summary>An acceptor forgets the journal positions of other disks when it restarts.</summary>
     MarksNotRestored,
 
-    /// <summary>L3: an acceptor that refuses a pre-election does not tell the ballot to beat.</summary>
+    /// <summary>Live3: an acceptor that refuses a pre-election does not tell the ballot to beat.</summary>
     RefusalHidesBallot,
 
     /// <summary>A promise does not say that votes below the watermark, trimmed ones too, are left out of it.</summary>
@@ -83,7 +83,7 @@ internal enum PlantedBug
     /// <summary>Ballots do not name their owner, so that two proposers share them.</summary>
     BallotsShared,
 
-    /// <summary>L2: phase 1 asks once, and waits for ever.</summary>
+    /// <summary>Live2: phase 1 asks once, and waits for ever.</summary>
     PrepareNotRepeated,
 
     /// <summary>One acceptor's vote counts as two.</summary>
@@ -113,10 +113,10 @@ internal enum PlantedBug
     /// <summary>A leader that stepped down goes on telling read indexes.</summary>
     ServesAfterStepDown,
 
-    /// <summary>L6: a leader cut off from every learner keeps its leadership.</summary>
+    /// <summary>Live6: a leader cut off from every learner keeps its leadership.</summary>
     IgnoresSilentLearners,
 
-    /// <summary>L7: a leader that offered its leadership never takes it back.</summary>
+    /// <summary>Live7: a leader that offered its leadership never takes it back.</summary>
     LeadershipTransferNeverEnds,
 
     /// <summary>Acceptors trim slots that are held by one learner too few.</summary>
@@ -126,7 +126,7 @@ internal enum PlantedBug
     TrimCountsLostCopies,
 
     // The learner.
-    /// <summary>L8: a learner stops as soon as one other one has another hash.</summary>
+    /// <summary>Live8: a learner stops as soon as one other one has another hash.</summary>
     OneHashStopsAll,
 
     /// <summary>Batches of one watermark are applied backwards.</summary>
@@ -247,7 +247,7 @@ internal enum PlantedBug
     /// <summary>The hash of a group's records is not compared.</summary>
     RecordsNotHashed,
 
-    /// <summary>L5: a full disk cannot start.</summary>
+    /// <summary>Live5: a full disk cannot start.</summary>
     FullDiskCannotStart,
 
     /// <summary>E1: a second change from an epoch replaces the first.</summary>

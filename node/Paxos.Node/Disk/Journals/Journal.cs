@@ -6,7 +6,8 @@ namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
 /// An append-only log of groups of records in segments that are prepared in advance. One append is one write and one fdatasync. After any
-/// crash a group whose append has returned is found again, or known to be damaged. The format and the rules are in docs/disk-format.md.
+/// crash a group whose append has returned is found again, or known to be damaged. The format and the rules are in
+/// docs/internals/disk-format.md.
 /// </summary>
 /// <remarks>
 /// For one thread. After a <see cref="DiskException"/> it must not be used again, because what is on disk is not known then.

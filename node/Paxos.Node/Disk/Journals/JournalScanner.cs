@@ -4,7 +4,8 @@ namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
 /// Follows a journal's groups by number and hash, and tells a write that a crash cut short from damage (after Alagappan et al.,
-/// "Protocol-Aware Recovery for Consensus-Based Storage", 2018). The rules are in docs/disk-format.md. It changes nothing on disk.
+/// "Protocol-Aware Recovery for Consensus-Based Storage", 2018). The rules are in docs/internals/disk-format.md. It changes nothing on
+/// disk.
 /// </summary>
 /// <param name="index">Gets the place of each group. No group is kept in memory.</param>
 internal sealed class JournalScanner(IDisk disk, JournalOptions options, JournalIndex index)

@@ -4,7 +4,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>What stands in front of a group's records. The layout is in docs/disk-format.md.</summary>
+/// <summary>What stands in front of a group's records. The layout is in docs/internals/disk-format.md.</summary>
 /// <param name="IsSeal">
 /// Whether the group is a seal: empty, written to prove that the group before it was complete.
 /// </param>

@@ -117,7 +117,7 @@ internal sealed class SegmentFile : IDisposable
         }
     }
 
-    /// <summary>Writes into the segment itself; only for the rewriting in place that docs/disk-format.md describes.</summary>
+    /// <summary>Writes into the segment itself; only for the rewriting in place that docs/internals/disk-format.md describes.</summary>
     public IDiskFile Writable => file;
 
     public void Dispose() => file.Dispose();

@@ -6,7 +6,8 @@ namespace Paxos.Node.Disk.Storage;
 
 /// <summary>
 /// The snapshots in a learner's data folder. A new one is written under another name, synced and renamed, and the folder is synced, so that
-/// the last good one is never touched. Only then are the oldest deleted. The layout is in docs/disk-format.md. For one thread at a time.
+/// the last good one is never touched. Only then are the oldest deleted. The layout is in docs/internals/disk-format.md. For one thread at
+/// a time.
 /// </summary>
 /// <param name="kept">How many finished snapshots to keep, at least 1.</param>
 internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable

@@ -7,18 +7,14 @@ public sealed class EtcdFlagTableTests
     [Fact]
     public void The_page_ends_with_the_table()
     {
-        const string Page = "docs/etcd-command-line.md";
-        const string Head = "| flags | here | notes |\n|---|---|---|\n";
-        var prose = File.ReadAllText(Path.Combine(Repository.Root, Page)).Split(Head)[0];
-
         var rows = EtcdFlagTable.All.GroupBy(flag => (flag.Support, flag.Note)).Select(group =>
         {
             var names = group.Select(flag => $"`{$"--{flag.Name}={flag.Default}".TrimEnd('=')}`");
             var support = group.Key.Support == EtcdFlagSupport.NoEffect ? "no effect" : $"{group.Key.Support}".ToLowerInvariant();
-            return $"| {string.Join(", ", names)} | {support} | {group.Key.Note} |\n";
+            return new[] { string.Join(", ", names), support, group.Key.Note };
         });
 
-        Golden.Check($"../{Page}", prose + Head + string.Concat(rows));
+        GeneratedPage.Check("etcd-command-line.md", GeneratedPage.Table(["flags", "here", "notes"], rows));
     }
 
     [Fact]

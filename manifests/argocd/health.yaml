@@ -1,0 +1,24 @@
+# A patch for Argo CD's ConfigMap argocd-cm: how it tells the health of a PaxosCluster.
+data:
+  resource.customizations.health.paxos.dev_PaxosCluster: |
+    local status = obj.status or {}
+    if status.observedGeneration ~= obj.metadata.generation then
+      return {status = "Progressing", message = "The operator has not seen this spec yet."}
+    end
+    local is = {}
+    for _, condition in ipairs(status.conditions or {}) do
+      is[condition.type] = condition
+    end
+    if is.Paused and is.Paused.status == "True" then
+      return {status = "Suspended", message = is.Paused.message}
+    end
+    if is.Stalled and is.Stalled.status == "True" then
+      return {status = "Degraded", message = is.Stalled.message}
+    end
+    if status.initialized and is.QuorumAvailable and is.QuorumAvailable.status == "False" then
+      return {status = "Degraded", message = is.QuorumAvailable.message}
+    end
+    if is.Ready and is.Ready.status == "True" then
+      return {status = "Healthy", message = is.Ready.message}
+    end
+    return {status = "Progressing", message = is.Ready and is.Ready.message or ""}

@@ -1,0 +1,111 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Paxos.Node.Logging;
+using Paxos.Node.Monitoring.Events;
+using Paxos.Node.Monitoring.Pages;
+using Paxos.Node.Tests.Monitoring.Pages;
+using Paxos.Operator.Runtime;
+using static Paxos.Tests.Shared.GeneratedPage;
+
+namespace Paxos.Operator.Tests.Packaging;
+
+/// <summary>The pages of the manual that follow the resource, the metrics and the alerts.</summary>
+public sealed partial class ReferenceTests
+{
+    [Fact]
+    public void The_reference_has_every_field_of_the_resources() => Check(
+        "resource.md", Resource("PaxosCluster", "paxosclusters.yaml") + Resource("PaxosBackup", "paxosbackups.yaml"));
+
+    [Fact]
+    public void The_reference_has_every_metric()
+    {
+        using var logs = new LogRing(new LogRingOptions(), TimeProvider.System);
+
+        Check("metrics.md", string.Concat(
+            $"\n## Metrics of nodes\n{Metrics(MetricsPage.Write(StatusSamples.Everything, logs, new EventCounters()))}",
+            $"\n## Metrics of etcd\n{Metrics(EtcdMetrics.Write(StatusSamples.Everything, new()))}",
+            "\n## Metrics of the operator\n",
+            Table(["metric", "meaning"], OperatorMetrics.Help.Select(pair => new[] { Code(pair.Key), pair.Value }))));
+    }
+
+    [Fact]
+    public void Each_alert_links_its_own_runbook_and_each_runbook_has_an_alert()
+    {
+        var runbooks = File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "runbooks.md"))
+            .Where(line => line.StartsWith("## ", StringComparison.Ordinal)).Select(line => line[3..]);
+
+        var alerts = Alerts(YamlJson.Read(HelmChart.Read("alerts/paxos.yaml")).Single());
+
+        Assert.Equal(runbooks.Select(name => (name, $"docs/operate/runbooks.md#{name.ToLowerInvariant()}")), alerts);
+    }
+
+    [Fact]
+    [Trait("Area", "kubernetes")]
+    public async Task The_links_of_alerts_lead_to_where_the_manual_is_served()
+    {
+        using var chart = new HelmChart();
+
+        var objects = await chart.ObjectsAsync("--set", "monitoring.prometheusRule=true,monitoring.manualUrl=https://example.com/d/");
+
+        var alerts = Alerts(objects.Single(one => (string?)one["kind"] == "PrometheusRule")["spec"]!);
+        Assert.All(alerts, alert => Assert.Equal($"https://example.com/d/operate/runbooks.md#{alert.Name.ToLowerInvariant()}", alert.Link));
+    }
+
+    private static IEnumerable<(string Name, string Link)> Alerts(JsonNode rules) => rules["groups"]!.AsArray()
+        .SelectMany(group => group!["rules"]!.AsArray())
+        .Select(alert => ((string)alert!["alert"]!, (string?)alert["annotations"]!["runbook_url"] ?? ""));
+
+    private static string Metrics(string page) => Table(
+        ["metric", "type", "labels", "meaning"],
+        Family().Matches(page).Select(family => new[]
+        {
+            Code(family.Groups["name"].Value),
+            family.Groups["type"].Value,
+            string.Join(", ", Label().Matches(family.Groups["samples"].Value).Select(label => label.Value).Except(["le"]).Select(Code)),
+            family.Groups["help"].Value,
+        }));
+
+    private static string Resource(string kind, string file)
+    {
+        var definition = YamlJson.Read(File.ReadAllText(Path.Combine(Repository.Root, "manifests", "crd", file))).Single();
+        var parts = definition["spec"]!["versions"]![0]!["schema"]!["openAPIV3Schema"]!["properties"]!;
+        return Part("spec") + Part("status");
+
+        string Part(string name) =>
+            $"\n## {kind}: {name}\n{Table(["field", "type", "default", "meaning"], Fields(parts[name]!, name, isSpec: name == "spec"))}";
+    }
+
+    private static IEnumerable<string[]> Fields(JsonNode schema, string path, bool isSpec)
+    {
+        var required = (schema["required"]?.AsArray() ?? []).Select(name => (string?)name).ToList();
+        foreach (var (name, field) in schema["properties"]?.AsObject() ?? [])
+        {
+            var fallback = isSpec && required.Contains(name) ? "required"
+                : field!["default"] is JsonValue value ? Code(value.ToString()) : "";
+            yield return [Code($"{path}.{name}"), TypeOf(field!), fallback, (string?)field!["description"] ?? ""];
+
+            // Each role has the same template as the spec itself.
+            if (name != "podTemplate" || path == "spec")
+            {
+                foreach (var row in Fields(field["items"] ?? field, $"{path}.{name}{(field["items"] is null ? "" : "[]")}", isSpec))
+                {
+                    yield return row;
+                }
+            }
+        }
+    }
+
+    private static string TypeOf(JsonNode field) => field switch
+    {
+        _ when field["enum"] is JsonArray choices => string.Join(", ", choices.Select(choice => Code(choice!.ToString()))),
+        _ when field["items"] is { } items => $"list of {TypeOf(items)}",
+        _ when field["minimum"] is { } least && field["maximum"] is { } most => $"{least} to {most}",
+        _ => (string?)field["type"] ?? "number or string",
+    };
+
+    [GeneratedRegex(@"# HELP (?<name>\w+) (?<help>.*)\n# TYPE \w+ (?<type>\w+)\n(?<samples>(?:[^#].*\n)*)")]
+    private static partial Regex Family();
+
+    [GeneratedRegex(@"(?<=[{,])\w+(?==)")]
+    private static partial Regex Label();
+}
