@@ -11,6 +11,7 @@ make_archive() {
   folder=$work/$platform/$(archive_name "$platform")
   mkdir -p "$folder/samples"
   cp -r "$programs"/* "$work/share" "$root/LICENSE" "$root/build/archive/README.md" "$folder/"
+  write_notices "${PROGRAM_NAMES[@]}" > "$folder/THIRD-PARTY-NOTICES"
   cp "$root"/manifests/{samples/*,compose.yaml} "$root/build/deb/node.yaml" "$folder/samples/"
   sed "s/^machine=.*/machine=${MACHINE[$platform]}/" "$root/build/archive/install.sh" > "$folder/install.sh"
   chmod +x "$folder/install.sh"

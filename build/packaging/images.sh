@@ -36,9 +36,8 @@ record_libraries() {
 
 # Prints what is in an image as a CycloneDX document.
 bill_of_materials() {
-  local program=$1 image=$2 project=node/Paxos.Node runtime
-  [[ $program == paxos-node ]] || project=operator/Paxos.Operator
-  runtime=$("$DOTNET" msbuild "$root/node/Paxos.Protocol" -getProperty:BundledNETCoreAppPackageVersion)
+  local program=$1 image=$2 project=${PROJECT[$1]} runtime
+  runtime=$(runtime_version)
   jq --from-file "$root/build/packaging/bom.jq" --arg name "$program" --arg version "$VERSION" --arg license "$LICENSE" \
     --arg runtime "$runtime" --arg distribution "$(sed -n 's/^ID=//p' /etc/os-release)" \
     --rawfile debs <(cat "$image"/var/lib/dpkg/status.d/*) \
@@ -78,6 +77,8 @@ make_image() {
   make_image_root "$folder/root" "$path" "${MACHINE[$platform]}" "$libraries/root"
   record_libraries "$libraries" "$folder/root"
   install -D -m 644 -t "$folder/root/usr/share/doc/$program" "$root/LICENSE"
+  write_notices "$program" > "$folder/root/usr/share/doc/$program/THIRD-PARTY-NOTICES"
+  [[ ! -d $folder/root/etc/ssl/certs ]] || install -D -m 644 {,"$folder/root"}/usr/share/doc/ca-certificates/copyright
   bill_of_materials "$program" "$folder/root" > "$target.cdx.json"
   cp "$target.cdx.json" "$folder/root/usr/share/doc/$program/bom.cdx.json"
   pack --create --file "$folder/layer.tar" --directory "$folder/root" .

@@ -36,6 +36,7 @@ MANIFEST
     files:
     - {from: $name/paxosctl, to: .}
     - {from: $name/LICENSE, to: .}
+    - {from: $name/THIRD-PARTY-NOTICES, to: .}
     bin: paxosctl
 PLATFORM
   done >> "$packages/krew/paxos.yaml"

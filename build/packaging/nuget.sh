@@ -26,6 +26,8 @@ NUSPEC
 make_tool_for_platform() {
   local platform=$1 programs=$2 folder=$work/$1/nuget
   install -D -t "$folder/tools/any/$platform" "$programs"/{paxosctl,paxos-node}
+  cp "$root/LICENSE" "$folder/"
+  write_notices paxosctl paxos-node > "$folder/THIRD-PARTY-NOTICES"
   cat > "$folder/tools/any/$platform/DotnetToolSettings.xml" << SETTINGS
 <DotNetCliTool Version="2">
   <Commands><Command Name="paxosctl" EntryPoint="paxosctl" Runner="executable" /></Commands>

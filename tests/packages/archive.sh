@@ -42,7 +42,7 @@ occupy_port() {
     or die; exit if fork; close STDOUT; close STDERR; sleep 600' "$1"
 }
 
-# Prints a valid superblock of format version 99, without a body (docs/disk-format.md).
+# Prints a valid superblock of format version 99, without a body (docs/internals/disk-format.md).
 newer_superblock() {
   local copy
   for copy in 0 1 2 3; do
@@ -77,9 +77,33 @@ keeps_foreign_output() {
   ends_with 2 'was not written by build/package' build/package --output "$UNPACKED" && checksums_hold
 }
 
+# Each library of a project's lock file is named, and each kind of licence has its text. Arguments: the project, and the notices.
+has_licences() {
+  local text notices
+  notices=$(< "$2")
+  while read -r text; do
+    [[ $notices == *"$text"* ]] || ! echo "The notices for $1 lack: $text" || return 1
+  done < <(jq -r '.dependencies[] | to_entries[] | select(.value.resolved and .key != "Grpc.Tools") | "\(.key) \(.value.resolved): "' \
+    "$1/packages.lock.json" && printf '%s\n' 'END OF TERMS AND CONDITIONS' 'Permission is hereby granted' 'Neither the name' NativeAOT)
+}
+
+packages_have_licences() {
+  local server=node/Paxos.Node cli=cli/Paxos.Cli name=THIRD-PARTY-NOTICES
+  has_licences operator/Paxos.Operator "$UNPACKED/$name" && has_licences "$server" "$UNPACKED/$name" \
+    && has_licences "$cli" <(unzip -p "$PACKAGES/nuget/paxosctl.$PLATFORM.$VERSION.nupkg" "$name") \
+    && has_licences "$cli" <(dpkg-deb --fsys-tarfile "$PACKAGES"/*_"$ARCHITECTURE".deb | tar -xO "./usr/share/doc/paxos-node/$name") \
+    && has_licences "$server" <(tar -xOf "$PACKAGES/images/paxos-node-$VERSION-$PLATFORM.tar" "$(layer_of_node)" \
+      | tar -xzO "./usr/share/doc/paxos-node/$name")
+}
+
+layer_of_node() {
+  tar -xOf "$PACKAGES/images/paxos-node-$VERSION-$PLATFORM.tar" manifest.json | jq -r '.[0].Layers[0]'
+}
+
 test_archive() {
   check "the checksums hold" checksums_hold
   check "each archive is below 40 MB" archives_are_small
+  check "the packages have the licences of their libraries" packages_have_licences
   check "build/package leaves a folder with other files alone" keeps_foreign_output
   start_host plain 'sleep 600' || return 1
   check "the archive runs ten nodes from a read-only path with spaces, as any user" runs_ten_nodes
