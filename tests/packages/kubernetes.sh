@@ -58,7 +58,7 @@ krew_manifest_holds() {
       from) tar -tzf "$work/plugin.tar.gz" "$value" && count=$((count + 1)) ;;
     esac || return 1
   done < <(sed -nE 's/.*\b(uri|sha256|from): ([^,]*).*/\1 \2/p' "$PACKAGES/krew/paxos.yaml")
-  [[ $count -eq $((2 * $(find "$PACKAGES" -name '*.tar.gz' | wc -l))) ]]
+  [[ $count -eq $((3 * $(find "$PACKAGES" -name '*.tar.gz' | wc -l))) ]]
 }
 
 test_kubernetes() {

@@ -33,7 +33,7 @@ public sealed partial class ChartValueTests : IDisposable
     }
 
     [Fact]
-    public void The_reference_has_every_value_with_its_comment()
+    public void The_reference_and_the_readme_have_every_value_with_its_comment()
     {
         var text = HelmChart.Read("values.yaml");
         var values = Leaves(YamlJson.Read(text).Single(), "").ToList();
@@ -42,9 +42,11 @@ public sealed partial class ChartValueTests : IDisposable
             .Select(match => string.Join(' ', match.Groups[1].Captures.Select(line => line.Value))).ToList();
 
         Assert.True(values.Count == comments.Count, "Each value needs a comment right above it.");
-        GeneratedPage.Check("chart.md", GeneratedPage.Table(
+        var table = GeneratedPage.Table(
             ["value", "default", "meaning"],
-            values.Zip(comments, (leaf, comment) => new[] { $"`{leaf.Path}`", $"`{leaf.Value!.ToJsonString()}`", comment })));
+            values.Zip(comments, (leaf, comment) => new[] { $"`{leaf.Path}`", $"`{leaf.Value!.ToJsonString()}`", comment }));
+        GeneratedPage.Check("chart.md", table);
+        GeneratedPage.Check("../../charts/paxos-operator/README.md", table);
     }
 
     [Fact]
