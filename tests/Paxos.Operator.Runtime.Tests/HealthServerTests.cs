@@ -51,9 +51,10 @@ public sealed class HealthServerTests
         var lines = (await Get(client, "metrics")).Text.Split('\n');
 
         Assert.Contains("# TYPE paxos_operator_api_requests_total counter", lines);
+        Assert.Contains("# HELP paxos_operator_leader 1 while this operator is the active one.", lines);
         Assert.Contains("paxos_operator_leader 1", lines);
         Assert.Contains("paxos_operator_objects{resource=\"widgets.test.dev\"} 1", lines);
-        Assert.All(lines, line => Assert.Matches("^(# TYPE \\w+ (counter|gauge)|\\w+(\\{.*\\})? [-+.eE0-9]+)?$", line));
+        Assert.All(lines, line => Assert.Matches("^(# HELP \\w+ .+|# TYPE \\w+ (counter|gauge)|\\w+(\\{.*\\})? [-+.eE0-9]+)?$", line));
     }
 
     private static async Task<(HttpStatusCode Code, string Text)> Get(HttpClient client, string path)
