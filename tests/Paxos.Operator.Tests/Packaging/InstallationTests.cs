@@ -58,8 +58,15 @@ public sealed partial class InstallationTests(WholeKubernetes whole) : IAsyncLif
 
         await installation.Helm.RunAsync("uninstall", "px");
 
-        // When a deleted definition is gone is up to the API server's finalizer, which can take five minutes.
-        Assert.All(await whole.Kubernetes.Api.ListAsync(Kind.Definition), one => Assert.NotNull(one["metadata"]!["deletionTimestamp"]));
+        // The API server's finalizer can forget a deleted definition until its next change, so a change reminds it.
+        foreach (var definition in await whole.Kubernetes.Api.ListAsync(Kind.Definition))
+        {
+            Assert.NotNull(definition["metadata"]!["deletionTimestamp"]);
+            await installation.Kubectl.TryAsync(null, "wait", "--for=delete", "--timeout=30s", $"crd/{definition.Name}");
+            await installation.Kubectl.TryAsync(null, "annotate", "crd", definition.Name, "reminded=true");
+        }
+
+        Assert.Empty(await whole.Kubernetes.Api.UntilAsync(Kind.Definition, definitions => definitions.Count == 0));
     }
 
     [Theory]
