@@ -32,6 +32,8 @@ _CHANNEL_OPTIONS = [
     ("grpc.http2.max_pings_without_data", 0),
     ("grpc.max_reconnect_backoff_ms", 1_000),
     ("grpc.max_receive_message_length", -1),
+    # gRPC repeats a stream that finds its connection closed by a restart, and may then hang beyond its timeout.
+    ("grpc.enable_retries", 0),
 ]
 
 
