@@ -21,11 +21,14 @@ public sealed class OtherWriterTests
         Assert.All(await simulation.ImagesAsync(), image => Assert.EndsWith(":0.2.0", image, StringComparison.Ordinal));
         Assert.Equal(10, simulation.Nodes.Stopped.Count);
 
-        // The six workloads are tried again, ever more seldom; within five minutes from here on that is a few times.
+        // Each of the six workloads is tried again after 5 s at the earliest, and each pause is twice the one before. How far the clock
+        // moves during the passes depends on the machine, so the bound follows from it.
+        var start = simulation.Clock.GetUtcNow();
         simulation.Faults.ForgetRequests();
         await simulation.PassesAsync(15);
-        Assert.InRange(
-            simulation.Faults.Requests.Count(request => request is { IsWrite: true, Resource: "statefulsets.apps" }), 0, 30);
+        var writes = simulation.Faults.Requests.Count(request => request is { IsWrite: true, Resource: "statefulsets.apps" });
+        var seconds = (simulation.Clock.GetUtcNow() - start).TotalSeconds;
+        Assert.True(writes <= 6 * (1 + (int)Math.Log2(1 + (seconds / 5))), $"{writes} writes in {seconds:0} s");
         await simulation.UntilAsync(resource => Advice(resource).Contains("a webhook does it", StringComparison.Ordinal));
     }
 
