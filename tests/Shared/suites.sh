@@ -55,12 +55,12 @@ bounded() {
   timeout --kill-after=30 "$seconds" "$@" < /dev/null
 }
 
-# Prints the names of a .trx file's failed tests, each with the first line of its message.
+# Prints the names of a .trx file's failed tests, each with the beginning of its message.
 failed_tests() {
-  sed -nE '/<UnitTestResult .* outcome="Failed"/,/<\/UnitTestResult>/ {
-    s/.*<UnitTestResult .* testName="([^"]*)".*/\1/p
-    s/^ *<Message>(.*)/  \1/p
-  }' "$1"
+  awk '/<UnitTestResult .* outcome="Failed"/ { sub(/.* testName="/, ""); sub(/".*/, ""); print; failed = 1; next }
+    failed && sub(/^ *<Message>/, "") { left = 12 }
+    left > 0 { left = sub(/<\/Message>.*/, "") ? 0 : left - 1; print "  " substr($0, 1, 300) }
+    /<\/UnitTestResult>/ { failed = 0 }' "$1"
 }
 
 # Prints the tests that had begun and not ended when their process died, from the runner's own record.
