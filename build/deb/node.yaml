@@ -248,6 +248,10 @@ autoCompactionRetention: 1h
 # Default: none.
 # webPasswordFile:
 
+# Whether the page shows keys and values to everybody who can open it, while the cluster has no users. The option
+# alone means true. Must be true or false.
+# pageShowKeys: false
+
 # How long a token is valid after its login, and at each client node after its last use there. Client nodes read this
 # setting. Must be a whole number from 1 to 31536000.
 # authTokenTtl: 86400

@@ -14,6 +14,7 @@ using Paxos.Cli.Etcdctl.Snapshots;
 using Paxos.Cli.Etcdctl.Users;
 using Paxos.Cli.Etcdctl.Watching;
 using Paxos.Cli.Failures;
+using Paxos.Cli.Inspecting;
 using Paxos.Cli.Local;
 using Paxos.Cli.Operator;
 using Paxos.Cli.Output;
@@ -68,38 +69,19 @@ internal sealed class Paxosctl
         }
 
         var binder = new VerbBinder(environment, globals, new EndpointResolver(environment, globals, new LocalDiscovery(environment)));
-        root.Add(WriteVerb.Create(binder));
-        root.Add(ReadVerb.Create(binder));
-        root.Add(ResponsesVerb.Create(binder));
-        root.Add(StatusVerb.Create(binder));
-        root.Add(NodesVerb.Create(binder));
-        root.Add(AcceptorsVerb.Create(binder));
-        root.Add(CompareAndSetVerb.Create(binder));
-        root.Add(WatchValuesVerb.Create(binder));
-        foreach (var verb in KeyVerbs.Create(binder))
-        {
-            root.Add(verb);
-        }
-
-        root.Add(TxnVerb.Create(binder));
-        root.Add(WatchVerb.Create(binder));
-        root.Add(LeaseVerb.Create(binder));
-        root.Add(LockVerb.Create(binder));
-        root.Add(ElectVerb.Create(binder));
-        root.Add(MemberVerb.Create(binder));
-        root.Add(MoveLeaderVerb.Create(binder));
-        root.Add(EndpointVerb.Create(binder));
-        Array.ForEach([BackupVerb.Create(binder), HistoryVerb.Create(binder), UndoVerb.Create(binder)], root.Add);
-        root.Add(SnapshotVerb.Create(binder));
-        root.Add(RescueVerb.Create(binder));
-        root.Add(AlarmVerb.Create(binder));
-        root.Add(DefragVerb.Create(binder));
-        root.Add(AuthVerb.Create(binder));
-        root.Add(UserVerb.Create(binder));
-        root.Add(RoleVerb.Create(binder));
-        root.Add(MirrorVerb.Create(binder));
-        root.Add(CheckVerb.Create(binder));
-        root.Add(BenchVerb.Create(binder));
+        Command[] verbs =
+        [
+            WriteVerb.Create(binder), ReadVerb.Create(binder), ResponsesVerb.Create(binder), StatusVerb.Create(binder),
+            NodesVerb.Create(binder), ActivityVerbs.CreateEvents(binder), ActivityVerbs.CreateLogs(binder), DiskUsageVerb.Create(binder),
+            TopVerb.Create(binder), QuotaVerb.Create(binder), AcceptorsVerb.Create(binder), CompareAndSetVerb.Create(binder),
+            WatchValuesVerb.Create(binder), .. KeyVerbs.Create(binder), TxnVerb.Create(binder), WatchVerb.Create(binder),
+            LeaseVerb.Create(binder), LockVerb.Create(binder), ElectVerb.Create(binder), MemberVerb.Create(binder),
+            MoveLeaderVerb.Create(binder), EndpointVerb.Create(binder), BackupVerb.Create(binder), HistoryVerb.Create(binder),
+            UndoVerb.Create(binder), SnapshotVerb.Create(binder), RescueVerb.Create(binder), AlarmVerb.Create(binder),
+            DefragVerb.Create(binder), AuthVerb.Create(binder), UserVerb.Create(binder), RoleVerb.Create(binder), MirrorVerb.Create(binder),
+            CheckVerb.Create(binder), BenchVerb.Create(binder),
+        ];
+        Array.ForEach(verbs, root.Add);
         var offline = binder.Offline;
         offlineVerbs =
         [

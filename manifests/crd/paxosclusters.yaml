@@ -4602,6 +4602,33 @@ spec:
                           type: boolean
                           default: false
                 default: {}
+              quotas:
+                description: "Limits for prefixes, so that one application cannot fill the store. Quotas that were set by hand are left alone. For nodes from 0.5.0 on."
+                type: array
+                maxItems: 256
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - prefix
+                items:
+                  description: "One of them."
+                  type: object
+                  required:
+                  - prefix
+                  - size
+                  properties:
+                    prefix:
+                      description: "The keys that begin with this. It must be a text of one line, not empty."
+                      type: string
+                      pattern: "^.+$"
+                      maxLength: 256
+                    size:
+                      description: "What they may take. Each key counts with its value and 240 bytes. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                      x-kubernetes-int-or-string: true
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      minimum: 0
+                      pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
               backup:
                 description: "The archive, to which the learners upload backups and the log all the time. For nodes from 0.5.0 on."
                 type: object
@@ -4894,6 +4921,14 @@ spec:
                     - text
                     - json
                     default: text
+                default: {}
+              page:
+                description: "What the nodes' page shows: the node's own settings."
+                type: object
+                properties:
+                  showKeys:
+                    description: "Whether the page shows keys and values to everybody who can open it, while there are no users. Nodes from 0.5.0 on."
+                    type: boolean
                 default: {}
               placement:
                 description: "On which hosts the nodes run."
@@ -6158,6 +6193,10 @@ spec:
             - rule: "!(has(self.backup) || has(self.bootstrap)) || !self.version.matches('^0+[.]0*[0-4][.]')"
               message: "spec.version must be 0.5.0 or later with spec.backup or spec.bootstrap: older nodes have no archive. (rule backup-version)"
               messageExpression: "'spec.version must be 0.5.0 or later with spec.backup or spec.bootstrap: older nodes have no archive. Given: %s (rule backup-version).'.format([self.version])"
+              fieldPath: ".version"
+            - rule: "!has(self.quotas) || size(self.quotas) == 0 || !self.version.matches('^0+[.]0*[0-4][.]')"
+              message: "spec.version must be 0.5.0 or later with spec.quotas: older nodes have no quotas of prefixes. (rule quota-version)"
+              messageExpression: "'spec.version must be 0.5.0 or later with spec.quotas: older nodes have no quotas of prefixes. Given: %s (rule quota-version).'.format([self.version])"
               fieldPath: ".version"
             - rule: "!has(self.podTemplate.labels) || self.podTemplate.labels.all(key, !key.startsWith('paxos.dev/') && !key.startsWith('com.docker.'))"
               message: "A key of spec.podTemplate.labels must not begin with paxos.dev/ or com.docker.: those are reserved. (rule reserved-keys)"

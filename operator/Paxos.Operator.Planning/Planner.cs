@@ -44,6 +44,7 @@ public static class Planner
         RollingUpdateRule.Apply(view, plan);
         NodeWaitRule.Apply(view, plan);
         AccessRule.Apply(view, plan);
+        QuotaRule.Apply(view, plan);
         CertificateRule.AddMoveWait(view, plan);
         CapacityRule.Apply(view, plan);
         ServiceRule.Apply(view, plan);

@@ -40,9 +40,22 @@ internal sealed class StackDeployment(
             .EnsureAsync([.. stack.Services.SelectMany(service => service.Constraints)], cancellationToken);
         var pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
         WarnOfOtherBuild(services, image, pinned);
+
+        // The last quotas are removed first, because the deployment removes the label.
+        var (calls, quotas) = (new StackCalls(context, access, hosts, timeout), cluster.Spec.Quotas);
+        if (!Renews && quotas.Count == 0 && services.Any(service => service.LabelOf(ServicePlan.QuotasLabel) is not null))
+        {
+            await calls.SetQuotasAsync(services, quotas, cancellationToken);
+        }
+
         services = cluster.Spec.Tls.IsEnabled || services.Any(service => service.Tls != TlsStage.Off)
             ? await ApplyWithTlsAsync(stack, pinned, services, hosts, timeout, cancellationToken)
             : await ApplyAsync(stack, pinned, services, hosts, timeout, cancellationToken);
+        if (!Renews && quotas.Count > 0)
+        {
+            await calls.SetQuotasAsync(services, quotas, cancellationToken);
+        }
+
         await new StackReadiness(context, docker, Name, access).PrintAsync(services, hosts, cancellationToken);
     }
 

@@ -1,10 +1,8 @@
-using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
-using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Resource;
@@ -36,46 +34,25 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         }
     }
 
-    /// <summary>Every attempt compares anew, so one whose answer was lost may be repeated.</summary>
     /// <exception cref="CommandFailure">A change is refused, or the cluster does not serve in time.</exception>
-    public async Task ApplyAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
+    public Task ApplyAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
-        using var members = new StackMembers(context, services, hosts, access);
-        var (clock, progress) = (Stopwatch.StartNew(), new ProgressLine(context.Environment));
-        while (true)
-        {
-            try
-            {
-                await members.OwnConnection.RunAsync(Effect.None, (channel, _) => ChangeAsync(channel, []), cancellationToken);
-                return;
-            }
-            catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && clock.Elapsed < timeout)
-            {
-                progress.Show($"Waiting to set the users: {failure.Message}");
-                await Task.Delay(CommandContext.PauseAfterFailure, cancellationToken);
-            }
-            catch (CommandFailure failure)
-            {
-                progress.End();
-                throw new CommandFailure(
-                    failure.ExitCode, $"The users are not as spec.auth says: {failure.Message} Repair that and run the command again.");
-            }
-        }
+        return new StackCalls(context, access, hosts, timeout)
+            .RunAsync(services, "users", "spec.auth", (channel, say) => ChangeAsync(channel, say, []), cancellationToken);
 
-        async Task<bool> ChangeAsync(EndpointChannel channel, string[] justSet)
+        async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> say, string[] justSet)
         {
             var client = new AccessClient(channel.Invoker, passwords) { JustSet = justSet };
             var changes = AccessChange.Between(await client.ReadAsync(auth, cancellationToken), auth);
-            progress.End();
             foreach (var change in changes)
             {
-                context.WriteError($"Users: {change.Text}.");
+                say($"Users: {change.Text}.");
                 await client.ApplyAsync(change, cancellationToken);
             }
 
             // A user who was added without a password ignores a new one. The second look finds that, and adds the user anew.
             string[] set = [.. changes.OfType<SetPassword>().Select(change => change.User)];
-            return justSet.Length > 0 || set.Length == 0 || await ChangeAsync(channel, set);
+            return justSet.Length > 0 || set.Length == 0 || await ChangeAsync(channel, say, set);
         }
     }
 

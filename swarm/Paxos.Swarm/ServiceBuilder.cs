@@ -22,7 +22,10 @@ internal static class ServiceBuilder
             Environment = Environment(cluster, role, name, roleSpec.PodTemplate),
             Secrets = role == NodeNames.Learner ? [.. NodeArchive.SecretsOf(spec).Select(ToSecret)] : [],
             Labels = Labels(cluster, role, name, roleSpec.PodTemplate),
-            ServiceLabels = spec.Auth.Enabled ? new Dictionary<string, string> { [ServicePlan.AuthLabel] = "enabled" } : [],
+            ServiceLabels = new (string Name, bool IsSet)[]
+            {
+                (ServicePlan.AuthLabel, spec.Auth.Enabled), (ServicePlan.QuotasLabel, spec.Quotas.Count > 0),
+            }.Where(label => label.IsSet).ToDictionary(label => label.Name, _ => "enabled"),
             Ports = Ports(spec.Publish, webPort, role == NodeNames.Client ? spec.Publish.ClientFrom + number - 1 : null),
             EndpointMode = spec.Publish.EndpointMode == EndpointMode.DnsRoundRobin ? "dnsrr" : "vip",
             Constraints = Constraints(cluster, role, number, roleSpec.PodTemplate),

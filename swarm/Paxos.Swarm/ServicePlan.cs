@@ -12,6 +12,10 @@ internal sealed record ServicePlan
 
     /// <summary>The service's label that says that the resource has switched users on, and so may switch them off.</summary>
     public const string AuthLabel = "paxos.dev/auth";
+
+    /// <summary>The service's label that says that the resource has listed quotas, and so may have to remove some.</summary>
+    public const string QuotasLabel = "paxos.dev/quotas";
+
     public const string RestartCondition = "any";
 
     /// <summary>Swarm stops the old container first, because both would need the same disk and the same ports.</summary>

@@ -124,6 +124,13 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                 "spec.auth.enabled needs spec.publish.clientFrom in Swarm, because paxosctl creates the users through that port. It is "
                     + "not given; set it, to 6001 for instance.");
         }
+
+        if (spec.Quotas.Count > 0 && spec.Publish.ClientFrom is null)
+        {
+            findings.AddError("swarm-quotas", "spec.quotas",
+                "spec.quotas needs spec.publish.clientFrom in Swarm, because paxosctl sets the quotas through that port. It is not given; "
+                    + "set it, to 6001 for instance.");
+        }
     }
 
     private void CheckArchives(ClusterSpec spec)

@@ -244,6 +244,12 @@ internal sealed class Counters
     /// <summary>Views that were opened again in the middle of a call.</summary>
     public long ViewsReopened { get; set; }
 
+    /// <summary>Quotas of prefixes that were set, changed or removed.</summary>
+    public long QuotaChanges { get; set; }
+
+    /// <summary>Writes that found their prefix full.</summary>
+    public long QuotaRefusals { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -262,7 +268,7 @@ internal sealed class Counters
         }
 
         // Each kind of run answers for its own counts, which stand in the order of the kinds.
-        string[] firsts = [Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), string.Empty];
+        string[] firsts = [Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), ""];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])
             .TakeWhile(property => property.Name != firsts[(int)kind + 1]);

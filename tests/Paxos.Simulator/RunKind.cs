@@ -14,4 +14,7 @@ internal enum RunKind
 
     /// <summary>As a plain run, but ranges flow from views in small slices.</summary>
     Views,
+
+    /// <summary>As a plain run, but prefixes have quotas that come, change and go.</summary>
+    Quotas,
 }

@@ -71,7 +71,7 @@ public sealed class GoldenStackTests
         foreach (var name in path.Split('.'))
         {
             var field = fields!.Fields.Single(candidate => candidate.Name == name);
-            value = field.ValueIn(value!);
+            value = field.ValueIn(value is IReadOnlyList<object> entries ? entries[0] : value!);
             fields = field.Fields;
         }
 

@@ -72,13 +72,14 @@ assembly_of() {
   echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
-# Arguments: how many times 26 seeds, and the tier.
+# Arguments: how many times 28 seeds, and the tier.
 start_seeds() {
   local simulator=("$DOTNET" "$(assembly_of Paxos.Simulator)")
   start "$2-simulator" "${simulator[@]}" --seeds $(($1 * 10))
   start "$2-simulator-changes" "${simulator[@]}" --seeds $(($1 * 10)) --first-seed 1000001
   start "$2-simulator-users" "${simulator[@]}" --seeds $(($1 * 4)) --first-seed 2000001
   start "$2-simulator-views" "${simulator[@]}" --seeds $(($1 * 2)) --first-seed 3000001
+  start "$2-simulator-quotas" "${simulator[@]}" --seeds $(($1 * 2)) --first-seed 4000001
 }
 
 # The suites that are started next run at a low priority, one after another. Argument: the name of their queue.

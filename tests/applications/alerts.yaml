@@ -14,6 +14,7 @@ tests:
   - {series: 'paxos_archive_healthy{instance="b"}', values: 0x90}
   - {series: 'paxos_archive_verified_time_seconds{instance="a"}', values: 0x90}
   - {series: 'paxos_alarm{instance="a", alarm="NOSPACE"}', values: 0x90}
+  - {series: 'paxos_quota_fullest_ratio{instance="a"}', values: 0.79x90}
   promql_expr_test:
   - {expr: ALERTS, eval_time: 80m, exp_samples: []}
 - name: an operator that has gone is missed
@@ -51,6 +52,7 @@ tests:
   - {series: paxos_leader_known, values: 0x90}
   - {series: paxos_ready, values: 0x90}
   - {series: 'paxos_alarm{alarm="NOSPACE"}', values: 1x90}
+  - {series: 'paxos_quota_fullest_ratio{instance="a"}', values: 0.8x90}
   - {series: 'paxos_alarm{alarm="CORRUPT"}', values: 1x90}
   - {series: paxos_proposer_trim_blocked, values: 1x90}
   - {series: paxos_learner_store_bytes, values: 95x90}
@@ -79,6 +81,7 @@ tests:
     - {labels: '{alertname="PaxosWithoutLeader"}', value: 1}
     - {labels: '{alertname="PaxosNodeNotReady"}', value: 1}
     - {labels: '{alertname="PaxosStoreFull"}', value: 1}
+    - {labels: '{alertname="PaxosPrefixNearQuota"}', value: 1}
     - {labels: '{alertname="PaxosStoreCorrupt"}', value: 1}
     - {labels: '{alertname="PaxosTrimBlocked"}', value: 1}
     - {labels: '{alertname="PaxosStoreNearMemory"}', value: 1}

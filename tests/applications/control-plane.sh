@@ -161,10 +161,45 @@ has_pods() {
   [[ $(kube -n shop get pods --no-headers | wc -l) == "$1" ]]
 }
 
+paxos() {
+  local files=$work/cp1/$PKI/etcd
+  "$(build_program "$PWD" paxosctl)" --endpoints https://10.99.0.2:2379 --cacert "$files/ca.crt" --cert "$files/healthcheck-client.crt" \
+    --key "$files/healthcheck-client.key" "$@"
+}
+
+# Argument: how many.
+create_reports() {
+  local text
+  text=$(printf '%020000d' 0)
+  for _ in $(seq "$1"); do
+    echo "{\"apiVersion\": \"example.com/v1\", \"kind\": \"Report\", \"metadata\": {\"generateName\": \"r\"}, \"text\": \"$text\"}"
+  done | kube create --validate=false -f -
+}
+
+custom_resource_fills_only_its_quota() {
+  kube create -f - << 'DEFINITION' || return
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: reports.example.com}
+spec:
+  group: example.com
+  scope: Cluster
+  names: {plural: reports, kind: Report}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+DEFINITION
+  paxos quota set /registry/example.com/ 256KiB && eventually create_reports 1 || return
+  [[ $(create_reports 30 2>&1 | grep -c 'database space exceeded') == 19 ]] || return
+  kube -n shop run late --image web && kube create -f - <<< '{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
+    "metadata": {"name": "late"}}' && kube patch lease late --patch '{"spec": {"holderIdentity": "somebody"}}' \
+    && paxos du /registry/ | grep -E '^12 .*/registry/example.com/' && [[ -z $(control 1 alarm list) ]] \
+    && kube delete reports --all && create_reports 3
+}
+
 check "kubeadm makes three machines" make_machines
 check "the control plane runs on etcd" begin_on_etcd
 check "it moves in with all its objects and versions" move_to node
 check "the first member does not serve an empty folder, and joins again" first_member_joins_again
 check "a deleted namespace is back after a restore to the second before, and controllers go on" deleted_namespace_comes_back
+check "a custom resource fills its quota, while Leases and Pods are written on" custom_resource_fills_only_its_quota
 check "it moves back to etcd" move_to etcd
 end_checks

@@ -24,7 +24,7 @@ check_page_scripts() {
 }
 
 check_page_types() {
-  "$TOOLS/tsc" --project "$HERE"
+  "$TOOLS/tsc" --project "$HERE" && "$TOOLS/tsc" --project "$HERE/tsconfig.cluster.json"
 }
 
 # Templates are YAML only when helm has filled them in; what it makes of them is in manifests/.

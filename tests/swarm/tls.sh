@@ -101,6 +101,12 @@ gets_first_password() {
     && has_its_range --user "reports:$(cat "$TLS/passwords/reports.password")"
 }
 
+keeps_listed_quota() {
+  deploys "$REQUIRED" "$USERS" 'quotas: [{prefix: /billing/, size: 1Ki}]' \
+    && refuses 'quota' control --endpoints "$endpoints" "${client_options[@]}" put /billing/2 "$(printf '%01000d' 0)" \
+    && deploys "$REQUIRED" "$USERS" && control --endpoints "$endpoints" "${client_options[@]}" put /billing/2 "$(printf '%01000d' 0)"
+}
+
 generated_stack_serves() {
   remove_stack "$STACK" && has_secrets 0 && control swarm generate -f "$resource" --output-file "$work/stack.yml" \
     && docker stack deploy --resolve-image never --compose-file "$work/stack.yml" "$STACK" && within 120 nothing_lost
@@ -118,6 +124,7 @@ test_users() {
   check "so does a certificate" has_its_range --cert "$TLS/users/reports.crt" --key "$TLS/users/reports.key"
   check "a changed password restarts nobody" without_restart takes_new_password
   check "a user who had only a certificate gets a password" gets_first_password
+  check "a quota comes and goes with its entry, and nobody restarts" without_restart keeps_listed_quota
   check "a page asks for its password" refuses 401 curl -sS --fail --cacert "$TLS/clients-ca.crt" https://localhost:8001/status.json
   check "users are switched off, and nobody restarts" without_restart deploys "$REQUIRED"
   check "anybody writes then" anybody_writes

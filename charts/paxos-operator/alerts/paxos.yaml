@@ -71,6 +71,16 @@ groups:
       description: >-
         Delete keys that are not needed, remove old revisions with "paxosctl compaction REVISION", or raise spec.consensus.quotaMebibytes
         together with the learners' memory. Then clear the alarm with "paxosctl alarm disarm": it does not end by itself.
+  - alert: PaxosPrefixNearQuota
+    expr: max by (namespace, paxos_dev_cluster) (paxos_quota_fullest_ratio) >= 0.8
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosprefixnearquota
+      summary: A prefix in {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} uses {{ $value | humanizePercentage }} of its quota.
+      description: >-
+        At 100% the writes that enlarge it are refused, and all others go on. "paxosctl quota list" names the prefix, "paxosctl du PREFIX"
+        shows what fills it, and "paxosctl top" who writes.
   - alert: PaxosStoreCorrupt
     expr: max by (namespace, paxos_dev_cluster) (paxos_alarm{alarm="CORRUPT"}) > 0
     labels: {severity: critical}

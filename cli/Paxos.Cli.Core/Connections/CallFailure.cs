@@ -13,7 +13,7 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
     // The trailer in which a node that rejects a request describes the cluster's state.
     private const string ServiceTrailer = "paxos-service";
 
-    // The leader's own sentence, where etcd's member API has a fixed text.
+    // The reason of a refusal, where etcd's API has a fixed text.
     private const string RefusalTrailer = "paxos-refusal";
 
     // Advice for short messages of servers, including etcd.

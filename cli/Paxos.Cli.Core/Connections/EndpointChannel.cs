@@ -68,6 +68,8 @@ internal sealed class EndpointChannel : IDisposable
         });
         Rescue = new Rescue.RescueClient(channel);
         Backups = new Backups.BackupsClient(channel);
+        Usage = new Usage.UsageClient(channel);
+        Activity = new Activity.ActivityClient(channel);
         Store = new Store.StoreClient(channel);
         Node = new ClientNode.ClientNodeClient(channel);
         Acceptors = new Acceptors.AcceptorsClient(channel);
@@ -93,6 +95,10 @@ internal sealed class EndpointChannel : IDisposable
     public Rescue.RescueClient Rescue { get; }
 
     public Backups.BackupsClient Backups { get; }
+
+    public Usage.UsageClient Usage { get; }
+
+    public Activity.ActivityClient Activity { get; }
 
     /// <summary>Whether the endpoint has responded on a connection.</summary>
     public bool IsHandshakeDone => handshake.Task.IsCompleted;

@@ -15,6 +15,9 @@ internal sealed class CommandContext(
     CommandEnvironment environment, IReadOnlyList<Endpoint> endpoints, OutputFormat format, TimeSpan? timeout, string? advice)
         : IDisposable
 {
+    /// <summary>How often a verb that follows the cluster asks again.</summary>
+    public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
     /// <summary>The time between attempts of verbs that outlast a failure.</summary>
     public static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
 

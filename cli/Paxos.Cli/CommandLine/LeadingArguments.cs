@@ -97,8 +97,7 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
     }
 
     private string Hint(string word) =>
-        word is "log" or "logs" ? " Each node shows its log on its web page, such as http://localhost:8001/."
-        : Synonyms.TryGetValue(word, out var verb) ? $" Did you mean '{verb}'?"
+        Synonyms.TryGetValue(word, out var verb) ? $" Did you mean '{verb}'?"
         : WordSuggestion.Suggest(word, Verbs);
 
     private static bool IsRootOption(string argument) => argument is "--help" or "-h" or "-?" or "--version";

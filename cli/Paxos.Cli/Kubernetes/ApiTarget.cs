@@ -119,10 +119,16 @@ internal sealed class ClusterArguments
     public string Name(ParseResult parsed) => parsed.GetRequiredValue(name);
 
     /// <summary>The beginning of a kubectl command for the same server and namespace.</summary>
-    public string Kubectl(ParseResult parsed, ApiTarget target) => "kubectl"
-        + (parsed.GetValue(kubeconfig) is { Length: > 0 } file ? $" --kubeconfig {ShellWord.Quote(Path.GetFullPath(file))}" : "")
-        + (target.Context is null ? "" : $" --context {ShellWord.Quote(target.Context)}")
-        + $" -n {ShellWord.Quote(target.Namespace)}";
+    public string[] KubectlWords(ParseResult parsed, ApiTarget target) =>
+    [
+        "kubectl",
+        .. parsed.GetValue(kubeconfig) is { Length: > 0 } file ? new[] { "--kubeconfig", Path.GetFullPath(file) } : [],
+        .. target.Context is null ? [] : new[] { "--context", target.Context },
+        "-n", target.Namespace,
+    ];
+
+    /// <summary>The same for a shell.</summary>
+    public string Kubectl(ParseResult parsed, ApiTarget target) => string.Join(' ', KubectlWords(parsed, target).Select(ShellWord.Quote));
 
     /// <exception cref="CommandFailure">Usage: no API server is configured, or the kubeconfig is invalid.</exception>
     public ApiTarget Target(ParseResult parsed, CommandEnvironment environment) =>

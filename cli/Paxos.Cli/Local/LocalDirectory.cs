@@ -116,6 +116,9 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
             ClusterFileHeader,
             "acceptors:", .. acceptors.Select(PeerLine),
             "peers:", .. layout.Select(PeerLine),
+
+            // The nodes listen on loopback alone.
+            "pageShowKeys: true",
             .. (ArchiveSettings + ReadSettings(OriginFile)).Split('\n', StringSplitOptions.RemoveEmptyEntries),
         ];
         if (File.Exists(ClusterFile) && File.ReadLines(ClusterFile).SequenceEqual(lines))

@@ -14,7 +14,7 @@ internal static class OperatorVerb
 {
     public static Command Create(VerbBinder binder) => new("operator", "Runs a cluster on Kubernetes.")
     {
-        ClusterStatusVerb.Create(binder), ReportVerb.Create(binder), RestartVerb.Create(binder),
+        ClusterStatusVerb.Create(binder), DashboardVerb.Create(binder), ReportVerb.Create(binder), RestartVerb.Create(binder),
         ConnectVerb.Create(binder), ConnectVerb.CreateDisconnect(binder), Render(binder), Definition(binder),
     };
 

@@ -10,40 +10,76 @@ namespace Paxos.Cli.Verbs;
 
 internal static class NodesVerb
 {
-    public static Command Create(VerbBinder binder) => binder.Bind(
-        new Command("nodes", "Lists all members, and says whether the cluster serves and how many may fail. Ends with 1 if it does not."),
-        async (_, context, cancellationToken) =>
+    public static Command Create(VerbBinder binder)
+    {
+        var watch = new Option<bool>("--watch") { Description = "Prints the list again whenever it changes, until Ctrl-C." };
+        var command = new Command(
+            "nodes", "Lists all members, and says whether the cluster serves and how many may fail. Ends with 1 if it does not.")
         {
-            var response = await ServiceHealthOutput.AwaitResponseAsync(context.CallAsync(
-                Effect.None,
-                (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options),
-                cancellationToken));
-            var nodes = response.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToArray();
-            var wide = context.Printer.Wide;
-            context.Printer.Print(
-                new JsonObject
-                {
-                    ["nodes"] = new JsonArray([.. nodes.Select(ToJson)]),
-                    ["service"] = ServiceHealthOutput.ToJson(response.Service),
-                    ["refusals"] = response.Refusals.ToJsonArray(),
-                },
-                output =>
-                {
-                    Table.Write(
-                        output,
-                        wide ? [.. NodesTable.Titles, "WEB", "CLIENT", "VERSION"] : NodesTable.Titles,
-                        nodes.Select(node => wide ? [.. NodesTable.Row(node), .. WideRow(node)] : NodesTable.Row(node)));
-                    ServiceHealthOutput.Write(output, response.Service);
-                    foreach (var refusal in response.Refusals)
-                    {
-                        output.WriteLine($"No link: {PrintableText.FromText(refusal)}");
-                    }
-                });
+            watch,
+        };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            if (parsed.GetValue(watch))
+            {
+                await context.FollowAsync(following => WatchAsync(context, following), cancellationToken);
+                return;
+            }
+
+            var response = await ServiceHealthOutput.AwaitResponseAsync(ReadAsync(context, cancellationToken));
+            Print(response, context.Printer);
             if (response.Service?.State == ServiceHealthOutput.DoesNotServe)
             {
                 throw CommandFailure.Rejected("The cluster does not serve.");
             }
         });
+    }
+
+    private static Task<NodesResponse> ReadAsync(CommandContext context, CancellationToken cancellationToken) =>
+        context.CallAsync(Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
+
+    // Ages and slots change all the time, and are no news.
+    private static async Task WatchAsync(CommandContext context, CancellationToken cancellationToken)
+    {
+        for (string? shown = null; ; await Task.Delay(CommandContext.PollInterval, cancellationToken))
+        {
+            var response = await context.RetryAsync(() => ReadAsync(context, cancellationToken), cancellationToken);
+            var states = response.Nodes.Select(node => $"{node.Name} {node.Status} {node.Leader} {node.Version}");
+            var news = $"{response.Service?.Sentence} {string.Join(' ', states.Order(StringComparer.Ordinal))}";
+            if (news != shown)
+            {
+                var now = context.Environment.Time.GetUtcNow().ToUnixTimeMilliseconds();
+                context.Printer.PrintMessage($"{(shown is null ? "" : "\n")}{TimeText.Of(now)}");
+                Print(response, context.Printer);
+                shown = news;
+            }
+        }
+    }
+
+    private static void Print(NodesResponse response, Printer printer)
+    {
+        var nodes = response.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToArray();
+        var wide = printer.Wide;
+        printer.Print(
+            new JsonObject
+            {
+                ["nodes"] = new JsonArray([.. nodes.Select(ToJson)]),
+                ["service"] = ServiceHealthOutput.ToJson(response.Service),
+                ["refusals"] = response.Refusals.ToJsonArray(),
+            },
+            output =>
+            {
+                Table.Write(
+                    output,
+                    wide ? [.. NodesTable.Titles, "WEB", "CLIENT", "VERSION"] : NodesTable.Titles,
+                    nodes.Select(node => wide ? [.. NodesTable.Row(node), .. WideRow(node)] : NodesTable.Row(node)));
+                ServiceHealthOutput.Write(output, response.Service);
+                foreach (var refusal in response.Refusals)
+                {
+                    output.WriteLine($"No link: {PrintableText.FromText(refusal)}");
+                }
+            });
+    }
 
     private static JsonObject ToJson(NodeRecord node) => new()
     {

@@ -24,13 +24,9 @@ internal static class ResponsesVerb
                     output, ["TIME", "REQUEST", "OUTCOME", "REVISION", "LATENCY"], records.Select(Row)));
         });
 
-    private static string TimeOf(ResponseRecord record) => DateTimeOffset
-        .FromUnixTimeMilliseconds(record.UnixMilliseconds)
-        .ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture);
-
     private static JsonObject ToJson(ResponseRecord record) => new()
     {
-        ["time"] = TimeOf(record),
+        ["time"] = TimeText.Of(record.UnixMilliseconds),
         ["request"] = record.Request,
         ["outcome"] = record.Outcome,
         ["revision"] = record.Revision,
@@ -39,7 +35,7 @@ internal static class ResponsesVerb
 
     private static string[] Row(ResponseRecord record) =>
     [
-        TimeOf(record),
+        TimeText.Of(record.UnixMilliseconds),
         PrintableText.FromText(record.Request),
         PrintableText.FromText(record.Outcome),
         record.Revision.ToString(CultureInfo.InvariantCulture),

@@ -44,6 +44,9 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 
     public List<FileRegion> Roles { get; } = [];
 
+    /// <summary>The quotas of prefixes.</summary>
+    public List<Quota> Quotas { get; } = [];
+
     public long AuthRevision { get; set; }
 
     /// <summary>Whether a key stays when the file lacks its lease, as in etcd. In the first format such a lease had ended.</summary>

@@ -88,6 +88,9 @@ public static class BackupReader
             case (EtcdSchema.LeaseBucket, _):
                 index.AddLease(SnapshotLease.Parser.ParseFrom(value));
                 break;
+            case (EtcdSchema.QuotaBucket, _):
+                index.Quotas.Add(Quota.Parser.ParseFrom(value));
+                break;
             case (EtcdSchema.UserBucket, _):
                 index.Users.Add(pair.Value);
                 break;

@@ -73,6 +73,10 @@ public static class EtcdSchema
     public const string KeyBucket = "key";
     public const string LeaseBucket = "lease";
     public const string MetaBucket = "meta";
+
+    /// <summary>Not etcd's, which leaves it alone. A file has it only if there are quotas.</summary>
+    public const string QuotaBucket = "paxosQuotas";
+
     public const string AuthBucket = "auth";
     public const string UserBucket = "authUsers";
     public const string RoleBucket = "authRoles";

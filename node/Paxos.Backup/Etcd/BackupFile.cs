@@ -45,7 +45,8 @@ public static class BackupFile
             bucket,
             [],
             view.Leases.ToDictionary(lease => lease.Id, lease => lease.TimeToLiveSeconds),
-            new BackupAccess(users.State, [.. users.Roles.Values], [.. users.Users.Values]));
+            new BackupAccess(users.State, [.. users.Roles.Values], [.. users.Users.Values]),
+            view.Metadata.Quotas);
     }
 
     /// <summary>The file in parts, and last its SHA-256. A part is valid until the next one.</summary>
@@ -78,7 +79,12 @@ public static class BackupFile
     /// <param name="attached">The leases that keys are attached to.</param>
     /// <param name="leases">The granted seconds of each lease, read at the keys' revision or later.</param>
     public static BoltWriter LayOut(
-        long revision, BoltBucket keyBucket, IEnumerable<long> attached, Dictionary<long, long> leases, BackupAccess access)
+        long revision,
+        BoltBucket keyBucket,
+        IEnumerable<long> attached,
+        Dictionary<long, long> leases,
+        BackupAccess access,
+        IReadOnlyList<PrefixQuota> quotas)
     {
         // A key whose lease is missing would live for ever in etcd. So a lease that has ended since is saved with 0 seconds.
         var savedLeases = leases.Keys.Union(attached).OrderBy(id => unchecked((ulong)id))
@@ -88,12 +94,14 @@ public static class BackupFile
         var compacted = EtcdSchema.EncodeRevision(revision, order: 0, isTombstone: false);
         var meta = marks.Select(mark => (Encoding.UTF8.GetBytes(mark), compacted))
             .Append((Encoding.UTF8.GetBytes(EtcdSchema.StorageVersion), Encoding.UTF8.GetBytes(StorageVersion)));
+        var savedQuotas = quotas.Select(quota => (quota.Prefix.ToArray(), quota.ToWire().ToByteArray()));
         return new BoltWriter(
         [
             keyBucket,
             BoltBucket.From(EtcdSchema.LeaseBucket, [.. savedLeases]),
             BoltBucket.From(EtcdSchema.MetaBucket, [.. meta]),
             .. AuthBuckets.Encode(access),
+            .. quotas.Count == 0 ? [] : new[] { BoltBucket.From(EtcdSchema.QuotaBucket, [.. savedQuotas]) },
             .. EmptyBuckets.Select(name => BoltBucket.From(name)),
         ]);
     }

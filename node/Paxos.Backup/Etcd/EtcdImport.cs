@@ -36,6 +36,8 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
             hash.Append(MemoryMarshal.AsBytes(head.AsSpan()));
             AddLeases(index, importer, hash);
             AddUsers(index, importer, hash);
+            index.Quotas.ForEach(quota => importer.Add(quota.FromWire()));
+            index.Quotas.ForEach(quota => hash.Append(quota.ToByteArray()));
             var largest = AddKeys(index, importer, hash, progress);
             return new EtcdImport(importer.Finish(), hash.GetCurrentHashAsUInt64(), largest);
         }

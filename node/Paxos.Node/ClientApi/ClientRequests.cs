@@ -3,6 +3,7 @@ using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
 using Paxos.Node.Loop;
 using Paxos.Node.Monitoring;
+using Paxos.Node.Traffic;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 
@@ -40,6 +41,9 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
 
     /// <summary>The credit of the writes that enlarge the store.</summary>
     public StoreSpace Space { get; } = new();
+
+    /// <summary>The recent load.</summary>
+    public TrafficMeter Traffic { get; } = new(timeProvider);
 
     /// <summary>Requests that wait for a response.</summary>
     public int PendingCount => Volatile.Read(ref pendingCount);

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;
+using Paxos.Node.Traffic;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -39,6 +40,9 @@ internal class StoreGateway(
     /// </summary>
     public const string ServiceTrailer = "paxos-service";
 
+    /// <summary>A trailer with the reason of a refusal that concerns only its request.</summary>
+    public const string RefusalTrailer = "paxos-refusal";
+
     /// <summary>
     /// The longest deadline, as in etcd: five seconds, and two elections. It leaves a caller with more time the chance to try another node.
     /// </summary>
@@ -55,6 +59,8 @@ internal class StoreGateway(
     /// <summary>Whether authentication is enabled, as far as this node has seen.</summary>
     public bool KnowsUsers => access.IsEnabled;
 
+    public TrafficMeter Traffic => requests.Traffic;
+
     /// <summary>Runs an operation for a call, and records the response for <c>paxosctl</c>.</summary>
     /// <exception cref="RpcException">The operation was not done; the status says why and whether it may have happened.</exception>
     public async Task<TResult> RunAsync<TResult>(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
@@ -62,21 +68,28 @@ internal class StoreGateway(
     {
         CheckCaller(context);
         var (credentials, start) = (Credentials.Of(HttpCallContext.RequestOf(context)), timeProvider.GetTimestamp());
+        var (result, outcome) = ((TResult?)null, "ok");
         try
         {
-            var result = Cast<TResult>(await TryRunAsync(credentials, operation, kind, DeadlineOf(context), context.CancellationToken));
-            Record(summary, "ok", RevisionOf(result), start);
-            return result;
+            return result = Cast<TResult>(await TryRunAsync(credentials, operation, kind, DeadlineOf(context), context.CancellationToken));
         }
         catch (RpcException failure)
         {
-            Record(summary, $"{failure.StatusCode}: {failure.Status.Detail}", 0, start);
+            outcome = $"{failure.StatusCode}: {failure.Status.Detail}";
             throw;
         }
         catch (OperationCanceledException)
         {
-            Record(summary, "the caller cancelled", 0, start);
+            outcome = "the caller cancelled";
             throw new RpcException(new Status(StatusCode.Cancelled, "The caller cancelled. It may or may not have happened."));
+        }
+        finally
+        {
+            var (now, duration) = (timeProvider.GetUtcNow(), timeProvider.GetElapsedTime(start));
+            var bytes = RequestSource.BytesOf(operation) + RequestSource.BytesOf(result);
+            responses.Add(new LoggedResponse(summary, outcome, result is null ? 0 : RevisionOf(result), now, duration));
+            Traffic.Periods.Add(now, kind == RequestKind.Write, isDone: result is not null, duration);
+            Traffic.Add(now, RequestSource.Of(credentials, operation), summary.Verb, bytes, duration);
         }
     }
 
@@ -117,6 +130,11 @@ internal class StoreGateway(
         {
             audit.RecordRefusal(credentials, refusal, operation);
         }
+        else if (result is FailedResult { Error: StoreError.PrefixFull } full)
+        {
+            // In the audit, because the rest of the log names no keys.
+            audit.RecordRefusal(credentials, new Status(StatusCode.ResourceExhausted, full.Message), operation);
+        }
 
         return result;
     }
@@ -150,6 +168,14 @@ internal class StoreGateway(
         var statistics = Cast<StatisticsResult>(
             ToResult(await SendAsync(Credentials.Node, new StatisticsOperation(), kind, deadline, cancellationToken)));
         return new AccessResult(statistics.Revision, AccessState.Initial, ClusterTime: 0);
+    }
+
+    /// <summary>Counts an answer that flows from a view, and so was not in its request's result.</summary>
+    public void CountAnswer(ServerCallContext context, Operation operation, long bytes)
+    {
+        var credentials = Credentials.Of(context);
+        credentials.User = audit.NameOf(credentials);
+        Traffic.AddBytes(RequestSource.Of(credentials, operation), bytes);
     }
 
     /// <exception cref="RpcException">The result is a failure.</exception>
@@ -251,6 +277,7 @@ internal class StoreGateway(
     {
         var isEnabled = access.IsEnabled;
         var caller = credentials.Identify(access);
+        credentials.User = caller?.Name ?? string.Empty;
         return caller is null && isEnabled ? null : Caller.Wrap(caller, operation);
     }
 
@@ -283,12 +310,13 @@ internal class StoreGateway(
 
     private Status StatusOf(FailedResult failed) => CallerStatus.Find(failed) ?? conventions.FailureStatus(failed);
 
-    private RpcException ToException(FailedResult failed) => ToException(StatusOf(failed), failed.Error switch
+    private RpcException ToException(FailedResult failed) => failed.Error switch
     {
-        StoreError.QuotaExceeded => failed.Message,
-        StoreError.Corrupt => HealthEvaluator.SentenceOf(AlarmKind.Corrupt),
-        _ => null,
-    });
+        StoreError.QuotaExceeded => ToException(StatusOf(failed), failed.Message),
+        StoreError.Corrupt => ToException(StatusOf(failed), HealthEvaluator.SentenceOf(AlarmKind.Corrupt)),
+        StoreError.PrefixFull => new(StatusOf(failed), new Metadata { { RefusalTrailer, failed.Message } }),
+        _ => new(StatusOf(failed)),
+    };
 
     // The cluster's health explains these kinds better. The others, such as too many requests, have a reason of their own.
     private RpcException ToException(ClientResponse response) =>
@@ -323,7 +351,4 @@ internal class StoreGateway(
         ViewResult view => view.Revision,
         _ => 0,
     };
-
-    private void Record(RequestSummary summary, string outcome, long revision, long start) =>
-        responses.Add(new LoggedResponse(summary, outcome, revision, timeProvider.GetUtcNow(), timeProvider.GetElapsedTime(start)));
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Logging;
 
@@ -64,9 +65,7 @@ internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider time
     }
 
     private static string Key(ReadOnlySpan<byte> key) =>
-        string.Concat(key[..Math.Min(key.Length, KeyBytesMax)].ToArray()
-            .Select(value => (char)value is >= ' ' and <= '~' and not ('\\' or '"') ? $"{(char)value}" : $"\\x{value:x2}"))
-        + (key.Length > KeyBytesMax ? "…" : "");
+        KeyText.Escape(key[..Math.Min(key.Length, KeyBytesMax)]) + (key.Length > KeyBytesMax ? "…" : "");
 
     private bool TryEnter((string, string) kind, out long suppressed)
     {

@@ -118,6 +118,8 @@ internal sealed record LearnerStatus
 
     /// <summary>Idle, Writing, Fetching, or Failed while the disk has no room for a new one.</summary>
     public required string SnapshotState { get; init; }
+
+    public QuotaStatus Quotas { get; init; } = new();
 }
 
 /// <summary>A client node's part of the status.</summary>

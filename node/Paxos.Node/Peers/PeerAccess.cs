@@ -29,6 +29,11 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         ["/paxos.v1.Rescue/Plan"] = Admins,
         ["/paxos.v1.Rescue/Export"] = Readers,
         ["/paxos.v1.RescueSource/Inspect"] = Readers,
+        ["/paxos.v1.Reports/GetReport"] = Nodes,
+        ["/paxos.v1.Reports/GetNodeStatus"] = Nodes,
+        ["/paxos.v1.Reports/GetNodeLog"] = Nodes,
+        ["/paxos.v1.Reports/GetNodeTop"] = ["client"],
+        ["/paxos.v1.Reports/AskStore"] = Nodes,
     };
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>

@@ -61,6 +61,7 @@ internal static class RoleStatusMapping
         SnapshotSlot = learner.Snapshot?.Slot.Number ?? 0,
         SnapshotBytes = learner.SnapshotBytes,
         SnapshotState = learner.SnapshotState,
+        Quotas = new() { Uses = [.. learner.Store.Quotas], NeedRights = learner.Store.Access.State.IsEnabled },
     };
 
     public static ClientStatus? ToStatus(Client? client, ClientRequests requests) => client is null ? null : new ClientStatus

@@ -135,6 +135,11 @@ internal sealed class StatusReporter : INodeStatusSource
             diskFullIn = ForecastDisk(now);
             PublishByGossip(current);
             LogClusterHealth(current.Service);
+            if (current.Learner is { } learner)
+            {
+                requests.Traffic.Periods.SetStored(current.ReportedAt, learner.StoreBytes);
+                eventLog.History.FollowQuotas(learner.Quotas.Fullest);
+            }
         }
     }
 

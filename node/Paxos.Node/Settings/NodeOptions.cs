@@ -116,6 +116,9 @@ internal sealed record NodeOptions
     /// <summary>Whether etcd's member list needs no login.</summary>
     public bool ListsMembersToAnybody { get; init; }
 
+    /// <summary>Whether the page shows keys while there are no users.</summary>
+    public bool ShowsKeys { get; init; }
+
     /// <summary>The cost of new password hashes.</summary>
     public int BcryptCost { get; init; } = DefaultBcryptCost;
 

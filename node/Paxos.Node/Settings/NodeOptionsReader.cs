@@ -84,6 +84,7 @@ internal static class NodeOptionsReader
             AuthTokenTimeToLive = TimeSpan.FromSeconds(settings.Number(SecuritySettings.AuthTokenTtl)),
             HasFixedTokens = settings.Text(SecuritySettings.AuthTokenFixed) == "true",
             ListsMembersToAnybody = settings.Text(SecuritySettings.AnonymousMemberList) == "true",
+            ShowsKeys = settings.Text(SecuritySettings.ShowKeys) == "true",
             BcryptCost = settings.Number(SecuritySettings.BcryptCost),
             PeerAddress = $"{host}:{settings.Number(SettingTable.PeerPort)}",
             ExpectsPeers = !IPAddress.IsLoopback(IPAddress.Parse(settings.Text(SettingTable.ListenAddress))),

@@ -94,6 +94,17 @@ internal static class SecuritySettings
     public static Setting WebPasswordFile { get; } = File(
         "web-password-file", "The password of the user paxos for the page, the log, the status and the metrics");
 
+    public static Setting ShowKeys { get; } = new(
+        "page-show-keys",
+        "word",
+        "false",
+        SettingRule.Boolean,
+        "Whether the page shows keys and values to everybody who can open it, while the cluster has no users. The option alone means "
+            + "true")
+    {
+        IsSwitch = true,
+    };
+
     public static Setting AuthTokenTtl { get; } = new(
         "auth-token-ttl",
         "seconds",
@@ -138,7 +149,7 @@ internal static class SecuritySettings
 
     public static IReadOnlyList<Setting> All { get; } =
     [
-        .. Pairs, ClusterName, MinVersion, MaxVersion, CipherSuites, AllowPlain, WebPasswordFile, AuthTokenTtl, AuthTokenFixed,
+        .. Pairs, ClusterName, MinVersion, MaxVersion, CipherSuites, AllowPlain, WebPasswordFile, ShowKeys, AuthTokenTtl, AuthTokenFixed,
         AnonymousMemberList, BcryptCost,
     ];
 

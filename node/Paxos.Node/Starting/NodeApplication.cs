@@ -5,6 +5,7 @@ using Microsoft.Extensions.Options;
 using Paxos.Api;
 using Paxos.Node.Archiving;
 using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Browsing;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Http;
 using Paxos.Node.ClientApi.OwnApi;
@@ -14,6 +15,7 @@ using Paxos.Node.Logging;
 using Paxos.Node.Loop;
 using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;
+using Paxos.Node.Monitoring.Collecting;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Monitoring.Pages;
 using Paxos.Node.Peers;
@@ -258,6 +260,9 @@ internal static partial class NodeApplication
             app.Services.GetRequiredService<LogRing>(),
             app.Services.GetRequiredService<EventCounters>(),
             new NodeWebOptions()).WithMetadata(new ServedPorts(PortServices.Web)).WithOrder(1);
+        ActivatorUtilities.CreateInstance<ClusterEndpoints>(app.Services).Map(web);
+        ActivatorUtilities.CreateInstance<RelayedNodePages>(app.Services).Map(web);
+        app.MapGrpcService<ReportsService>().WithMetadata(new ServedPorts(PortServices.Peers));
         app.MapGrpcService<PeerService>().WithMetadata(new ServedPorts(PortServices.Peers));
         app.MapGrpcService<AdminService>().WithMetadata(new ServedPorts(PortServices.Peers));
         app.MapGrpcService<RescueSourceService>().WithMetadata(new ServedPorts(PortServices.Peers));
@@ -267,10 +272,12 @@ internal static partial class NodeApplication
         app.MapGrpcService<RescueService>().WithMetadata(grpcPorts);
         if (options.Roles.Contains(Role.Client))
         {
-            web.Add(ActivatorUtilities.CreateInstance<AuditGuard>(app.Services).Guard);
+            ((IEndpointConventionBuilder)web).Add(ActivatorUtilities.CreateInstance<AuditGuard>(app.Services).Guard);
             var clientPorts = new ServedPorts(PortServices.Grpc);
             app.MapGrpcService<StoreService>().WithMetadata(clientPorts);
             app.MapGrpcService<ClientNodeService>().WithMetadata(clientPorts);
+            app.MapGrpcService<UsageService>().WithMetadata(clientPorts);
+            app.MapGrpcService<ActivityService>().WithMetadata(clientPorts);
             app.MapEtcd(clientPorts);
 
             // With etcd's flags, collectors read a plaintext URL for metrics beside client URLs that demand certificates.

@@ -137,6 +137,7 @@ internal sealed partial class NodeRuntime : IDisposable
         }
 
         archive.Start(roles);
+        eventLog.History.AddStart();
         Action runPending = host.RunPending;
         inbox.OnArrival = () => Guard(runPending);
         thread.Start();

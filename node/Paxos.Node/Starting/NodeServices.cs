@@ -1,11 +1,13 @@
 using Paxos.Node.Archiving;
 using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Browsing;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
 using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
+using Paxos.Node.Monitoring.Collecting;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Peers;
 using Paxos.Node.Rescuing;
@@ -23,6 +25,7 @@ internal static class NodeServices
         services.AddSingleton(options);
         services.AddSingleton(TimeProvider.System);
         services.AddSingleton<EventCounters>();
+        services.AddSingleton(new EventHistory(options.Name, TimeProvider.System));
         services.AddSingleton<NodeMeters>();
         services.AddSingleton<LogThrottle>();
         services.AddSingleton<EventLog>();
@@ -89,6 +92,12 @@ internal static class NodeServices
         services.AddSingleton<RescueService>();
         services.AddSingleton<RescueSourceService>();
         services.AddSingleton<HealthService>();
+        services.AddSingleton<MemberCalls>().AddSingleton<OwnReports>().AddSingleton<ReportsService>().AddSingleton<ActivityService>();
+        if (options.Roles.Contains(Role.Client))
+        {
+            services.AddSingleton<StoreBrowser>().AddSingleton<UsageService>().AddSingleton<PageQuestions>();
+        }
+
         services.AddEtcd(options);
         services.AddGrpcReflection();
         services.AddGrpc().AddServiceOptions<PeerService>(grpc => grpc.MaxReceiveMessageSize = WireMapping.FrameBytesMax);

@@ -9,6 +9,8 @@ namespace Paxos.Node.Users;
 /// <summary>What one call shows to say who makes it. This is no record, so that no log line can print the token.</summary>
 internal sealed class Credentials
 {
+    public const string TokenHeader = "token";
+
     private const string Bearer = "Bearer ";
 
     private string? token;
@@ -21,6 +23,9 @@ internal sealed class Credentials
     public static Credentials Node { get; } = new();
 
     public IPAddress? Address { get; private init; }
+
+    /// <summary>The name with which the last operation was sent; empty without users.</summary>
+    public string User { get; set; } = string.Empty;
 
     /// <summary>Null for the node's own work.</summary>
     public CallerConnection? Connection { get; private init; }
@@ -36,7 +41,7 @@ internal sealed class Credentials
     public static Credentials Of(HttpContext http)
     {
         var headers = http.Request.Headers;
-        var given = headers["token"] is [{ Length: > 0 } first, ..] ? first
+        var given = headers[TokenHeader] is [{ Length: > 0 } first, ..] ? first
             : headers.Authorization is [{ Length: > 0 } second, ..] ? second
             : null;
         return new Credentials

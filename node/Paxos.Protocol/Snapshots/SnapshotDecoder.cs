@@ -138,6 +138,10 @@ internal sealed class SnapshotDecoder
             case SnapshotItemKind.User:
                 store!.Add(reader.User());
                 break;
+            case SnapshotItemKind.Quota:
+                Require(versions == 0, $"A quota of a snapshot follows {versions} versions of keys.");
+                store!.Add(reader.Quota());
+                break;
             case SnapshotItemKind.KeyVersion:
                 store!.Add(reader.KeyValue() with { Order = (int)reader.SignedVarint() });
                 versions++;
@@ -146,7 +150,7 @@ internal sealed class SnapshotDecoder
                 TakeEnd(reader.Varint(), reader.Varint(), reader.Varint());
                 break;
             default:
-                throw new EncodingException($"An item of a snapshot must be of kind 1 to 9. It is {(byte)kind}.");
+                throw new EncodingException($"An item of a snapshot must be of kind 1 to 10. It is {(byte)kind}.");
         }
 
         reader.ExpectEnd();

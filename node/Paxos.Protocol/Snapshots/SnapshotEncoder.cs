@@ -55,7 +55,8 @@ internal sealed class SnapshotEncoder
         if (writer.Length == 0)
         {
             var (clusterId, epoch) = (source.Configuration.ClusterId, source.Configuration.Epoch);
-            var format = !source.Store.Metadata.Access.State.IsInitial ? SnapshotManifest.AccessFormat
+            var format = source.Store.Metadata.Quotas.Count > 0 ? SnapshotManifest.QuotaFormat
+                : !source.Store.Metadata.Access.State.IsInitial ? SnapshotManifest.AccessFormat
                 : source.Reconfiguration.IsInitial ? SnapshotManifest.CurrentFormat : SnapshotManifest.ReconfiguredFormat;
             Manifest ??= new SnapshotManifest(clusterId, epoch, source.Slot, source.ChainHash, length, chunkBytes, hashes, format);
             return null;
@@ -117,7 +118,7 @@ internal sealed class SnapshotEncoder
             yield return End(item);
         }
 
-        foreach (var step in AccessItems())
+        foreach (var step in AccessItems().Concat(QuotaItems()))
         {
             yield return step;
         }
@@ -157,6 +158,16 @@ internal sealed class SnapshotEncoder
         {
             item = Begin(SnapshotItemKind.User);
             writer.User(user);
+            yield return End(item);
+        }
+    }
+
+    private IEnumerable<bool> QuotaItems()
+    {
+        foreach (var quota in source.Store.Metadata.Quotas)
+        {
+            var item = Begin(SnapshotItemKind.Quota);
+            writer.Quota(quota);
             yield return End(item);
         }
     }
@@ -209,8 +220,8 @@ internal sealed record SnapshotSource(
 
 /// <summary>
 /// The kinds of items in a snapshot, in this order: the header; the sessions by id, each followed by its responses; the leases by id; in
-/// format 4 the state of authentication, the roles and the users by name; the versions of all keys, by key and revision; the end.
-/// Each item begins with its length in 4 bytes.
+/// formats 4 and 5 the state of authentication, the roles and the users by name; in format 5 the quotas by prefix; the versions of all
+/// keys, by key and revision; the end. Each item begins with its length in 4 bytes.
 /// </summary>
 internal enum SnapshotItemKind : byte
 {
@@ -240,4 +251,7 @@ internal enum SnapshotItemKind : byte
 
     /// <summary>A user.</summary>
     User = 9,
+
+    /// <summary>The quota of a prefix.</summary>
+    Quota = 10,
 }

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Snapshots;
 
 /// <summary>The first item of a snapshot.</summary>
 /// <param name="Growth">As in <see cref="SnapshotSchedule.Growth"/>.</param>
-/// <param name="Metadata">Without users and roles, which are items of their own.</param>
+/// <param name="Metadata">Without users, roles and quotas, which are items of their own.</param>
 public sealed record SnapshotHeader(
     Configuration Configuration, Slot Slot, ChainHash Hash, long Growth, StoreMetadata Metadata, ReconfigurationState Reconfiguration)
 {

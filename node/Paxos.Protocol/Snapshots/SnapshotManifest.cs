@@ -18,6 +18,9 @@ public sealed class SnapshotManifest
     /// <summary>The format from the first user or role on.</summary>
     public const uint AccessFormat = 4;
 
+    /// <summary>The format while a prefix has a quota.</summary>
+    public const uint QuotaFormat = 5;
+
     /// <summary>The maximum size of a chunk: 1 MiB, so that none blocks a stream between nodes for long.</summary>
     public const int ChunkBytesMax = 1 << 20;
 
@@ -101,10 +104,10 @@ public sealed class SnapshotManifest
                 $"A snapshot's manifest of {source.Length} bytes is damaged or cut short: it states the hash {stated} and has {found}.");
         }
 
-        if (format > AccessFormat)
+        if (format > QuotaFormat)
         {
             throw new UnsupportedFormatException(
-                $"A snapshot has format version {format}. This program knows versions up to {AccessFormat}. "
+                $"A snapshot has format version {format}. This program knows versions up to {QuotaFormat}. "
                 + "Use the version that wrote it.");
         }
 

@@ -15,6 +15,11 @@ public readonly record struct KeyRange(ReadOnlyMemory<byte> From, ReadOnlyMemory
     /// <summary>Whether the range has no upper bound.</summary>
     public bool IsUnbounded => RangeEnd.Length == 1 && RangeEnd.Span[0] == 0;
 
+    /// <summary>All keys that begin with <paramref name="prefix"/>.</summary>
+    public static KeyRange OfPrefix(ReadOnlyMemory<byte> prefix) => prefix.Span.LastIndexOfAnyExcept(byte.MaxValue) is >= 0 and var last
+        ? new(prefix, (byte[])[.. prefix.Span[..last], (byte)(prefix.Span[last] + 1)])
+        : new(prefix, Unbounded);
+
     /// <summary>Whether <paramref name="key"/> is below the upper bound. Not for a single key.</summary>
     public bool EndsAbove(ReadOnlySpan<byte> key) => IsUnbounded || key.SequenceCompareTo(RangeEnd.Span) < 0;
 
@@ -24,7 +29,7 @@ public readonly record struct KeyRange(ReadOnlyMemory<byte> From, ReadOnlyMemory
 }
 
 /// <summary>Orders keys by their bytes, which is the order of the store.</summary>
-internal sealed class KeyComparer : IComparer<byte[]>, IComparer<ReadOnlyMemory<byte>>
+public sealed class KeyComparer : IComparer<byte[]>, IComparer<ReadOnlyMemory<byte>>
 {
     /// <summary>The only instance.</summary>
     public static KeyComparer Instance { get; } = new();

@@ -109,6 +109,12 @@ public enum StoreError
 
     /// <summary>The learner has no memory left to sort a range.</summary>
     NoRoomToSort = 35,
+
+    /// <summary>The write would enlarge a prefix beyond its quota. Clients get etcd's <c>ErrNoSpace</c>.</summary>
+    PrefixFull = 36,
+
+    /// <summary>A limit of <see cref="PrefixQuota"/> would be exceeded.</summary>
+    QuotaLimit = 37,
 }
 
 /// <summary>The results of operations whose callers are refused.</summary>

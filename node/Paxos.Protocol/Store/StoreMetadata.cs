@@ -14,6 +14,9 @@ public sealed record StoreMetadata(long Revision, long CompactRevision)
     /// <summary>Users and roles.</summary>
     public AccessTable Access { get; init; } = AccessTable.Empty;
 
+    /// <summary>The quotas of prefixes, in the order of those.</summary>
+    public IReadOnlyList<PrefixQuota> Quotas { get; init; } = [];
+
     /// <summary>The progress of the sweep after the last compaction; null when it is complete.</summary>
     public SweepPosition? Sweep { get; init; }
 }

@@ -238,6 +238,10 @@ public static class CelRules
             "!(has(self.backup) || has(self.bootstrap)) || !self.version.matches('^0+[.]0*[0-4][.]')",
             $"spec.version must be {NodeVersion.Archive} or later with spec.backup or spec.bootstrap: older nodes have no archive.",
             "self.version");
+        yield return new("quota-version", Spec, "spec.version",
+            "!has(self.quotas) || size(self.quotas) == 0 || !self.version.matches('^0+[.]0*[0-4][.]')",
+            $"spec.version must be {NodeVersion.Quotas} or later with spec.quotas: older nodes have no quotas of prefixes.",
+            "self.version");
     }
 
     private static IEnumerable<CelRule> ReservedKeys(string template)

@@ -19,7 +19,7 @@ public static class NodeSettings
     /// </summary>
     public static IReadOnlyList<(string Setting, string Value)> For(PaxosCluster cluster) =>
     [
-        .. from section in new object[] { cluster.Spec.Consensus, cluster.Spec.Gossip, cluster.Spec.Logging }
+        .. from section in new object[] { cluster.Spec.Consensus, cluster.Spec.Gossip, cluster.Spec.Logging, cluster.Spec.Page }
            from field in ObjectSchema.Of(section.GetType()).Fields
            where field.Since.Length == 0 || NodeVersion.IsAtLeast(cluster, field.Since)
            let value = field.ValueIn(section) ?? ValueOfAbsent(field.NodeSetting!, cluster)
@@ -78,12 +78,15 @@ public static class NodeVersion
     /// <summary>The first version whose learners have an archive, and can begin from one.</summary>
     public const string Archive = "0.5.0";
 
+    public const string Quotas = "0.5.0";
+
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
-    public static bool CanReconfigure(string version) => NumbersOf(version).CompareTo(NumbersOf(Reconfiguration)) >= 0;
+    public static bool CanReconfigure(string version) => IsAtLeast(version, Reconfiguration);
 
     /// <summary>Whether a cluster's nodes have at least this version. A pre-release counts as its release.</summary>
-    public static bool IsAtLeast(PaxosCluster cluster, string version) =>
-        NumbersOf(cluster.Spec.Version).CompareTo(NumbersOf(version)) >= 0;
+    public static bool IsAtLeast(PaxosCluster cluster, string version) => IsAtLeast(cluster.Spec.Version, version);
+
+    public static bool IsAtLeast(string present, string version) => NumbersOf(present).CompareTo(NumbersOf(version)) >= 0;
 
     private static (decimal Major, decimal Minor, decimal Patch) NumbersOf(string version)
     {

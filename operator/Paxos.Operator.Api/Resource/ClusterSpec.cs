@@ -34,6 +34,13 @@ public sealed record ClusterSpec
     [Field("Users and their rights. For nodes from 0.4.0 on.")]
     public AuthSpec Auth { get; init; } = new();
 
+    [Field(
+        "Limits for prefixes, so that one application cannot fill the store. Quotas that were set by hand are left alone. "
+            + "For nodes from 0.5.0 on.",
+        Key = "prefix",
+        ItemsMax = 256)]
+    public IReadOnlyList<QuotaSpec> Quotas { get; init; } = [];
+
     [Field("The archive, to which the learners upload backups and the log all the time. For nodes from 0.5.0 on.")]
     public BackupSpec? Backup { get; init; }
 
@@ -48,6 +55,9 @@ public sealed record ClusterSpec
 
     [Field("What the nodes log: the node's own settings.")]
     public LoggingSpec Logging { get; init; } = new();
+
+    [Field("What the nodes' page shows: the node's own settings.")]
+    public PageSpec Page { get; init; } = new();
 
     [Field("On which hosts the nodes run.")]
     public PlacementSpec Placement { get; init; } = new();

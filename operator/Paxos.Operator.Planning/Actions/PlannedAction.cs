@@ -1,6 +1,7 @@
 using k8s;
 using k8s.Models;
 using Paxos.Operator.Api.Access;
+using Paxos.Operator.Api.Quotas;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Actions;
@@ -50,6 +51,10 @@ public sealed record RequestLeadershipTransfer(string Leader, string Pod, string
 /// <summary>Changes users and roles, in this order.</summary>
 /// <param name="Pod">The pod of a client node.</param>
 public sealed record ChangeAccess(string Pod, IReadOnlyList<AccessChange> Changes) : PlannedAction(Reasons.UsersChanged, "spec.auth");
+
+/// <summary>Changes the quotas of prefixes, in this order.</summary>
+/// <param name="Pod">The pod of a client node.</param>
+public sealed record ChangeQuotas(string Pod, IReadOnlyList<QuotaChange> Changes) : PlannedAction(Reasons.QuotasChanged, "spec.quotas");
 
 /// <summary>A step in changing the acceptors. As for <see cref="DeletePod"/>, a plan made without caches must still contain it.</summary>
 /// <param name="Message">The text of its event. It names all that the step does, so equal messages mean the same step.</param>

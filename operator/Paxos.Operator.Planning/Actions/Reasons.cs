@@ -174,6 +174,11 @@ public static class Reasons
 
     public const string UsersChanged = "UsersChanged";
 
+    /// <summary>The quotas of prefixes cannot be read yet.</summary>
+    public const string QuotasPending = "QuotasPending";
+
+    public const string QuotasChanged = "QuotasChanged";
+
     public const string AllNodesReady = "AllNodesReady";
 
     public const string NodesNotReady = "NodesNotReady";

@@ -56,6 +56,15 @@ public sealed class ClusterView
             ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             : null;
 
+    /// <summary>The client node to ask about quotas. There is none until all nodes know them, because they are refused before.</summary>
+    public NodeView? QuotaNode =>
+        Leader is not null && Observed.Reports.All(report => NodeVersion.IsAtLeast(report.Version, NodeVersion.Quotas))
+            ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
+            : null;
+
+    /// <summary>Since when a step that follows a roll has waited. The roll itself may take longer than a deadline.</summary>
+    public DateTimeOffset RolledAt => Nodes.Select(node => node.CreatedAt ?? default).Append(UnreadySince).Max();
+
     /// <summary>The objects that Kubernetes should have now.</summary>
     public IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Desired { get; }
 

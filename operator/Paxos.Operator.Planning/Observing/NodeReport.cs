@@ -91,7 +91,11 @@ public sealed partial record NodeReport
 
     /// <param name="AppliedTo">The last slot that it applied.</param>
     /// <param name="SnapshotSlot">The last slot in its newest durable snapshot.</param>
-    public sealed record LearnerReport(string DiskId, long AppliedTo, long SnapshotSlot);
+    /// <param name="Quotas">Null before version 0.5.0.</param>
+    public sealed record LearnerReport(string DiskId, long AppliedTo, long SnapshotSlot, QuotaCounts? Quotas = null);
+
+    /// <param name="Managed">How many quotas come from the resource.</param>
+    public sealed record QuotaCounts(int Managed);
 
     /// <param name="Sentence">Why it is healthy or not, for people.</param>
     /// <param name="Damaged">Whether the verification at <paramref name="VerifiedAt"/> found damage.</param>

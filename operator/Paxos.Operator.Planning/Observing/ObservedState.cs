@@ -1,5 +1,6 @@
 using k8s;
 using k8s.Models;
+using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -25,12 +26,19 @@ public sealed record ObservedState
     /// <summary>What <see cref="ClusterView.AccessNode"/> says about users and roles; null if none was asked.</summary>
     public AccessReport? Access { get; init; }
 
+    /// <summary>What <see cref="ClusterView.QuotaNode"/> says about quotas; null if none was asked.</summary>
+    public QuotaReport? Quotas { get; init; }
+
     /// <summary>The pods without those of former acceptors, which stay on a lost host until somebody removes that.</summary>
     public IEnumerable<V1Pod> ActivePods => Pods.Where(pod => pod.Metadata.DeletionTimestamp is null
         || Objects.OfType<V1StatefulSet>().Any(workload => pod.Name().StartsWith($"{workload.Name()}-", StringComparison.Ordinal)));
 
     /// <summary>The operator's recent repairs.</summary>
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
+
+    /// <summary>Whether the resource lists quotas, or the store still has some that it listed.</summary>
+    public bool HasQuotasToKeep(PaxosCluster cluster) =>
+        cluster.Spec.Quotas.Count > 0 || Reports.Any(report => report.Learner?.Quotas?.Managed > 0);
 
     /// <summary>Returns the status of a node; null if it does not respond.</summary>
     public NodeReport? ReportOf(string node) => Reports.FirstOrDefault(report => report.Name == node);

@@ -82,7 +82,7 @@ public static class ConditionReport
             var reason = plan.Actions switch
             {
                 [AcceptorAction, ..] => Reasons.AcceptorsChanging,
-                [ChangeAccess or WriteSecret, ..] => Reasons.ChangesPending,
+                [ChangeAccess or ChangeQuotas or WriteSecret, ..] => Reasons.ChangesPending,
                 [var next, ..] => next.Reason,
                 _ => plan.Waits[0].Reason,
             };

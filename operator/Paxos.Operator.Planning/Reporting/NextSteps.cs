@@ -8,6 +8,9 @@ namespace Paxos.Operator.Planning.Reporting;
 /// <summary>The advice for users for each of <see cref="Reasons"/>.</summary>
 public static class NextSteps
 {
+    private const string OpenClientPort = "Once all nodes are ready, let the operator's pods connect to port 6001 of the client nodes: "
+        + "kubectl get networkpolicy -n {namespace}.";
+
     private const string Edit = "kubectl edit pxc {cluster} -n {namespace}";
     private const string Selector = "-n {namespace} -l paxos.dev/cluster={cluster}";
     private const string Pod = "{pod} -n {namespace}";
@@ -71,8 +74,8 @@ public static class NextSteps
         [Reasons.CertificateEnding] = "Renew a given certificate in its Secret. The operator renews its own unless spec.paused is true or "
             + $"a node does not load its files: kubectl get pods {Selector}.",
         [Reasons.TlsMoving] = $"Bring up the nodes that the move waits for: kubectl get pods {Selector} -L paxos.dev/tls.",
-        [Reasons.UsersPending] = "Once all nodes are ready, let the operator's pods connect to port 6001 of the client nodes: kubectl get "
-            + "networkpolicy -n {namespace}.",
+        [Reasons.UsersPending] = OpenClientPort,
+        [Reasons.QuotasPending] = OpenClientPort,
         [Reasons.SpecPaused] = $"Set spec.paused to false when your work is done: {Edit}.",
         [Reasons.SpecRefused] = $"Correct the spec: {Edit}. Nothing is changed until then.",
     }.ToFrozenDictionary(StringComparer.Ordinal);

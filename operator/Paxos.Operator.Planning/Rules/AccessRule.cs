@@ -52,11 +52,7 @@ internal static class AccessRule
             plan.Actions.Add(new DeleteObject(root.Secret, Reasons.ObjectNotWanted));
         }
 
-        // A roll before may take longer than the deadline.
-        void Wait(string reason, string message) => plan.AddWait(new PlannedWait(
-            "users",
-            reason,
-            message,
-            view.Nodes.Select(node => node.CreatedAt ?? default).Append(view.UnreadySince).Max() + PlannedWait.ProgressDeadline));
+        void Wait(string reason, string message) =>
+            plan.AddWait(new PlannedWait("users", reason, message, view.RolledAt + PlannedWait.ProgressDeadline));
     }
 }

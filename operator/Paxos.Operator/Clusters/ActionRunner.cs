@@ -71,6 +71,9 @@ internal sealed class ActionRunner(
             case ChangeAccess access:
                 await users.ApplyAsync(KeyOf(cluster), cluster.Spec.Auth, observed, access, cancellationToken);
                 return true;
+            case ChangeQuotas quotas:
+                await QuotaProbe.ApplyAsync(observed, quotas, cancellationToken);
+                return true;
             case GrowClaim grow:
                 await client.ApplyAsync(grow.Target, cancellationToken);
                 return true;

@@ -27,20 +27,26 @@ internal sealed class ClusterObserver(
     EntityStore<V1NetworkPolicy> policies)
 {
     /// <summary>Takes objects and pods from the caches, and requests the nodes' status.</summary>
-    public Task<ObservedState> FromCacheAsync(ObjectKey cluster, PaxosCluster resource, CancellationToken cancellationToken)
+    public async Task<ObservedState> FromCacheAsync(ObjectKey cluster, PaxosCluster resource, CancellationToken cancellationToken)
     {
         IEnumerable<IKubernetesObject<V1ObjectMeta>> objects =
             [.. workloads.All, .. claims.All, .. services.All, .. accounts.All, .. budgets.All, .. policies.All];
-        return JoinAsync(
+        var observed = await JoinAsync(
             cluster,
             resource,
             [.. objects.Where(candidate => ClusterKinds.BelongsTo(candidate, cluster))],
             [.. pods.All.Where(pod => ClusterKinds.BelongsTo(pod, cluster))],
             withUsers: true,
             cancellationToken);
+
+        // A view costs much, and most clusters have no quotas.
+        return !observed.HasQuotasToKeep(resource) ? observed : observed with
+        {
+            Quotas = await QuotaProbe.ReadAsync(new ClusterView(resource, observed, time.GetUtcNow()), observed.Secrets, cancellationToken),
+        };
     }
 
-    /// <summary>Reads everything but users anew, before an action that cannot be undone.</summary>
+    /// <summary>Reads everything but users and quotas anew, before an action that cannot be undone.</summary>
     /// <exception cref="ApiServerException">The server does not respond.</exception>
     public async Task<ObservedState> FromServerAsync(ObjectKey cluster, PaxosCluster resource, CancellationToken cancellationToken)
     {

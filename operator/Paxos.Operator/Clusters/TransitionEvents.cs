@@ -24,9 +24,7 @@ internal sealed class TransitionEvents(EventRecorder events)
                 continue;
             }
 
-            var subjects = group
-                .SelectMany(action => action is ChangeAccess access ? access.Changes.Select(change => change.Text) : [action.Subject])
-                .ToList();
+            var subjects = group.SelectMany(SubjectsOf).ToList();
             var more = subjects.Count > SubjectsMax
                 ? $" and {subjects.Count - SubjectsMax} more"
                 : "";
@@ -68,11 +66,18 @@ internal sealed class TransitionEvents(EventRecorder events)
         _ => EventType.Normal,
     };
 
+    private static IEnumerable<string> SubjectsOf(PlannedAction action) => action switch
+    {
+        ChangeAccess access => access.Changes.Select(change => change.Text),
+        ChangeQuotas quotas => quotas.Changes.Select(change => change.Text),
+        _ => [action.Subject],
+    };
+
     private static string Verb(PlannedAction action) => action switch
     {
         DeletePod or DeleteObject => "Deleted",
         RequestLeadershipTransfer => "Asked to hand over:",
-        ChangeAccess => "Asked the cluster to",
+        ChangeAccess or ChangeQuotas => "Asked the cluster to",
         GrowClaim => "Grew",
         _ => "Applied",
     };

@@ -31,6 +31,9 @@ internal sealed partial class ModelStore
     /// <summary>Every version of every key, by key and revision.</summary>
     public IEnumerable<KeyValue> Versions => keys.All.SelectMany(key => key.Versions);
 
+    /// <summary>The keys that exist.</summary>
+    public IEnumerable<KeyValue> LivingKeys => keys.All.Select(key => key.Living).OfType<KeyValue>();
+
     /// <summary>What a store must still hold after its compactions, by key and revision.</summary>
     public IEnumerable<KeyValue> Kept()
     {

@@ -87,7 +87,7 @@ public sealed class CommandLineTests
     [InlineData("Unknown verb 'delete'. Did you mean 'del'?", "delete", "a")]
     [InlineData("Unknown verb 'stat'. Did you mean 'status'?", "stat")]
     [InlineData("Unknown verb 'leader'. Did you mean 'status'?", "leader")]
-    [InlineData("Each node shows its log on its web page", "logs")]
+    [InlineData("Unknown verb 'log'. Did you mean 'logs'?", "log")]
     [InlineData("Unknown option '-output'. Did you mean '--output'?", "read", "-output", "json")]
     [InlineData("Required argument missing for option: '--key'.", "read", "--key", "--prefix")]
     [InlineData("Required argument missing for option: '--key'.", "read", "--key")]

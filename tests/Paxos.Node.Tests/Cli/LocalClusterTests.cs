@@ -83,7 +83,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         Assert.Equal(
             [
                 "acceptors:", $"  - acceptor1=127.0.0.1:{layout[0].PeerPort}",
-                "peers:", .. layout.Select(node => $"  - {node.Name}=127.0.0.1:{node.PeerPort}"),
+                "peers:", .. layout.Select(node => $"  - {node.Name}=127.0.0.1:{node.PeerPort}"), "pageShowKeys: true",
             ],
             File.ReadLines(directory.ClusterFile).Skip(1));
     }

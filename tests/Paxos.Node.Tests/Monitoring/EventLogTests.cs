@@ -14,7 +14,8 @@ public sealed class EventLogTests
     {
         using var ring = new LogRing(new LogRingOptions(), TimeProvider.System);
         using var loggers = LoggerFactory.Create(logging => logging.AddProvider(ring).SetMinimumLevel(LogLevel.Trace));
-        var log = new EventLog(new EventCounters(), new LogThrottle(TimeProvider.System), loggers.CreateLogger<EventLog>());
+        var history = new EventHistory("node1", TimeProvider.System);
+        var log = new EventLog(new EventCounters(), history, new LogThrottle(TimeProvider.System), loggers.CreateLogger<EventLog>());
         var types = typeof(Event).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Event)) && !type.IsAbstract);
 
         foreach (var type in types.OrderBy(type => type.Name, StringComparer.Ordinal))

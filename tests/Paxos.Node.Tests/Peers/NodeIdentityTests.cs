@@ -22,8 +22,15 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
 {
     private const string Orders = ClusterTls.ClusterName;
 
+    private const string Changes = "GetAcceptors ChangeAcceptors SetExpectedMembers";
+    private const string Reads = "Export Inspect GetArchive BackUp";
+    private const string OfNodes = "GetReport GetNodeStatus GetNodeLog";
+
     private static readonly ServiceDescriptor[] PeerServices =
-        [Peer.Descriptor, Admin.Descriptor, Acceptors.Descriptor, Rescue.Descriptor, RescueSource.Descriptor, Backups.Descriptor];
+    [
+        Peer.Descriptor, Admin.Descriptor, Acceptors.Descriptor, Rescue.Descriptor, RescueSource.Descriptor, Backups.Descriptor,
+        Reports.Descriptor,
+    ];
 
     private static readonly Marshaller<byte[]> Bytes = Marshallers.Create(bytes => bytes, bytes => bytes);
 
@@ -70,11 +77,11 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     }
 
     [Theory]
-    [InlineData(Orders, "operator", "GetStatus HandOver GetAcceptors ChangeAcceptors SetExpectedMembers Plan Export Inspect GetArchive BackUp")]
-    [InlineData(Orders, "client", "Frames GetStatus HandOver GetAcceptors ChangeAcceptors SetExpectedMembers Plan Export Inspect GetArchive BackUp")]
-    [InlineData(Orders, "proposer", "Frames GetAcceptors ChangeAcceptors SetExpectedMembers Export Inspect GetArchive BackUp")]
-    [InlineData(Orders, "acceptor", "Frames GetAcceptors ChangeAcceptors SetExpectedMembers Export Inspect GetArchive BackUp")]
-    [InlineData(Orders, "learner", "Frames GetAcceptors Export Inspect GetArchive BackUp")]
+    [InlineData(Orders, "operator", $"GetStatus HandOver {Changes} Plan {Reads}")]
+    [InlineData(Orders, "client", $"Frames GetStatus HandOver {Changes} Plan {Reads} {OfNodes} GetNodeTop AskStore")]
+    [InlineData(Orders, "proposer", $"Frames {Changes} {Reads} {OfNodes} AskStore")]
+    [InlineData(Orders, "acceptor", $"Frames {Changes} {Reads} {OfNodes} AskStore")]
+    [InlineData(Orders, "learner", $"Frames GetAcceptors {Reads} {OfNodes} AskStore")]
     [InlineData(Orders, "auditor", "")]
     [InlineData("billing", "operator", "")]
     public async Task A_role_reaches_its_methods_of_the_peer_port_and_no_others(string ofCluster, string role, string expected)

@@ -25,7 +25,7 @@ public sealed class UserTests
         .. typeof(KV).Assembly.GetTypes()
             .Select(type => type.GetProperty("Descriptor", BindingFlags.Public | BindingFlags.Static)?.GetValue(null))
             .OfType<ServiceDescriptor>()
-            .Where(service => service.Name is not ("Peer" or "Admin" or "RescueSource"))
+            .Where(service => service.Name is not ("Peer" or "Admin" or "RescueSource" or "Reports"))
             .SelectMany(service => service.Methods),
     ];
 
@@ -48,9 +48,10 @@ public sealed class UserTests
         var allowed = await FindUnrefusedAsync(second, guest, Denied);
         Assert.Equal(
             [
-                "Acceptors.GetAcceptors", .. open, "ClientNode.Nodes", "ClientNode.Status", "Cluster.MemberList",
+                "Acceptors.GetAcceptors", "Activity.GetOverview", .. open, "ClientNode.Nodes", "ClientNode.Status", "Cluster.MemberList",
                 "KV.Txn", "Lease.LeaseGrant", "Lease.LeaseKeepAlive", "Lease.LeaseLeases", "Lease.LeaseRevoke", "Lease.LeaseTimeToLive",
-                "Maintenance.Alarm", "Maintenance.Status",
+                "Maintenance.Alarm", "Maintenance.Status", "Usage.GetTop", "Usage.GetUsage", "Usage.ListKeys", "Usage.ListQuotas",
+                "Usage.ListVersions",
             ],
             allowed);
     }

@@ -68,6 +68,33 @@ public sealed class PluginTests
         Assert.StartsWith("kubectl paxos: There is no PaxosCluster 'paxo'", refused, StringComparison.Ordinal);
     }
 
+    // No kubelet runs here, so a script stands in for kubectl. It loses its pod once, and the second time it ends its caller.
+    [Fact]
+    [Trait("Area", "kubernetes")]
+    public async Task The_dashboard_prints_its_address_and_forwards_the_same_port_again_after_a_loss()
+    {
+        await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
+        var (script, calls) = (Path.Combine(staged.Folder, "kubectl"), Path.Combine(staged.Folder, "calls"));
+        File.CreateSymbolicLink(Path.Combine(staged.Folder, "kubectl-paxos"), Program);
+        var kubectl = Tool.Find("kubectl", staged.Folder);
+        await File.WriteAllTextAsync(script, $"""
+            #!/bin/sh
+            test -f {calls} && again=1
+            echo "$*" >> {calls}
+            echo 'Forwarding from 127.0.0.1:41234 -> 8000'
+            test -z "$again" || exec sh -c "kill $PPID; exec sleep 60"
+            echo 'lost connection to pod' >&2
+            """);
+        await System.Diagnostics.Process.Start("chmod", ["u+x", script]).WaitForExitAsync();
+
+        var (code, text) = await kubectl.TryAsync(null, "paxos", "dashboard", "paxos", "-n", staged.Namespace, "--timeout", "60s");
+
+        Assert.True(code == 0 && text.Contains("http://localhost:41234/", StringComparison.Ordinal), $"{code}: {text}");
+        Assert.Equal(
+            ["service/paxos-peers :8000", "service/paxos-peers 41234:8000"],
+            File.ReadLines(calls).Select(line => line.Split($"-n {staged.Namespace} port-forward ")[1]));
+    }
+
     // The copy beside the tests lacks what the tests take from ASP.NET; the one where it was built is whole.
     private static string Program => Path.Combine(
         AppContext.BaseDirectory.Replace(

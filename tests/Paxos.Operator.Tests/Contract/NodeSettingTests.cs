@@ -19,7 +19,7 @@ public sealed class NodeSettingTests
     private static readonly string[] DefaultsThatDiffer =
     [
         "spec.consensus.autoCompactionRetention", "spec.consensus.replaceAfterSeconds", "spec.consensus.watchProgressNotifyInterval",
-        "spec.consensus.maxTxnOps", "spec.consensus.maxRequestBytes",
+        "spec.consensus.maxTxnOps", "spec.consensus.maxRequestBytes", "spec.page.showKeys",
     ];
 
     public static TheoryData<string> Paths =>

@@ -95,12 +95,23 @@ public sealed class PodSettingTests
 
         var silent = PaxosCluster.Schema.Leaves()
             .Where(leaf => leaf.Path.StartsWith("spec.", StringComparison.Ordinal) && !NotInObjects.Contains(leaf.Path))
-            // These change Secrets and users, and have tests of their own in Planning.
-            .Where(leaf => leaf.Path.Split('.')[1] is not ("tls" or "auth"))
+            // These change Secrets, users and quotas, or need a later version. They have tests of their own.
+            .Where(leaf => leaf.Path.Split('.')[1] is not ("tls" or "auth" or "quotas" or "page"))
             .Where(leaf => Yaml(Changed(everything, leaf.Path, leaf.Field)) == before)
             .Select(leaf => leaf.Path);
 
         Assert.Empty(silent);
+    }
+
+    [Theory]
+    [InlineData("0.4.0", false)]
+    [InlineData("0.5.0", true)]
+    public void Only_nodes_that_know_it_are_told_to_show_keys(string version, bool isTold)
+    {
+        var cluster = ClusterWriter.ToJson(ResourceCase.Read("minimal"));
+        (cluster["spec"]!["version"], cluster["spec"]!["page"]) = (version, new JsonObject { ["showKeys"] = true });
+
+        Assert.Equal(isTold, Yaml(cluster).Contains("PAXOS_PAGE_SHOW_KEYS", StringComparison.Ordinal));
     }
 
     private static JsonObject Changed(JsonObject cluster, string path, FieldSchema field)

@@ -18,6 +18,7 @@ public sealed class CelRuleTests
     private static readonly string[] Validators =
     [
         "ClusterRules", "PublishRules", "PlacementRules", "PodTemplateRules", "ServiceRules", "CompactionRules", "SecurityRules",
+        "QuotaRules",
     ];
 
     // Rules that only the validator checks, each with the reason.
@@ -29,6 +30,8 @@ public sealed class CelRuleTests
         ["reserved-names"] = "The server would estimate its cost for texts of any length. The operator rejects the resource and says why.",
         ["unique-names"] = "As above.",
         ["auth-lists"] = "As above.",
+        ["quota-list"] = "As above.",
+        ["quota-overlap"] = "It is a warning, because nested quotas are valid.",
         ["server-names"] = "Older servers cannot parse addresses.",
         ["auth-off"] = "It is a warning, because users are switched off for a while without deleting the lists.",
     };

@@ -39,6 +39,7 @@ public sealed class AccessCheckTests
         (new TimeToLiveOperation(1, HasKeys: false), ""),
         (new GrantLeaseOperation(3, 60), ""),
         (new StatisticsOperation(), ""),
+        (new QuotasOperation(), ""),
         (new AuthorizeOperation(Right.AnyUser), ""),
         (new GetUserOperation("ann"), ""),
         (new GetRoleOperation("app"), ""),
@@ -52,7 +53,7 @@ public sealed class AccessCheckTests
         new ChangePasswordOperation("ann", Bytes("new")), new GrantRoleOperation("ann", "root"), new RevokeRoleOperation("ann", "app"),
         new AddRoleOperation("third"), new DeleteRoleOperation("app"), Grant(KeyAccess.Read, "a"),
         new RevokePermissionOperation("app", Keys("\0", "\0")), new GetUserOperation("root"), new GetRoleOperation("other"),
-        new ListUsersOperation(), new ListRolesOperation(),
+        new ListUsersOperation(), new ListRolesOperation(), new SetQuotaOperation(new(Bytes("a"), 1_000)),
     ];
 
     private static IEnumerable<Operation> All => [.. ForUsers.Select(row => row.Operation), .. ForRoot, new SecretsOperation("ann")];

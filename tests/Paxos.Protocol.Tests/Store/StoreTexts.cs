@@ -64,6 +64,7 @@ internal static class StoreTexts
             $"statistics {statistics.Revision} {statistics.CompactRevision} {statistics.Keys} {statistics.Bytes}: "
             + string.Join(' ', statistics.Alarms),
         AccessResult access => $"access {access.Revision} {access.State.Revision}: {string.Join(' ', access.Names)}",
+        QuotasResult quotas => string.Join(' ', quotas.Quotas.Select(use => $"{Text(use.Quota.Prefix)}={use.Bytes}/{use.Quota.BytesMax}")),
         FailedResult failed => $"failed {failed.Error}",
         _ => throw new InvalidOperationException($"A result of an unknown type: {result.GetType().Name}."),
     };

@@ -87,6 +87,11 @@ internal static class StateDigests
             digest.Add((long)alarm.Kind);
         }
 
+        foreach (var quota in view.Metadata.Quotas)
+        {
+            digest.Add(OperationCodec.Encode(new SetQuotaOperation(quota)).Span);
+        }
+
         if (view.Metadata.Access is { State.IsInitial: false } access)
         {
             var whole = new AccessResult(0, access.State, 0) { Roles = [.. access.Roles.Values], Users = [.. access.Users.Values] };

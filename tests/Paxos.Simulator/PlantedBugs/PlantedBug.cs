@@ -1,9 +1,8 @@
 namespace Paxos;
 
-/// <summary>The bugs that can be planted; each is named for what the code then does wrong.</summary>
+/// <summary>The bugs that can be planted; each is named for what the code then does wrong. With none, it is as it is shipped.</summary>
 internal enum PlantedBug
 {
-    /// <summary>The code is as it is shipped.</summary>
     None = 0,
 
     // The acceptor.
@@ -174,6 +173,9 @@ internal enum PlantedBug
     /// <summary>A lease ends when a learner's own clock says so, not when the log does.</summary>
     LeaseEndsByLocalClock,
 
+    /// <summary>M5: a deletion frees nothing of a quota.</summary>
+    DeletionKeepsQuota,
+
     // Watches.
     /// <summary>A watch's response reports a revision as complete before it is.</summary>
     ProgressBeforeChanges,
@@ -203,6 +205,9 @@ internal enum PlantedBug
 
     /// <summary>Leases are missing in a snapshot.</summary>
     SnapshotLacksLeases,
+
+    /// <summary>M5: quotas are missing in a snapshot.</summary>
+    SnapshotLacksQuotas,
 
     /// <summary>The revision of the last compaction is missing in a snapshot.</summary>
     SnapshotLacksCompaction,

@@ -26,6 +26,7 @@ internal sealed class SeedRun
     private readonly Workload workload;
     private readonly Watchers watchers;
     private readonly Users? users;
+    private readonly QuotaSetter? quotas;
     private readonly Nemesis nemesis;
     private readonly long safetyMilliseconds;
 
@@ -42,11 +43,13 @@ internal sealed class SeedRun
         world = new World(random, topology, LimitMemory(DrawOptions(random, topology), seed), trace) { Faults = rates };
         var hasViews = KindOf(seed) == RunKind.Views;
         book = new RequestBook(world) { ReadsViews = hasViews, HasUrgentWrites = hasViews };
+        var hasQuotas = KindOf(seed) == RunKind.Quotas;
         var workloadRates = isChanging ? WorkloadRates.DrawLight(random)
-            : hasUsers ? WorkloadRates.DrawForUsers(random)
+            : hasUsers || hasQuotas ? WorkloadRates.DrawForUsers(random)
             : WorkloadRates.Draw(random);
         workloadRates = workloadRates with { OperationsMax = options.OperationsMax };
         users = hasUsers ? new Users(world, workloadRates, book) : null;
+        quotas = hasQuotas ? new QuotaSetter(world, workloadRates, book) : null;
         watchers = new Watchers(world, workloadRates, book) { Users = users };
         workload = new Workload(world, workloadRates, book)
         {
@@ -67,8 +70,7 @@ internal sealed class SeedRun
 #endif
 
     /// <summary>What the run of a seed is about.</summary>
-    public static RunKind KindOf(ulong seed) =>
-        seed > 3 * KindSeeds ? RunKind.Views : seed > 2 * KindSeeds ? RunKind.Users : seed > KindSeeds ? RunKind.Changing : RunKind.Plain;
+    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Quotas, (Math.Max(1, seed) - 1) / KindSeeds);
 
     /// <summary>Runs a seed.</summary>
     /// <param name="seed">It decides everything.</param>
@@ -172,6 +174,7 @@ internal sealed class SeedRun
         workload.Begin();
         watchers.Begin();
         users?.Begin();
+        quotas?.Begin();
         nemesis.Begin();
         world.Agenda.Run(safetyMilliseconds);
 
@@ -185,6 +188,7 @@ internal sealed class SeedRun
         RunUntil(() => workload.FewestDone >= FewestDone, () => $"some application gets no answers; {book.DescribeOutstanding()}");
         workload.IsOver = true;
         users?.IsOver = true;
+        quotas?.IsOver = true;
         RunUntil(() => workload.Waiting == 0, () => $"these get no reply: {book.DescribeOutstanding()}");
         ending.HealRest();
         RunUntil(() => world.Topology.Spares == 0 || nemesis.Administrator.IsDone, nemesis.Administrator.Describe);
@@ -200,8 +204,16 @@ internal sealed class SeedRun
             throw new ViolationException("vacuous", "nothing was chosen");
         }
 
+        CheckHistory();
+    }
+
+    private void CheckHistory()
+    {
         var replay = new LogReplay(world.Checkers.Log, world.Options.SessionTimeToLiveMilliseconds);
-        HistoryChecker.Check(users is null ? book.Entries : CheckUsers(replay), replay);
+        var entries = users is not null ? CheckUsers(replay)
+            : quotas is not null ? new QuotaChecker(world.Counters).Check(book.Entries, replay, world.Learners())
+            : book.Entries;
+        HistoryChecker.Check(entries, replay);
         StoreChecker.Check(world, replay.Store());
         world.Counters.LeasesEnded += replay.LeasesEnded;
     }

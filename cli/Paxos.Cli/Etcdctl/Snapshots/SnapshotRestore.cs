@@ -139,6 +139,14 @@ internal static class SnapshotRestore
             }
 
             await restored.WriteAsync(index.ReadPairs(), leases, progress, cancellationToken);
+
+            // After the keys, which may take more than a quota that was lowered.
+            foreach (var quota in index.Quotas)
+            {
+                var request = new SetQuotaRequest { Quota = quota, Force = true };
+                await context.CallAsync(Effect.None, (channel, it) => channel.Usage.SetQuotaAsync(request, it), cancellationToken);
+            }
+
             await users.FinishAsync();
         }
         catch (Exception exception) when (exception is InvalidDataException or IOException)

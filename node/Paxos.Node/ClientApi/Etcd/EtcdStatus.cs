@@ -108,7 +108,7 @@ internal static class EtcdStatus
         StoreError.LeaseNotFound => new Status(StatusCode.NotFound, "etcdserver: requested lease not found"),
         StoreError.LeaseExists => Precondition("lease already exists"),
         StoreError.TimeToLiveTooLarge => new Status(StatusCode.OutOfRange, "etcdserver: too large lease TTL"),
-        StoreError.QuotaExceeded => Exhausted("mvcc: database space exceeded"),
+        StoreError.QuotaExceeded or StoreError.PrefixFull => Exhausted("mvcc: database space exceeded"),
         StoreError.Corrupt => new Status(StatusCode.DataLoss, "etcdserver: corrupt cluster"),
         StoreError.EmptyUserName => Invalid("user name is empty"),
         StoreError.UserExists => Precondition("user name already exists"),

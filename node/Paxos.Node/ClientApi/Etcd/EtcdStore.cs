@@ -67,6 +67,12 @@ internal sealed class EtcdStore(
     public IEnumerable<ClusterMember> FindOlderMembers(Version version) =>
         status.Current.Members.Where(member => Version.TryParse(member.Version.Split('-', '+')[0], out var runs) && runs < version);
 
+    /// <summary>The quotas that a caller may see. A learner that does not know the operation has none.</summary>
+    /// <exception cref="RpcException">The store does not answer, or refuses the caller.</exception>
+    public async Task<IReadOnlyList<QuotaUse>> ReadQuotasAsync(Credentials credentials, CancellationToken cancellationToken) =>
+        await TryRunAsync(credentials, new QuotasOperation(), RequestKind.LinearizableRead, DeadlineMaximum, cancellationToken)
+            is not FailedResult { Error: StoreError.Malformed } and var result ? Cast<QuotasResult>(result).Quotas : [];
+
     protected override void CheckCaller(ServerCallContext context) => leaders.Check(context);
 
     protected override FailedResult? CheckOperation(Operation operation, RequestKind kind) =>

@@ -44,7 +44,14 @@ internal static class GrpcHeaders
             : response.Headers;
         fields.GrpcStatus = ((int)failure.StatusCode).ToString(CultureInfo.InvariantCulture);
         fields.GrpcMessage = string.Concat(Encoding.UTF8.GetBytes(failure.Status.Detail).Select(Escape));
+        CopyTrailers(failure, fields);
+    }
+
+    /// <summary>Passes on what a failure says beside its status.</summary>
+    public static void CopyTrailers(RpcException failure, IHeaderDictionary fields)
+    {
         fields[StoreGateway.ServiceTrailer] = failure.Trailers.GetValue(StoreGateway.ServiceTrailer);
+        fields[StoreGateway.RefusalTrailer] = failure.Trailers.GetValue(StoreGateway.RefusalTrailer);
     }
 
     // No more than gRPC demands, because some clients compare etcd's texts without decoding them.

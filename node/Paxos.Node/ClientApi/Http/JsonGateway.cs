@@ -181,7 +181,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
             if (!http.Response.HasStarted)
             {
                 http.Response.StatusCode = JsonErrors.HttpCode(failure.StatusCode);
-                http.Response.Headers[StoreGateway.ServiceTrailer] = failure.Trailers.GetValue(StoreGateway.ServiceTrailer);
+                GrpcHeaders.CopyTrailers(failure, http.Response.Headers);
             }
 
             await http.Response.WriteAsync(formatError(failure.Status), http.RequestAborted);

@@ -7,14 +7,17 @@ namespace Paxos.Node.Monitoring.Events;
 /// <summary>
 /// Writes the core's events to the log and counts them, also those whose level is not logged. The core itself has no log.
 /// </summary>
-internal sealed partial class EventLog(EventCounters counters, LogThrottle throttle, ILogger<EventLog> logger)
+internal sealed partial class EventLog(EventCounters counters, EventHistory history, LogThrottle throttle, ILogger<EventLog> logger)
 {
+    public EventHistory History => history;
+
     /// <summary>Logs and counts an event that <paramref name="role"/> reported.</summary>
     public void Write(NodeId role, Event fact)
     {
         var message = EventMessage.For(role, fact);
         var name = fact.GetType().Name;
         counters.Count(name, message.Level);
+        history.Add(fact);
         if (!logger.IsEnabled(message.Level))
         {
             return;
@@ -45,6 +48,7 @@ internal sealed partial class EventLog(EventCounters counters, LogThrottle throt
         // An improvement is no warning, even where something is still missing.
         var isGood = health.State == ClusterHealthState.Serves || health.State < before.State;
         LogClusterHealth(isGood ? LogLevel.Information : LogLevel.Warning, health.Sentence);
+        history.Add(health, before);
     }
 
     [LoggerMessage(EventId = 1501, Message = "The cluster {Verdict}.")]

@@ -19,7 +19,8 @@ internal sealed class AuditGuard(
 {
     private const string Basic = "Basic ";
 
-    private static readonly string[] Paths = ["/logs", "/logs/stream", "/view-logs"];
+    private static readonly string[] Paths =
+        ["/logs", "/logs/stream", "/view-logs", ClusterEndpoints.LogPath, ClusterEndpoints.NodeLogPath];
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Whether the caller may see a line now. A stream may outlast the time without users.</summary>

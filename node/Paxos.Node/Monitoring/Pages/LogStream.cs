@@ -10,16 +10,29 @@ namespace Paxos.Node.Monitoring.Pages;
 /// </summary>
 internal sealed class LogStream(HttpResponse response, LogRing logs, LogQuery query, TimeSpan heartbeat, TimeProvider timeProvider)
 {
-    /// <summary>Writes until the reader leaves, logging ends, or <paramref name="cancellationToken"/> is cancelled.</summary>
-    public async Task RunAsync(LogSubscription subscription, CancellationToken cancellationToken)
+    public const string Heartbeat = ": heartbeat\n\n";
+
+    public static string Hello(string instance) => Format("hello", $"{{\"instance\":\"{instance}\"}}");
+
+    public static string Missed(long count) => Format("missed", $"{{\"count\":{count.ToString(CultureInfo.InvariantCulture)}}}");
+
+    public static string Lines(IReadOnlyList<LogLine> lines) => Format("lines", NodeJson.Serialize(lines));
+
+    public static void SetHeaders(HttpResponse response)
     {
         response.ContentType = "text/event-stream";
 
         // Some proxies collect a response before they pass it on, unless this header forbids it.
         response.Headers["X-Accel-Buffering"] = "no";
+    }
+
+    /// <summary>Writes until the reader leaves, logging ends, or <paramref name="cancellationToken"/> is cancelled.</summary>
+    public async Task RunAsync(LogSubscription subscription, CancellationToken cancellationToken)
+    {
+        SetHeaders(response);
         try
         {
-            await WriteAsync("hello", $"{{\"instance\":\"{logs.Instance}\"}}", cancellationToken);
+            await response.WriteAsync(Hello(logs.Instance), cancellationToken);
             await response.Body.FlushAsync(cancellationToken);
             while (await WaitAsync(subscription, cancellationToken))
             {
@@ -49,7 +62,7 @@ internal sealed class LogStream(HttpResponse response, LogRing logs, LogQuery qu
             }
             catch (TimeoutException)
             {
-                await response.WriteAsync(": heartbeat\n\n", cancellationToken);
+                await response.WriteAsync(Heartbeat, cancellationToken);
                 await response.Body.FlushAsync(cancellationToken);
             }
         }
@@ -59,18 +72,16 @@ internal sealed class LogStream(HttpResponse response, LogRing logs, LogQuery qu
     {
         if (batch.Missed > 0)
         {
-            var missed = batch.Missed.ToString(CultureInfo.InvariantCulture);
-            await WriteAsync("missed", $"{{\"count\":{missed}}}", cancellationToken);
+            await response.WriteAsync(Missed(batch.Missed), cancellationToken);
         }
 
         // The level is applied after the gap is counted, because the level of a dropped line is not known.
         var lines = batch.Lines.Where(line => line.Level >= query.Level && AuditGuard.Shows(response.HttpContext, line)).ToList();
         if (lines.Count > 0)
         {
-            await WriteAsync("lines", NodeJson.Serialize(lines), cancellationToken);
+            await response.WriteAsync(Lines(lines), cancellationToken);
         }
     }
 
-    private Task WriteAsync(string name, string data, CancellationToken cancellationToken) =>
-        response.WriteAsync($"event: {name}\ndata: {data}\n\n", cancellationToken);
+    private static string Format(string name, string data) => $"event: {name}\ndata: {data}\n\n";
 }

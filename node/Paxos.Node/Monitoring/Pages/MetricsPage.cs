@@ -10,7 +10,8 @@ internal static class MetricsPage
 {
     private static readonly string[] ProposerStates = ["Standby", "Preparing", "Leading"];
 
-    public static string Write(NodeStatus status, LogRing logs, EventCounters events)
+    /// <param name="hidesPrefixes">Whether the reader may not know which prefixes have quotas.</param>
+    public static string Write(NodeStatus status, LogRing logs, EventCounters events, bool hidesPrefixes = false)
     {
         var text = new PrometheusText();
         WriteNode(text, status);
@@ -18,6 +19,7 @@ internal static class MetricsPage
         WriteProposer(text, status.Proposer);
         WriteAcceptor(text, status.Acceptor);
         WriteLearner(text, status.Learner);
+        WriteQuotas(text, status.Learner?.Quotas, hidesPrefixes);
         WriteArchive(text, status.Archive);
         WriteClient(text, status.Client);
         WriteTls(text, status.Tls);
@@ -160,6 +162,27 @@ internal static class MetricsPage
             "paxos_learner_snapshot_failed",
             "1 while there is no room for a new snapshot.",
             Flag(learner.SnapshotState == "Failed"));
+    }
+
+    private static void WriteQuotas(PrometheusText text, QuotaStatus? quotas, bool hidesPrefixes)
+    {
+        if (quotas is null)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_quota_fullest_ratio", "How much of its quota the fullest prefix uses; 0 without quotas.", quotas.Fullest);
+        WriteEach("paxos_quota_limit_bytes", "The quota of a prefix.", use => use.Quota.BytesMax);
+        WriteEach("paxos_quota_used_bytes", "What the present keys of that prefix take.", use => use.Bytes);
+
+        void WriteEach(string name, string help, Func<QuotaUse, long> read)
+        {
+            text.Gauge(name, help);
+            foreach (var use in hidesPrefixes ? [] : quotas.Uses)
+            {
+                text.Sample(read(use), ("prefix", KeyText.Escape(use.Quota.Prefix.Span)));
+            }
+        }
     }
 
     private static void WriteClient(PrometheusText text, ClientStatus? client)

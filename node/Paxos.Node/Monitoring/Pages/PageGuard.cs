@@ -18,6 +18,9 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
     /// <summary>Whether a probe's caller may not see the page, and so is told no reasons.</summary>
     public static bool IsStranger(HttpContext context) => context.Features.Get<Stranger>() is not null;
 
+    /// <summary>Whether the caller has the page's password, which only administrators and their collectors have.</summary>
+    public static bool HasShownPassword(HttpContext context) => context.Features.Get<Administrator>() is not null;
+
     public static string AuthorizationOf(HttpContext context) =>
         context.Request.Headers[context.Request.Headers.ContainsKey(ProxiedHeader) ? ProxiedHeader : HeaderNames.Authorization].ToString();
 
@@ -36,8 +39,11 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
 
     private Task RespondAsync(HttpContext context, RequestDelegate page, bool isProbe)
     {
-        if (context.Features.Get<RemoteIdentity>()?.Chain is not null || HasPassword(context))
+        var hasCertificate = context.Features.Get<RemoteIdentity>()?.Chain is not null;
+        var hasPassword = hasCertificate ? certificates.Password?.Accepts(AuthorizationOf(context)) == true : HasPassword(context);
+        if (hasCertificate || hasPassword)
         {
+            context.Features.Set(hasPassword ? new Administrator() : null);
             return page(context);
         }
 
@@ -75,4 +81,6 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
     }
 
     private sealed class Stranger;
+
+    private sealed class Administrator;
 }

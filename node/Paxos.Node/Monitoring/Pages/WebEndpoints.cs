@@ -21,7 +21,7 @@ internal sealed record NodeWebOptions
 }
 
 /// <summary>
-/// The web port: the page, the log, the status, the metrics and the two probes. Everything is read-only and answers GET and HEAD.
+/// The web port: the pages, the log, the status, the metrics and the two probes. Everything is read-only and answers GET and HEAD.
 /// </summary>
 internal sealed class WebEndpoints
 {
@@ -32,7 +32,6 @@ internal sealed class WebEndpoints
     private readonly NodeWebOptions options;
     private readonly TimeProvider timeProvider;
     private readonly CancellationToken stopping;
-    private readonly ViewLogsPage page = new();
     private readonly Dictionary<string, RequestDelegate> handlers;
 
     private WebEndpoints(
@@ -45,7 +44,8 @@ internal sealed class WebEndpoints
         stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         handlers = new Dictionary<string, RequestDelegate>(StringComparer.Ordinal)
         {
-            ["/view-logs"] = WritePageAsync,
+            ["/"] = context => EmbeddedPage.Cluster.WriteAsync(context),
+            ["/view-logs"] = context => EmbeddedPage.Node.WriteAsync(context),
             ["/logs"] = WriteLogsAsync,
             ["/logs/stream"] = WriteLogStreamAsync,
             ["/status.json"] = context => WriteAsync(context, "application/json", NodeJson.Serialize(status.Current)),
@@ -57,7 +57,7 @@ internal sealed class WebEndpoints
 
     /// <summary>Maps all pages.</summary>
     /// <returns>What was mapped, so that the host can bind it to the web port.</returns>
-    public static IEndpointConventionBuilder Map(
+    public static RouteGroupBuilder Map(
         IEndpointRouteBuilder endpoints, INodeStatusSource status, LogRing logs, EventCounters events, NodeWebOptions options)
     {
         var pages = new WebEndpoints(status, logs, events, options, endpoints.ServiceProvider);
@@ -67,7 +67,6 @@ internal sealed class WebEndpoints
             group.Map(path, context => RespondAsync(context, handler));
         }
 
-        group.Map("/", context => RespondAsync(context, RedirectAsync));
         group.MapFallback("/{**path}", pages.WriteUnknownPathAsync);
         return group;
     }
@@ -76,7 +75,9 @@ internal sealed class WebEndpoints
         async context =>
         {
             var now = await status.ReadFreshAsync(context.RequestAborted);
-            await WriteAsync(context, PrometheusText.ContentType, MetricsPage.Write(now, logs, events) + EtcdMetrics.Write(now, meters));
+            var hidesPrefixes = now.Learner?.Quotas.NeedRights == true && !PageGuard.HasShownPassword(context);
+            var own = MetricsPage.Write(now, logs, events, hidesPrefixes);
+            await WriteAsync(context, PrometheusText.ContentType, own + EtcdMetrics.Write(now, meters));
         };
 
     public static Task WriteAsync(HttpContext context, string contentType, string text)
@@ -85,7 +86,8 @@ internal sealed class WebEndpoints
         return context.Response.WriteAsync(text, context.RequestAborted);
     }
 
-    private static async Task RespondAsync(HttpContext context, RequestDelegate handler)
+    /// <summary>Answers GET and HEAD, with the headers of every page.</summary>
+    public static async Task RespondAsync(HttpContext context, RequestDelegate handler)
     {
         var method = context.Request.Method;
         SetSecurityHeaders(context.Response);
@@ -100,7 +102,7 @@ internal sealed class WebEndpoints
             context, StatusCodes.Status405MethodNotAllowed, $"{context.Request.Path} answers GET and HEAD. The method was {method}.");
     }
 
-    private static void SetSecurityHeaders(HttpResponse response)
+    public static void SetSecurityHeaders(HttpResponse response)
     {
         var headers = response.Headers;
         headers.ContentSecurityPolicy = "default-src 'none'; frame-ancestors 'none'";
@@ -108,20 +110,6 @@ internal sealed class WebEndpoints
         headers.CacheControl = "no-store";
         headers["Referrer-Policy"] = "no-referrer";
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
-    }
-
-    private static Task RedirectAsync(HttpContext context)
-    {
-        context.Response.Redirect("/view-logs");
-        return Task.CompletedTask;
-    }
-
-    private async Task WritePageAsync(HttpContext context)
-    {
-        context.Response.ContentType = "text/html; charset=utf-8";
-        context.Response.ContentLength = page.Body.Length;
-        context.Response.Headers.ContentSecurityPolicy = page.ContentSecurityPolicy;
-        await context.Response.Body.WriteAsync(page.Body, context.RequestAborted);
     }
 
     private Task WriteLogsAsync(HttpContext context)
@@ -208,7 +196,7 @@ internal sealed class WebEndpoints
         return WriteErrorAsync(context, StatusCodes.Status404NotFound, $"There is nothing at this path. There is:\n{known}");
     }
 
-    private static Task WriteErrorAsync(HttpContext context, int statusCode, string text)
+    public static Task WriteErrorAsync(HttpContext context, int statusCode, string text)
     {
         context.Response.StatusCode = statusCode;
         return WriteAsync(context, PlainText, $"{text}\n");

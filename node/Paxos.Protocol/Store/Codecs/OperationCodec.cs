@@ -50,6 +50,8 @@ public static class OperationCodec
         LoadBackupOperation { SecondsLeft.Count: > 0 } it =>
             EncodeBackup(it, writer.Byte(28)).List(it.SecondsLeft, static (writer, seconds) => writer.SignedVarint(seconds)),
         LoadBackupOperation it => EncodeBackup(it, writer.Byte(21)),
+        SetQuotaOperation it => writer.Byte(29).Quota(it.Quota),
+        QuotasOperation => writer.Byte(30),
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
 
@@ -113,7 +115,9 @@ public static class OperationCodec
                 ? reader.ViewOperation(static (ref reader) => Decode(ref reader, depth: 1))
                 : throw new EncodingException("Only the outermost operation may be a view's. An inner one is."),
             28 => DecodeBackup(ref reader) with { SecondsLeft = reader.List(static (ref reader) => reader.SignedVarint()) },
-            _ => throw new EncodingException($"An operation's kind must be 1 to 28. It is {kind}."),
+            29 => new SetQuotaOperation(reader.Quota()),
+            30 => new QuotasOperation(),
+            _ => throw new EncodingException($"An operation's kind must be 1 to 30. It is {kind}."),
         };
     }
 

@@ -46,6 +46,9 @@ public static class OperationResultCodec
             .SignedVarint(it.Bytes).Alarms(it.Alarms),
         ViewResult it => EncodeView(it, writer.Byte(20)),
         SliceResult it => writer.Byte(ViewFields.SliceKind).Fixed32((uint)it.Overhang).Raw(it.Bytes.Span),
+        QuotasResult it => writer.Byte(22).QuotasResult(it),
+        SurveyResult it => writer.Byte(23).SurveyResult(it),
+        VersionsResult it => writer.Byte(24).VersionsResult(it),
         _ => throw new UnreachableException($"A result of an unknown type: {result.GetType().Name}."),
     };
 
@@ -94,7 +97,10 @@ public static class OperationResultCodec
                 Outline = reader.Boolean() ? Decode(ref reader, depth + 1) : null,
             },
             ViewFields.SliceKind => DecodeSlice(ref reader),
-            _ => throw new EncodingException($"A result's kind must be 1 to 21, and 20 only in the outermost. It is {kind}."),
+            22 => reader.QuotasResult(),
+            23 => reader.SurveyResult(),
+            24 => reader.VersionsResult(),
+            _ => throw new EncodingException($"A result's kind must be 1 to 24, and 20 only in the outermost. It is {kind}."),
         };
     }
 

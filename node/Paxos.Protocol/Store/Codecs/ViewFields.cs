@@ -27,6 +27,9 @@ internal static class ViewFields
         MeasureViewOperation it => writer.Byte(3).Fixed64(it.View),
         ReadSliceOperation it => writer.Byte(4).Fixed64(it.View).Varint((ulong)it.Index),
         CloseViewOperation it => writer.Byte(5).Fixed64(it.View),
+        SurveyOperation it => writer.Byte(6).Byte((byte)it.Kind).Bytes(it.Prefix.Span).Varint((ulong)it.Limit).Bytes(it.From.Span)
+            .Varint((ulong)it.Depth).Bytes(it.Text.Span),
+        VersionsOperation it => writer.Byte(7).Bytes(it.Key.Span).Boolean(it.IsCut).SignedVarint(it.After).SignedVarint(it.Before),
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
 
@@ -46,8 +49,13 @@ internal static class ViewFields
                 return new ReadSliceOperation(reader.Fixed64(), reader.Number());
             case 5:
                 return new CloseViewOperation(reader.Fixed64());
+            case 6:
+                var survey = new SurveyOperation(ByteReader.Known((SurveyKind)reader.Byte()), reader.Bytes(), reader.Number());
+                return survey with { From = reader.Bytes(), Depth = reader.Number(), Text = reader.Bytes() };
+            case 7:
+                return new VersionsOperation(reader.Bytes(), reader.Boolean(), reader.SignedVarint(), reader.SignedVarint());
             case var kind:
-                throw new EncodingException($"The kind of a view's operation must be 1 to 5. It is {kind}.");
+                throw new EncodingException($"The kind of a view's operation must be 1 to 7. It is {kind}.");
         }
     }
 

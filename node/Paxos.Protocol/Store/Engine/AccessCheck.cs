@@ -45,6 +45,10 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
         return own is not null && (own.IsRoot ? operation is not SecretsOperation : Allows(own, operation)) ? null : AccessFailures.Denied;
     }
 
+    /// <summary>The keys that a caller who was not refused may read.</summary>
+    public RangeSet ReadableBy(Caller? caller) =>
+        table.State.IsEnabled && FindRights(caller!.Name) is var own && own?.IsRoot != true ? own!.Readable : RangeSet.All;
+
     private static bool AllowsNode(Operation operation) => operation is StatisticsOperation or SecretsOperation or ChangesOperation
         or AlarmOperation or CompactOperation or TimeToLiveOperation { HasKeys: false } or LoadBackupOperation
         or RangeOperation { HasCountOnly: true };
@@ -76,6 +80,9 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
         GetRoleOperation it => own.User.Roles.Contains(it.Name),
         AuthorizeOperation { Right: Right.Read } it => AllowsWatch(own, it.Range.From, it.Range.RangeEnd),
         GrantLeaseOperation or StatisticsOperation or AuthorizeOperation { Right: Right.AnyUser } => true,
+
+        // These leave out what the caller may not read.
+        QuotasOperation or SurveyOperation or VersionsOperation => true,
         _ => false,
     };
 

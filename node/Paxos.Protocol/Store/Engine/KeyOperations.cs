@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using Paxos.Protocol.Store.Tree;
 
 namespace Paxos.Protocol.Store.Engine;
@@ -11,6 +12,10 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
 {
     // Whether the comparisons held, for each transaction in the order of execution.
     private readonly Queue<bool> comparisonResults = new();
+
+    // The puts and deletions that the operation will make.
+    private readonly List<Operation> writes = [];
+    private readonly QuotaCheck quotas = new(keys);
 
     // The room that is left for keys and values in the result.
     private long bytesLeft;
@@ -37,8 +42,14 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         bytesLeft = bytesMax;
         isTruncated = false;
         comparisonResults.Clear();
-        return Validate(operation) ?? Execute(operation);
+        var rejection = Validate(operation) ?? quotas.FindRefusal(CollectionsMarshal.AsSpan(writes));
+        writes.Clear();
+        return rejection ?? Execute(operation);
     }
+
+    /// <summary>The refusal of a plain put for want of room in its prefix; null if there is none.</summary>
+    public FailedResult? FindQuotaRefusal(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> value) =>
+        keys.Quotas.IsEmpty ? null : quotas.FindRefusal([new PutOperation(key, value)]);
 
     /// <summary>About how many keys and changes a range visits, or the longer list of a transaction of ranges.</summary>
     public long CountVisits(Operation read) => read is TransactionOperation transaction
@@ -63,13 +74,21 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         return deleted;
     }
 
-    private FailedResult? Validate(Operation operation) => operation switch
+    private FailedResult? Validate(Operation operation)
     {
-        PutOperation put => Validate(put),
-        RangeOperation range => Validate(range),
-        TransactionOperation transaction => Validate(transaction),
-        _ => null,
-    };
+        if (!keys.Quotas.IsEmpty && operation is PutOperation or DeleteRangeOperation)
+        {
+            writes.Add(operation);
+        }
+
+        return operation switch
+        {
+            PutOperation put => Validate(put),
+            RangeOperation range => Validate(range),
+            TransactionOperation transaction => Validate(transaction),
+            _ => null,
+        };
+    }
 
     private FailedResult? Validate(PutOperation put)
     {

@@ -43,8 +43,29 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>The part of <see cref="Bytes"/> that no compaction frees: the present keys with their newest versions.</summary>
     public long LiveBytes { get; private set; }
 
+    /// <summary>The quotas of prefixes, each with its part of <see cref="LiveBytes"/>.</summary>
+    public QuotaTable Quotas { get; } = new();
+
     /// <summary>The progress of the sweep after the last compaction; null when it is complete.</summary>
     public SweepPosition? Sweep { get; private set; }
+
+    /// <summary>What a present key counts, by the lengths of the key and its value.</summary>
+    public static long LiveBytesOf(int keyBytes, int valueBytes) => (long)keyBytes + KeyOverheadBytes + valueBytes + VersionOverheadBytes;
+
+    /// <summary>A key's part of <see cref="LiveBytes"/>.</summary>
+    public static long LiveBytesOf(KeyHistory history) => LiveBytesOf(history.Key, history.Newest);
+
+    /// <summary>A key's part of <see cref="Bytes"/>, without the versions that are compacted and not freed yet.</summary>
+    public static long BytesOf(KeyHistory history, long compactRevision)
+    {
+        var bytes = 0L;
+        for (var index = history.CountCompacted(compactRevision); index < history.VersionCount; index++)
+        {
+            bytes += BytesOf(history[index]);
+        }
+
+        return bytes == 0 ? 0 : bytes + BytesOf(history.Key);
+    }
 
     /// <summary>The present keys, in a form that never changes.</summary>
     public (KeyTree Keys, ChangeLog Changes, FreezeMark Mark) Freeze()
@@ -72,7 +93,9 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     {
         count += history is null ? 1 : 0;
         Bytes += BytesOf(version) + (history is null ? BytesOf(key) : 0);
-        LiveBytes += LiveBytesOf(key, version) - (history is { } before ? LiveBytesOf(key, before.Newest) : 0);
+        var growth = LiveBytesOf(key, version) - (history is { } before ? LiveBytesOf(key, before.Newest) : 0);
+        LiveBytes += growth;
+        Quotas.Count(key.Span, growth);
         return KeyHistory.Append(arena, history, key, version);
     }
 
@@ -183,7 +206,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     private static long BytesOf(KeyVersion version) => version.Value.Length + VersionOverheadBytes;
 
     private static long LiveBytesOf(ReadOnlyMemory<byte> key, in KeyVersion version) =>
-        version.IsTombstone ? 0 : BytesOf(key) + BytesOf(version);
+        version.IsTombstone ? 0 : LiveBytesOf(key.Length, version.Value.Length);
 
     private int BeginChange()
     {

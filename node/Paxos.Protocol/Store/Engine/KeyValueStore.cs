@@ -48,6 +48,9 @@ public sealed class KeyValueStore
     /// <summary>Users and roles.</summary>
     public AccessTable Access => access.Table;
 
+    /// <summary>The quotas of prefixes, with what each uses.</summary>
+    public IEnumerable<QuotaUse> Quotas => keys.Quotas.Uses;
+
     /// <summary>As <see cref="ChangesResult.AccessVersion"/>.</summary>
     internal long AccessVersion => Access.State.IsEnabled ? Access.State.Version : 0;
 
@@ -60,8 +63,9 @@ public sealed class KeyValueStore
     /// <summary>Whether memory of compacted revisions is still to be freed.</summary>
     public bool IsSweeping => keys.Sweep is not null;
 
-    /// <summary>Whether it was never written to, and has neither leases nor users.</summary>
-    public bool IsBlank => Revision == FirstRevision && CompactRevision == 0 && leases.Leases.IsEmpty && Access.State.IsInitial;
+    /// <summary>Whether it was never written to, and has no leases, users or quotas.</summary>
+    public bool IsBlank =>
+        Revision == FirstRevision && CompactRevision == 0 && leases.Leases.IsEmpty && Access.State.IsInitial && keys.Quotas.IsEmpty;
 
     /// <summary>What it has executed, for metrics.</summary>
     public OperationCounts Counts => operations.Counts;
@@ -124,6 +128,9 @@ public sealed class KeyValueStore
             AlarmOperation change => new AlarmResult(Revision, alarms.Change(change)),
             ChangesOperation changes => ReadChanges(changes),
             AccessOperation change => RunAccess(change),
+            SetQuotaOperation(var quota) => keys.Quotas.Set(quota, keys.Keys)
+                ?? (OperationResult)ListQuotas(prefix => prefix.From.Span.SequenceEqual(quota.Prefix.Span)),
+            QuotasOperation => ListQuotas(prefix => ReadableBy(caller).Contains(prefix.From, prefix.RangeEnd)),
             HashOperation hash => Current().Hash(hash.Revision),
             StatisticsOperation { OmitsHistory: true } => ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes },
             StatisticsOperation => ReadStatistics(),
@@ -182,6 +189,9 @@ public sealed class KeyValueStore
     internal FailedResult? FindRefusal(Caller? caller, Operation read) =>
         access.FindRefusal(caller, read, ClusterTime) ?? alarms.FindRejection(read);
 
+    /// <summary>The keys that a caller who was not refused may read. The set never changes, so any thread may use it.</summary>
+    internal RangeSet ReadableBy(Caller? caller) => access.ReadableBy(caller);
+
     /// <summary>Whether a range, or a transaction of ranges, visits few enough keys for the event loop.</summary>
     internal bool IsQuick(Operation read) => operations.CountVisits(read) <= ViewLimits.LoopStepsMax;
 
@@ -192,7 +202,7 @@ public sealed class KeyValueStore
     /// <inheritdoc cref="KeySpace.MeasureKeptAlive"/>
     internal long MeasureKeptAlive(StoreView view, HashSet<VersionPage> counted) => keys.MeasureKeptAlive(view, counted);
 
-    /// <summary>Sets the metadata of an export.</summary>
+    /// <summary>Sets the metadata of an export, apart from its quotas.</summary>
     internal void Restore(StoreMetadata metadata)
     {
         ClusterTime = metadata.ClusterTime;
@@ -212,6 +222,7 @@ public sealed class KeyValueStore
         ClusterTime = ClusterTime,
         Alarms = alarms.Active,
         Access = Access,
+        Quotas = keys.Quotas.Quotas,
         Sweep = keys.Sweep,
     };
 
@@ -240,22 +251,35 @@ public sealed class KeyValueStore
         return result is ChangesResult changes && AccessVersion > 0 ? changes with { AccessVersion = AccessVersion } : result;
     }
 
-    private WrittenResult Append(AppendOperation append)
+    private QuotasResult ListQuotas(Func<KeyRange, bool> isWanted) =>
+        new(Revision, [.. Quotas.Where(use => isWanted(KeyRange.OfPrefix(use.Quota.Prefix)))]);
+
+    private OperationResult Append(AppendOperation append)
     {
         // If a client has written this key before, it gets a new version like any other.
         var key = new byte["values/".Length + 20];
         Utf8.TryWrite(key, $"values/{Revision + 1:D20}", out _);
+        if (operations.FindQuotaRefusal(key, append.Value) is { } refusal)
+        {
+            return refusal;
+        }
+
         keys.Put(key, keys.Keys.Find(key), append.Value, lease: 0);
         return new WrittenResult(Revision, key);
     }
 
-    private CompareAndSetResult CompareAndSet(CompareAndSetOperation compare)
+    private OperationResult CompareAndSet(CompareAndSetOperation compare)
     {
         var history = keys.Keys.Find(compare.Key.Span);
         var current = history is { IsLive: true } ? StoreView.ToKeyValue(compare.Key, history.Value.Newest) : null;
         if ((current?.ModRevision ?? 0) != compare.ExpectedModRevision)
         {
             return new CompareAndSetResult(false, Revision, current);
+        }
+
+        if (operations.FindQuotaRefusal(compare.Key, compare.Value) is { } refusal)
+        {
+            return refusal;
         }
 
         keys.Put(compare.Key, history, compare.Value, lease: 0);

@@ -28,18 +28,22 @@ public static class OperationRules
         OpenViewOperation open => CheckView(open.Scans.Count > 0 && open.Scans.All(IsPinned), open.SliceBytes)
             ?? open.Scans.Select(scan => Check(scan.Source, limits)).FirstOrDefault(failure => failure is not null),
         AdvanceOperation advance => CheckAdvance(advance.Revision),
+        SetQuotaOperation change => QuotaTable.Check(change.Quota),
+        SurveyOperation survey => CheckSurvey(survey),
+        VersionsOperation versions => CheckNotEmpty(versions.Key) ?? CheckLength("key", versions.Key, SurveyOperation.NameBytesMax),
         LoadBackupOperation part => BackupLoader.IsWellFormed(part)
             ? CheckAdvance(part.Revision) ?? BackupLoader.Check(part.Access)
             : new FailedResult(StoreError.Malformed, "A backup has a key or a lease that no store can have had."),
         CompactOperation or RenewLeaseOperation or RevokeLeaseOperation or TimeToLiveOperation or LeasesOperation or AlarmOperation
-            or HashOperation or StatisticsOperation or ViewStep => null,
+            or HashOperation or StatisticsOperation or QuotasOperation or ViewStep => null,
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
 
     /// <summary>Whether <paramref name="operation"/> can never change anything, so that a learner may answer it without the log.</summary>
     public static bool IsReadOnly(Operation operation) => operation switch
     {
-        RangeOperation or LeasesOperation or ChangesOperation or HashOperation or StatisticsOperation or AccessQuery => true,
+        RangeOperation or LeasesOperation or ChangesOperation or HashOperation or StatisticsOperation or QuotasOperation
+            or AccessQuery => true,
         CalledOperation called => IsReadOnly(called.Inner),
         TransactionOperation transaction => transaction.Then.All(IsReadOnly) && transaction.Else.All(IsReadOnly),
         _ => false,
@@ -60,6 +64,13 @@ public static class OperationRules
         : sliceBytes is < ViewLimits.SliceBytesMin or > ViewLimits.SliceBytesMax ? new FailedResult(
             StoreError.Malformed, $"A slice has {ViewLimits.SliceBytesMin} to {ViewLimits.SliceBytesMax} bytes. It is given {sliceBytes}.")
         : null;
+
+    private static FailedResult? CheckSurvey(SurveyOperation survey) =>
+        survey.Limit is < 1 or > SurveyOperation.RowsMax
+            ? new FailedResult(StoreError.Malformed, $"The limit must be 1 to {SurveyOperation.RowsMax}. It is {survey.Limit}.")
+        : survey.Depth < 1 ? new FailedResult(StoreError.Malformed, $"The depth must be at least 1. It is {survey.Depth}.")
+        : CheckLength("prefix", survey.Prefix, SurveyOperation.NameBytesMax)
+            ?? CheckLength("text to search for", survey.Text, SurveyOperation.NameBytesMax);
 
     private static FailedResult? CheckPut(PutOperation put, OperationLimits limits)
     {

@@ -22,6 +22,9 @@ internal sealed class RangeSet
         }
     }
 
+    /// <summary>Every key.</summary>
+    public static RangeSet All { get; } = new([KeyRange.OfPrefix(default)]);
+
     /// <summary>The number of ranges after merging.</summary>
     public int Count => merged.Count;
 
@@ -33,10 +36,35 @@ internal sealed class RangeSet
     public bool Contains(SortedSet<byte[]> keys) =>
         keys.Count == 0 || Find(keys.Min)?.EndsAbove(keys.Max) == true || keys.All(key => Find(key) is not null);
 
+    /// <summary>The parts of a range that it contains, in their order. Not for a single key.</summary>
+    public IEnumerable<KeyRange> Within(KeyRange range)
+    {
+        for (var index = Math.Max(0, CountUpTo(range.From.Span) - 1); index < merged.Count; index++)
+        {
+            var own = merged[index];
+            if (!range.EndsAbove(own.From.Span))
+            {
+                yield break;
+            }
+
+            var part = new KeyRange(
+                own.From.Span.SequenceCompareTo(range.From.Span) > 0 ? own.From : range.From,
+                own.IsUnbounded || (!range.IsUnbounded && Reaches(own, range.RangeEnd)) ? range.RangeEnd : own.RangeEnd);
+            if (part.EndsAbove(part.From.Span))
+            {
+                yield return part;
+            }
+        }
+    }
+
     private static bool Reaches(KeyRange range, ReadOnlyMemory<byte> bound) =>
         range.IsUnbounded || range.RangeEnd.Span.SequenceCompareTo(bound.Span) >= 0;
 
-    private KeyRange? Find(ReadOnlySpan<byte> key)
+    private KeyRange? Find(ReadOnlySpan<byte> key) =>
+        CountUpTo(key) is > 0 and var count && merged[count - 1].EndsAbove(key) ? merged[count - 1] : null;
+
+    // The ranges that begin at or before a key.
+    private int CountUpTo(ReadOnlySpan<byte> key)
     {
         var (low, high) = (0, merged.Count);
         while (low < high)
@@ -45,6 +73,6 @@ internal sealed class RangeSet
             (low, high) = merged[middle].From.Span.SequenceCompareTo(key) <= 0 ? (middle + 1, high) : (low, middle);
         }
 
-        return low > 0 && merged[low - 1].EndsAbove(key) ? merged[low - 1] : null;
+        return low;
     }
 }

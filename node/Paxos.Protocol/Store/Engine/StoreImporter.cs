@@ -30,6 +30,16 @@ public sealed class StoreImporter
         store.Restore(lease);
     }
 
+    /// <summary>Adds a quota. All quotas must come before the keys.</summary>
+    /// <exception cref="Encoding.EncodingException">It is invalid, repeated, or one too many.</exception>
+    public void Add(PrefixQuota quota)
+    {
+        var (table, before) = (store.KeySpace.Quotas, store.KeySpace.Quotas.Quotas.Count);
+        ImportRules.Require(
+            (QuotaTable.Check(quota) ?? table.Set(quota, store.KeySpace.Keys)) is null && table.Quotas.Count > before,
+            $"Quota {before + 1} is invalid, repeated, or one too many.");
+    }
+
     /// <summary>Begins the users and roles.</summary>
     /// <exception cref="Encoding.EncodingException">It is invalid or repeated.</exception>
     public void Add(AccessState state)

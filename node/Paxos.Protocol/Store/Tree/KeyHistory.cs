@@ -66,7 +66,7 @@ internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
     }
 
     /// <summary>The index of the newest version at or below <paramref name="revision"/>, -1 if there is none.</summary>
-    private int IndexAt(long revision)
+    public int IndexAt(long revision)
     {
         if (Newest.ModRevision <= revision)
         {

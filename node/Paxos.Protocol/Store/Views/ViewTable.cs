@@ -47,6 +47,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             BoundedReadOperation read => OpenRead(store, query, read, now),
             OpenViewOperation open => OpenScans(store, query, caller, open, now),
             ViewStep step => Step(query, step, now),
+            SurveyOperation or VersionsOperation => Browse(store, query, caller, operation),
             _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
         };
         if (work is not null)
@@ -76,7 +77,8 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         }
 
         hashing = query;
-        return (null, ViewWork.Hash(query, store.Snapshot(), hash.Revision));
+        var view = store.Snapshot();
+        return (null, ViewWork.Of(query, () => view.Hash(hash.Revision)));
     }
 
     /// <summary>Notes that work has ended.</summary>
@@ -89,6 +91,20 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     private static OperationResult? TryAnswer(KeyValueStore store, Caller? caller, BoundedReadOperation bounded) =>
         OperationRules.Check(bounded) ?? store.FindRefusal(caller, bounded.Read)
         ?? (store.IsQuick(bounded.Read) ? store.TryRead(bounded.Read, bounded.BytesMax) : null);
+
+    // The view lives only as long as the work, so it is not held.
+    private static (OperationResult?, ViewWork?) Browse(KeyValueStore store, ViewQuery query, Caller? caller, ViewOperation operation)
+    {
+        if ((OperationRules.Check(operation) ?? store.FindRefusal(caller, operation)) is { } refusal)
+        {
+            return (refusal, null);
+        }
+
+        var (view, readable) = (store.Snapshot(), store.ReadableBy(caller));
+        return (null, ViewWork.Of(query, () => operation is SurveyOperation survey
+            ? new KeySurvey(view, readable, survey).Run()
+            : VersionReader.Read(view, readable, (VersionsOperation)operation)));
+    }
 
     // Ranges of a single key cost nothing, and meet the same comparisons and the same checks of their revisions.
     private static Operation WithoutKeys(Operation read) => read is TransactionOperation all

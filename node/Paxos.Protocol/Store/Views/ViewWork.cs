@@ -28,8 +28,7 @@ public sealed record ViewWork : Message
     internal static ViewWork ReadSlice(ViewQuery query, ViewReader reader, int index) =>
         new(query, allocate => reader.ReadSlice(index, allocate));
 
-    internal static ViewWork Hash(ViewQuery query, Engine.StoreView view, long revision) =>
-        new(query, _ => OperationResultCodec.Encode(view.Hash(revision)));
+    internal static ViewWork Of(ViewQuery query, Func<OperationResult> read) => new(query, _ => OperationResultCodec.Encode(read()));
 }
 
 /// <summary>The outcome of <see cref="ViewWork"/>, from the host to the learner.</summary>

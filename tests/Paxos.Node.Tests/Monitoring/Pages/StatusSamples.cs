@@ -94,6 +94,7 @@ internal static class StatusSamples
             ChainHash = "7c1e44d09b3fa2e6",
             SnapshotSlot = 1_200_000,
             SnapshotBytes = 47_100_000,
+            Quotas = new() { Uses = [new(new("app/"u8.ToArray(), 1 << 20) { IsManaged = true }, 1 << 18)] },
             SnapshotState = "Writing",
         },
         Client = new ClientStatus

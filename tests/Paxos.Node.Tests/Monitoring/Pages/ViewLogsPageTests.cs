@@ -1,12 +1,13 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using Paxos.Node.Tests.Logging;
+using Paxos.Processes.Browsing;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 
 /// <summary>The page in a real browser. Screenshots go to <c>screenshots/</c> in the test's output folder.</summary>
 [Trait("Area", "node")]
-public sealed class ViewLogsPageTests(ChromiumBrowser browser) : IClassFixture<ChromiumBrowser>
+public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<BrowserFixture>
 {
     private const string Shown = "document.getElementById('lines').textContent";
 

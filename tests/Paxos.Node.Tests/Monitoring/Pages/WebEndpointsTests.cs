@@ -13,23 +13,14 @@ public sealed class WebEndpointsTests
 
     public static TheoryData<string> AllPaths => [.. Paths];
 
-    [Fact]
-    public async Task The_root_leads_to_the_page()
+    [Theory]
+    [InlineData("/")]
+    [InlineData("/view-logs")]
+    public async Task The_page_allows_its_own_script_alone_and_names_no_outside_asset(string path)
     {
         await using var host = await WebHost.StartAsync(StatusSamples.Everything);
 
-        using var response = await host.Http.GetAsync(new Uri("/", UriKind.Relative));
-
-        Assert.Equal(HttpStatusCode.Redirect, response.StatusCode);
-        Assert.Equal("/view-logs", response.Headers.Location?.ToString());
-    }
-
-    [Fact]
-    public async Task The_page_allows_its_own_script_alone_and_names_no_outside_asset()
-    {
-        await using var host = await WebHost.StartAsync(StatusSamples.Everything);
-
-        using var response = await host.Http.GetAsync(new Uri("/view-logs", UriKind.Relative));
+        using var response = await host.Http.GetAsync(new Uri(path, UriKind.Relative));
 
         var html = await response.Content.ReadAsStringAsync();
         var policy = response.Headers.GetValues("Content-Security-Policy").Single();
@@ -40,8 +31,9 @@ public sealed class WebEndpointsTests
         Assert.DoesNotContain("https://", html, StringComparison.Ordinal);
         Assert.DoesNotContain("style=", html, StringComparison.Ordinal);
         Assert.DoesNotContain("innerHTML", html, StringComparison.Ordinal);
-        Assert.DoesNotContain("page.css", html, StringComparison.Ordinal);
-        Assert.DoesNotContain("log.js", html, StringComparison.Ordinal);
+        Assert.InRange(html.Length, 10_000, 200_000);
+        Assert.DoesNotContain("base.css", html, StringComparison.Ordinal);
+        Assert.DoesNotContain("common.js", html, StringComparison.Ordinal);
     }
 
     [Theory]

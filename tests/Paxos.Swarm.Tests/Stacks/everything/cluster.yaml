@@ -172,4 +172,7 @@ spec:
       encryptionSecret: orders-key
       clusterId: "00000000000000aa"
       at: "2026-12-18T14:05:00+01:00"
+  quotas:
+  - {prefix: /registry/events/, size: 256Mi}
+  page: {showKeys: true}
   paused: true

@@ -33,6 +33,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -80,6 +81,7 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -135,6 +137,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -182,6 +185,7 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -237,6 +241,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -284,6 +289,7 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -340,6 +346,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -391,6 +398,7 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.hostname == n1"
@@ -448,6 +456,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -499,6 +508,7 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.hostname == n2"
@@ -556,6 +566,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -607,6 +618,7 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.hostname == n3"
@@ -664,6 +676,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -715,6 +728,7 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.hostname == n4"
@@ -772,6 +786,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -852,6 +867,7 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.hostname == n1"
@@ -909,6 +925,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -989,6 +1006,7 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.hostname == n2"
@@ -1046,6 +1064,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -1126,6 +1145,7 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.hostname == n3"
@@ -1182,6 +1202,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: any
     networks:
@@ -1233,6 +1254,7 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1288,6 +1310,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: any
     networks:
@@ -1339,6 +1362,7 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1394,6 +1418,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: any
     networks:
@@ -1445,6 +1470,7 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1500,6 +1526,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "5"
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
+      PAXOS_PAGE_SHOW_KEYS: "true"
       TZ: UTC
       ROLE: any
     networks:
@@ -1551,6 +1578,7 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/quotas: enabled
       placement:
         constraints:
         - "node.labels.disk == nvme"

@@ -84,6 +84,7 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
         var opened = result as ViewResult;
         var scans = new CutAnswer(range, opened?.Outline ?? result, header.Revision).Scans;
         using var flow = await views.OpenAsync(context, Credentials.Of(context), scans, opened, context.CancellationToken);
+        store.CountAnswer(context, range, flow.Sizes[0].Bytes);
         var last = new RangeResponse { Header = header, More = flow.Sizes[0].More, Count = flow.Sizes[0].Count };
         await CreateWriter(context).WriteChunksAsync(flow, last);
     }
@@ -118,6 +119,7 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
                 : await views.OpenAsync(context, Credentials.Of(context), cut.Scans, opened, context.CancellationToken);
             var response = toResponse(cut.Complete(flow.Sizes, AnswerLayout.Marker));
             long[] lengths = [.. flow.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
+            store.CountAnswer(context, cut.Scans[0].Source, lengths.Sum());
             await CreateWriter(context).WriteAsync(response, AnswerWriter.KeyMarker, flow, lengths);
         }
         catch (RpcException failure) when (cut.HasWritten)

@@ -157,7 +157,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         catch (RpcException failure) when (EtcdStatus.FromRule(AcceptorsMapping.FindRule(failure)) is { } known)
         {
             // etcd's clients recognise errors by their text, so the leader's sentence goes into a trailer.
-            failure.Trailers.Add("paxos-refusal", failure.Status.Detail);
+            failure.Trailers.Add(StoreGateway.RefusalTrailer, failure.Status.Detail);
             throw new RpcException(known, failure.Trailers);
         }
     }

@@ -36,8 +36,9 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
 
         // So are the users: keys that were written after authentication was enabled are never saved as an open store.
         var access = await ReadAccessAsync(cancellationToken);
+        var quotas = await store.ReadQuotasAsync(credentials, cancellationToken);
         var keys = new BackupKeys(revision, flow);
-        var file = BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access);
+        var file = BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access, [.. quotas.Select(use => use.Quota)]);
         var pace = new CallerPace(context.GetHttpContext(), callers);
         var head = new SnapshotHead { ClusterId = store.Cluster.Id };
         await SendFileAsync(file, head, part => pace.WaitAsync(target.WriteAsync(part, cancellationToken), BackupFile.PartBytes));

@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.Traffic;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -112,5 +113,6 @@ internal sealed class WatchRegistry
     public Task WaitForReportAsync(CancellationToken cancellationToken) =>
         Task.Delay(reportInterval * (1 + (Random.Shared.NextDouble() / 10)), timeProvider, cancellationToken);
 
-    private void ServeHistory(Watcher watcher) => _ = history.ServeAsync(watcher);
+    private void ServeHistory(Watcher watcher) => _ = store.Traffic.FollowAsync(
+        RequestSource.Of(watcher.Options.Credentials, watcher.Options.Range.Key.Memory), history.ServeAsync(watcher));
 }

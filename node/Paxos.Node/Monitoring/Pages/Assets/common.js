@@ -95,3 +95,7 @@ function renderTerms(list, items) {
     }
   });
 }
+
+const shortLevels = ['TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'CRIT'];
+/** @type {Tone[]} */
+const levelTones = ['quiet', 'quiet', 'accent', 'warn', 'bad', 'bad'];

@@ -5,9 +5,6 @@ const linesMax = 2000;
 const retryMsMax = 10000;
 const hiddenMsMax = 30000;
 const levels = ['Trace', 'Debug', 'Information', 'Warning', 'Error', 'Critical'];
-const shortLevels = ['TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'CRIT'];
-/** @type {Tone[]} */
-const levelTones = ['quiet', 'quiet', 'accent', 'warn', 'bad', 'bad'];
 
 const view = byId('lines');
 /** @type {Entry[]} */

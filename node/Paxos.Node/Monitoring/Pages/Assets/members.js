@@ -1,13 +1,5 @@
 // The table of the cluster's members, as gossip knows them.
 
-// What gossip says of a member that reports no condition of its own.
-/** @type {Record<string, Tone>} */
-const stateTones = { ...conditionTones, Alive: 'good', Suspect: 'warn', Dead: 'bad', Left: 'quiet' };
-const awayStates = ['Suspect', 'Dead', 'Left'];
-
-/** @type {(member: Member) => boolean} */
-const isAway = (member) => awayStates.includes(member.state);
-
 /** @type {(member: Member) => HTMLTableSectionElement} */
 function createMember(member) {
   const group = create('tbody', 'member');
@@ -26,6 +18,7 @@ function createMember(member) {
 // Null where the address makes no URL.
 /** @type {(member: Member) => string | null} */
 function pageOf(member) {
+  if (isRelayed) return besidePage(`../${encodeURIComponent(member.name)}/`).href;
   if (!member.webAddress) return null;
   try {
     return new URL(`${location.protocol}//${member.webAddress}/view-logs`).href;

@@ -1,12 +1,8 @@
 // The state of the node and its cluster, read once a second.
 
+const isRelayed = /\/nodes\/[^/]+\/$/.test(location.pathname);
+
 const statusEveryMs = 1000;
-const statusTimeoutMs = 3000;
-/** @type {Record<string, Tone>} */
-const conditionTones = {
-  Ready: 'good', Blank: 'bad', Quarantined: 'bad', NoSpace: 'bad', DiskStalled: 'bad', NameConflict: 'bad', Diverged: 'bad',
-  StoreFull: 'bad', StoreCorrupt: 'bad', Stopping: 'quiet', Removed: 'quiet',
-};
 /** @type {Record<string, [string, Tone]>} */
 const services = {
   Serves: ['serves', 'good'],
@@ -237,18 +233,6 @@ function showContact(answered) {
   setTone(byId('condition'), 'bad');
 }
 
-// Null where the node does not answer.
-/** @type {() => Promise<Status | null>} */
-async function fetchStatus() {
-  try {
-    const signal = AbortSignal.timeout(statusTimeoutMs);
-    const response = await fetch(besidePage('status.json'), { cache: 'no-store', signal });
-    return response.ok ? await response.json() : null;
-  } catch {
-    return null;
-  }
-}
-
 async function pollStatus() {
   const status = await fetchStatus();
   setTimeout(pollStatus, statusEveryMs);
@@ -273,5 +257,9 @@ const heights = new ResizeObserver((changes) => changes.forEach((change) => {
   document.documentElement.style.setProperty(`--${target.dataset.height}`, `${target.offsetHeight}px`);
 }));
 document.querySelectorAll('[data-height]').forEach((element) => heights.observe(element));
+
+// Below another node's page only the status and the log are relayed.
+if (isRelayed) byId('cluster').setAttribute('href', '../../');
+byId('footer').hidden = isRelayed;
 
 pollStatus();

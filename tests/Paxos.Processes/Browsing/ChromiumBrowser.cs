@@ -2,10 +2,10 @@ using System.Diagnostics;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace Paxos.Node.Tests.Monitoring.Pages;
+namespace Paxos.Processes.Browsing;
 
-/// <summary>A headless Chromium of this test run's own, reached through the port that it chooses itself.</summary>
-public sealed partial class ChromiumBrowser : IAsyncLifetime, IDisposable
+/// <summary>A headless Chromium of this process's own, reached through the port that it chooses itself.</summary>
+internal sealed partial class ChromiumBrowser : IAsyncDisposable
 {
     private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
     private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(60);
@@ -15,7 +15,7 @@ public sealed partial class ChromiumBrowser : IAsyncLifetime, IDisposable
     private Process? process;
 
     /// <summary>Starts it; fails with what to install where there is none.</summary>
-    public async Task InitializeAsync()
+    public async Task StartAsync()
     {
         var program = Find();
         profile = Directory.CreateTempSubdirectory("paxos-page-test-");
@@ -58,7 +58,7 @@ public sealed partial class ChromiumBrowser : IAsyncLifetime, IDisposable
     }
 
     /// <summary>Ends it and removes its profile.</summary>
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (process is not null)
         {
@@ -67,17 +67,12 @@ public sealed partial class ChromiumBrowser : IAsyncLifetime, IDisposable
         }
 
         profile?.Delete(recursive: true);
-    }
-
-    /// <summary>Releases what remains.</summary>
-    public void Dispose()
-    {
         http.Dispose();
         process?.Dispose();
     }
 
     /// <summary>Opens an empty tab.</summary>
-    internal async Task<ChromiumPage> OpenAsync()
+    public async Task<ChromiumPage> OpenAsync()
     {
         using var response = await http.PutAsync(new Uri("/json/new?about:blank", UriKind.Relative), content: null);
         response.EnsureSuccessStatusCode();

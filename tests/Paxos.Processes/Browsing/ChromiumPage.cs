@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Paxos.Node.Tests.Monitoring.Pages;
+namespace Paxos.Processes.Browsing;
 
 /// <summary>One tab, driven by the Chrome DevTools Protocol: commands with ids out, results and events in.</summary>
 internal sealed class ChromiumPage : IAsyncDisposable
@@ -65,7 +65,7 @@ internal sealed class ChromiumPage : IAsyncDisposable
             ["awaitPromise"] = true,
             ["returnByValue"] = true,
         });
-        Assert.True(answer["exceptionDetails"] is null, $"{expression}: {answer["exceptionDetails"]?.ToJsonString()}");
+        Require(answer["exceptionDetails"] is null, $"{expression}: {answer["exceptionDetails"]?.ToJsonString()}");
         return answer["result"]?["value"]?.DeepClone();
     }
 
@@ -91,7 +91,18 @@ internal sealed class ChromiumPage : IAsyncDisposable
               check();
             })
             """);
-        Assert.True(held!.GetValue<bool>(), $"Did not come to hold in the page: {condition}");
+        if (!held!.GetValue<bool>())
+        {
+            var text = await EvaluateAsync("document.body.innerText.slice(0, 3000)");
+            throw new InvalidOperationException($"Did not come to hold in the page: {condition}\n{text}");
+        }
+    }
+
+    /// <summary>Runs a script in each later document, before the document's own.</summary>
+    public async Task RunFirstAsync(string script)
+    {
+        await SendAsync("Page.enable", []);
+        await SendAsync("Page.addScriptToEvaluateOnNewDocument", new JsonObject { ["source"] = script });
     }
 
     /// <summary>Types a key or a text as a person would.</summary>
@@ -131,6 +142,14 @@ internal sealed class ChromiumPage : IAsyncDisposable
         await receiving;
     }
 
+    private static void Require(bool holds, string failure)
+    {
+        if (!holds)
+        {
+            throw new InvalidOperationException(failure);
+        }
+    }
+
     private static string Quoted(string text) => JsonSerializer.Serialize(text);
 
     private async Task<JsonNode> SendAsync(string method, JsonObject parameters)
@@ -142,7 +161,7 @@ internal sealed class ChromiumPage : IAsyncDisposable
         var bytes = Encoding.UTF8.GetBytes(command.ToJsonString());
         await socket.SendAsync(bytes, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
         var answer = await completion.Task.WaitAsync(CommandTimeMax);
-        Assert.True(answer["error"] is null, $"{method}: {answer["error"]?.ToJsonString()}");
+        Require(answer["error"] is null, $"{method}: {answer["error"]?.ToJsonString()}");
         return answer["result"]!;
     }
 

@@ -1,0 +1,19 @@
+using System.Text.Json.Nodes;
+using Google.Protobuf;
+using Paxos.Cli.Output;
+
+namespace Paxos.Cli.Inspecting;
+
+/// <summary>Keys and prefixes in tables and documents.</summary>
+internal static class KeyNames
+{
+    public static string Printable(this ByteString name) => PrintableText.FromBytes(name.Span);
+
+    /// <summary>Adds a name as the first field: as text, or in base64 under another field if it is not UTF-8.</summary>
+    public static JsonObject Named(this JsonObject row, string field, ByteString name)
+    {
+        var text = PrintableText.DecodeUtf8(name.Span);
+        row.Insert(0, text is null ? $"{field}Base64" : field, text ?? name.ToBase64());
+        return row;
+    }
+}

@@ -1,0 +1,19 @@
+using Google.Protobuf;
+using Paxos.Node.Protos;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Backup.Etcd;
+
+/// <summary>A quota as the API and snapshot files have it.</summary>
+public static class QuotaMapping
+{
+    public static Quota ToWire(this PrefixQuota quota, long usedBytes = 0) => new()
+    {
+        Prefix = ByteString.CopyFrom(quota.Prefix.Span),
+        LimitBytes = quota.BytesMax,
+        UsedBytes = usedBytes,
+        Managed = quota.IsManaged,
+    };
+
+    public static PrefixQuota FromWire(this Quota quota) => new(quota.Prefix.Memory, quota.LimitBytes) { IsManaged = quota.Managed };
+}

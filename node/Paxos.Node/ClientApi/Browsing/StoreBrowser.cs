@@ -1,0 +1,109 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.Protos;
+using Paxos.Node.Users;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Views;
+
+namespace Paxos.Node.ClientApi.Browsing;
+
+/// <summary>Walks the store step by step, for people who look at it. May be used from any thread.</summary>
+internal sealed class StoreBrowser(EtcdStore store) : IDisposable
+{
+    private const int DefaultLimit = 100;
+
+    // However many look, a learner's thread for views has at most two steps of this node before a list of an application.
+    private readonly SemaphoreSlim turns = new(2);
+
+    public async Task<ListKeysResponse> ListAsync(ListKeysRequest request, Credentials caller, CancellationToken cancellationToken)
+    {
+        var (response, limit) = (new ListKeysResponse(), request.Limit == 0 ? DefaultLimit : request.Limit);
+        var survey = new SurveyOperation(request.Search.IsEmpty ? SurveyKind.Level : SurveyKind.Search, request.Prefix.Memory, limit)
+        {
+            From = request.From.Memory,
+            Text = request.Search.Memory,
+        };
+        do
+        {
+            var step = await StepAsync<SurveyResult>(survey, caller, cancellationToken);
+            response.Rows.Add(step.Rows.Select(ToWire));
+            survey = survey with { From = step.Next, Limit = limit - response.Rows.Count };
+
+            // A step's own next may be a key of a megabyte.
+            response.Next = ByteString.CopyFrom(step is { Next.IsEmpty: false, Rows: [.., var last] } ? last.End.Span : []);
+        }
+        while (!survey.From.IsEmpty && survey.Limit > 0);
+
+        return response;
+    }
+
+    public async Task<ListVersionsResponse> ListAsync(ListVersionsRequest request, Credentials caller, CancellationToken cancellationToken)
+    {
+        var result = await StepAsync<VersionsResult>(
+            new VersionsOperation(request.Key.Memory, request.Cut, request.After, request.Before), caller, cancellationToken);
+        var versions = result.Versions.Select(shown => new ListedVersion
+        {
+            Revision = shown.Version.ModRevision,
+            Version = shown.Version.Version,
+            Value = UnsafeByteOperations.UnsafeWrap(shown.Version.Value),
+            ValueBytes = shown.ValueBytes,
+            Lease = shown.Version.Lease,
+        });
+        return new() { Versions = { versions }, More = result.More };
+    }
+
+    public async Task<GetUsageResponse> MeasureAsync(GetUsageRequest request, Credentials caller, CancellationToken cancellationToken)
+    {
+        var survey = new SurveyOperation(SurveyKind.Usage, request.Prefix.Memory, request.Limit == 0 ? DefaultLimit : request.Limit)
+        {
+            Depth = request.Depth == 0 ? 1 : request.Depth,
+        };
+        var tally = new UsageTally(survey.Prefix, survey.Limit);
+        do
+        {
+            var step = await StepAsync<SurveyResult>(survey, caller, cancellationToken);
+            tally.Add(step);
+            survey = survey with { From = step.Next };
+        }
+        while (!survey.From.IsEmpty);
+
+        return new() { Rows = { tally.Largest.Select(ToWire) }, Total = ToWire(tally.Total) };
+    }
+
+    public void Dispose() => turns.Dispose();
+
+    private static KeyGroup ToWire(SurveyRow row) => new()
+    {
+        Name = ByteString.CopyFrom(row.Name.Span),
+        Kind = row.Kind switch
+        {
+            RowKind.Key => KeyGroup.Types.Kind.Key,
+            RowKind.Prefix => KeyGroup.Types.Kind.Prefix,
+            _ => KeyGroup.Types.Kind.Cut,
+        },
+        Keys = row.Keys,
+        Bytes = row.Bytes,
+        HistoryBytes = row.HistoryBytes,
+    };
+
+    private async Task<TResult> StepAsync<TResult>(ViewOperation operation, Credentials caller, CancellationToken cancellationToken)
+        where TResult : OperationResult
+    {
+        await turns.WaitAsync(cancellationToken);
+        try
+        {
+            // Whoever has just written expects to see it. That costs little beside a step.
+            return await store.RunAsync<TResult>(caller, operation, RequestKind.LinearizableRead, cancellationToken);
+        }
+        catch (RpcException failure) when (EtcdStatus.IsUnknownOperation(failure.Status))
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition, "This needs version 0.5.0 on the learners. Upgrade them."));
+        }
+        finally
+        {
+            turns.Release();
+        }
+    }
+}

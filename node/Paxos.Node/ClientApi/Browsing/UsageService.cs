@@ -1,0 +1,88 @@
+using Grpc.Core;
+using Paxos.Backup.Etcd;
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.Protos;
+using Paxos.Node.Traffic;
+using Paxos.Node.Users;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Node.ClientApi.Browsing;
+
+/// <summary>The service Usage of usage.proto.</summary>
+internal sealed class UsageService(EtcdStore store, StoreBrowser browser, MemberCalls members, CallAudit audit) : Usage.UsageBase
+{
+    private static readonly Version QuotasSince = new(0, 5, 0);
+
+    public override Task<ListKeysResponse> ListKeys(ListKeysRequest request, ServerCallContext context) =>
+        browser.ListAsync(request, Credentials.Of(context), context.CancellationToken);
+
+    public override Task<ListVersionsResponse> ListVersions(ListVersionsRequest request, ServerCallContext context) =>
+        browser.ListAsync(request, Credentials.Of(context), context.CancellationToken);
+
+    public override Task<GetUsageResponse> GetUsage(GetUsageRequest request, ServerCallContext context) =>
+        browser.MeasureAsync(request, Credentials.Of(context), context.CancellationToken);
+
+    public override async Task<Top> GetTop(GetTopRequest request, ServerCallContext context)
+    {
+        var caller = Credentials.Of(context);
+
+        // Asking for root's right would put a refusal into the audit for every other user.
+        var asked = new AuthorizeOperation(Right.AnyUser);
+        var users = store.Cast<AccessResult>(
+            await store.AuthorizeAsync(caller, asked, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
+        var isRoot = !users.State.IsEnabled || (await store.RunAsync<AccessResult>(
+            caller, new GetUserOperation(caller.User), RequestKind.LinearizableRead, context.CancellationToken))
+            .Names.Contains(AccessTable.Root);
+        var (answers, missing) = await members.AskAllAsync(
+            member => member.Roles.Contains("client"), store.Traffic.ReadTop, (node, options) => node.GetNodeTopAsync(request, options));
+        var top = TopSummary.Of([.. answers.Select(answer => answer.Answer)], isRoot ? null : caller.User);
+        top.Missing.Add(missing);
+        return top;
+    }
+
+    public override async Task<ListQuotasResponse> ListQuotas(ListQuotasRequest request, ServerCallContext context)
+    {
+        var quotas = await store.ReadQuotasAsync(Credentials.Of(context), context.CancellationToken);
+        return new() { Quotas = { quotas.Select(use => use.Quota.ToWire(use.Bytes)) } };
+    }
+
+    public override async Task<SetQuotaResponse> SetQuota(SetQuotaRequest request, ServerCallContext context)
+    {
+        var (caller, wanted) = (Credentials.Of(context), (request.Quota ?? new()).FromWire());
+        var change = new SetQuotaOperation(wanted);
+        if (OperationRules.Check(change) is { } violation)
+        {
+            throw new RpcException(new Status(StatusCode.InvalidArgument, violation.Message));
+        }
+
+        // Older learners would refuse the operation and differ from then on, and older client nodes cannot read its refusals (rule U3).
+        if (store.FindOlderMembers(QuotasSince).FirstOrDefault() is { } older)
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition,
+                $"Quotas need version {QuotasSince} on every node, and {older.Name} has {older.Version}. Upgrade it first."));
+        }
+
+        var present = await store.ReadQuotasAsync(caller, context.CancellationToken);
+        var used = present.FirstOrDefault(use => use.Quota.Prefix.Span.SequenceEqual(wanted.Prefix.Span))?.Bytes
+            ?? (request.Force || wanted.BytesMax == 0 ? 0 : await MeasureAsync());
+        var response = Explain(used);
+        if (request.Force || response.Warnings.Count == 0)
+        {
+            var result = await store.RunAsync<QuotasResult>(change, RequestKind.Write, "quota", context);
+            audit.Record(caller, $"set the quota of {KeyText.Escape(wanted.Prefix.Span)} to {wanted.BytesMax} bytes");
+            response = Explain(result.Quotas is [var set] ? set.Bytes : used);
+            response.Done = true;
+        }
+
+        return response;
+
+        async Task<long> MeasureAsync() => (await browser.MeasureAsync(
+            new() { Prefix = request.Quota!.Prefix, Limit = 1 }, caller, context.CancellationToken)).Total.Bytes;
+
+        SetQuotaResponse Explain(long bytes) =>
+            new() { UsedBytes = bytes, Warnings = { QuotaWarnings.For(wanted, bytes, [.. present.Select(use => use.Quota)]) } };
+    }
+}

@@ -1,0 +1,120 @@
+using Grpc.Core;
+using Paxos.Node.Monitoring;
+using Paxos.Node.Peers;
+using Paxos.Node.Protos;
+
+namespace Paxos.Node.ClientApi;
+
+/// <summary>
+/// Asks other members for their reports. An open page asks every few seconds, so connections stay until nobody has asked for a while. May
+/// be used from any thread.
+/// </summary>
+internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, TimeProvider timeProvider) : IDisposable
+{
+    /// <summary>Longer than any call.</summary>
+    private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(45);
+
+    private readonly Lock gate = new();
+    private readonly Dictionary<string, (Task<PeerConnection> Opening, long UsedAt)> connections = new(StringComparer.Ordinal);
+    private ITimer? timer;
+
+    public delegate AsyncUnaryCall<T> Question<T>(Reports.ReportsClient node, CallOptions options);
+
+    public static bool IsAway(ClusterMember member) => member.State is "Dead" or "Left";
+
+    /// <summary>Asks all wanted members at once.</summary>
+    /// <param name="own">This node's answer.</param>
+    public async Task<(IReadOnlyList<(string Name, T Answer)> Answers, IReadOnlyList<string> Missing)> AskAllAsync<T>(
+        Func<ClusterMember, bool> isWanted, Func<T> own, Question<T> question)
+        where T : class
+    {
+        var current = status.Current;
+        var all = await Task.WhenAll(current.Members.Where(isWanted).Select(async member => (member.Name, Answer: await AskOne(member))));
+        return (
+            [.. all.Where(one => one.Answer is not null).Select(one => (one.Name, one.Answer!))],
+            [.. all.Where(one => one.Answer is null).Select(one => one.Name)]);
+
+        async Task<T?> AskOne(ClusterMember member)
+        {
+            try
+            {
+                return member.Name == current.Name ? own()
+                    : IsAway(member) ? null
+                    : await AskAsync(member.Name, question, new(deadline: DateTime.UtcNow + AdminRelay.Timeout));
+            }
+            catch (RpcException)
+            {
+                return null;
+            }
+        }
+    }
+
+    /// <summary>Asks one other member something that changes nothing.</summary>
+    /// <exception cref="RpcException">It is unknown, does not answer, or refuses.</exception>
+    public async Task<T> AskAsync<T>(string name, Question<T> question, CallOptions options)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var opening = Open(name);
+            var wasOpen = opening.IsCompletedSuccessfully;
+            try
+            {
+                return await question(new((await opening).Channel), options);
+            }
+            catch (Exception failure) when (failure is ObjectDisposedException || !opening.IsCompletedSuccessfully
+                || failure is RpcException { Status.DebugException: HttpRequestException or IOException }
+                || failure is RpcException { StatusCode: StatusCode.DeadlineExceeded })
+            {
+                Close(name, opening);
+
+                // The member may have restarted since the last call.
+                if (attempt > 1 || !wasOpen || failure is RpcException { StatusCode: StatusCode.DeadlineExceeded })
+                {
+                    throw failure is RpcException { StatusCode: StatusCode.NotFound } unknown
+                        ? unknown
+                        : new RpcException(new Status(StatusCode.Unavailable, $"{name} does not answer."));
+                }
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        timer?.Dispose();
+        CloseUnusedFor(TimeSpan.Zero);
+    }
+
+    private Task<PeerConnection> Open(string name)
+    {
+        lock (gate)
+        {
+            timer ??= timeProvider.CreateTimer(_ => CloseUnusedFor(IdleTime), null, IdleTime, IdleTime);
+            var opening = connections.TryGetValue(name, out var known) ? known.Opening : relay.ConnectAsync(name, CancellationToken.None);
+            connections[name] = (opening, timeProvider.GetTimestamp());
+            return opening;
+        }
+    }
+
+    private void CloseUnusedFor(TimeSpan time)
+    {
+        lock (gate)
+        {
+            foreach (var (name, (opening, _)) in connections.Where(it => timeProvider.GetElapsedTime(it.Value.UsedAt) >= time).ToList())
+            {
+                Close(name, opening);
+            }
+        }
+    }
+
+    private void Close(string name, Task<PeerConnection> opening)
+    {
+        lock (gate)
+        {
+            if (connections.TryGetValue(name, out var known) && known.Opening == opening && connections.Remove(name)
+                && opening.IsCompletedSuccessfully)
+            {
+                opening.Result.Dispose();
+            }
+        }
+    }
+}

@@ -1,0 +1,167 @@
+// Keeps the cluster's page current: the tabs, the login, and how often each part asks. A hidden page asks nothing.
+
+const statusEveryMs = 2000;
+const overviewEveryMs = 5000;
+const typingPauseMs = 250;
+const patienceMs = 1000;
+const unauthenticated = 16;
+
+/** @type {Record<string, Part>} */
+const parts = { keys: loadKeys, usage: loadUsage, log: loadLog };
+const phone = matchMedia('(max-width: 47.99rem)');
+const inputs = /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('[data-filter]'));
+
+/** @type {(id: string) => HTMLInputElement} */
+const inputOf = (id) => /** @type {HTMLInputElement} */ (byId(id));
+
+/** @type {Status | null} */
+let lastStatus = null;
+
+/** @type {Overview | null} */
+let lastOverview = null;
+let lastContact = 0;
+
+// The question that is under way or was answered last. An answer to an earlier one is dropped.
+let asked = { isOpen: false, isAnswered: false, slot: -1, isRefused: false };
+
+function currentTab() {
+  const tab = ['overview', 'keys', 'usage', 'log', 'nodes'].find((one) => one === filter('tab')) ?? 'overview';
+  return tab === 'overview' && !phone.matches ? 'keys' : tab;
+}
+
+/** @type {(failure: unknown) => void} */
+function showFailure(failure) {
+  const needsLogin = failure instanceof Refusal && failure.code === unauthenticated;
+  const text = needsLogin ? 'Log in to see what your user may read.' : failure instanceof Refusal ? failure.message : 'The node does not answer.';
+  if (needsLogin) forgetUser();
+  setText(byId('failure'), text);
+  byId('failure').hidden = failure === null;
+  if (failure === null || needsLogin) byId('login').hidden = !needsLogin;
+}
+
+function forgetUser() {
+  sessionStorage.clear();
+  byId('session').hidden = true;
+  for (const id of ['tree', 'versions', 'quotas', 'sizes', 'top']) draw(id);
+}
+
+// Keys change only with the log, and a refusal stays until the reader does something.
+/** @type {(isNew: boolean) => Promise<void>} */
+async function refreshPart(isNew) {
+  const [tab, slot] = [currentTab(), lastStatus?.appliedSlot ?? -1];
+  if (!isNew && (asked.isOpen || asked.isRefused || (tab === 'keys' && asked.isAnswered && asked.slot === slot))) return;
+  const own = { isOpen: true, isAnswered: false, slot, isRefused: false };
+  const isFirst = isNew || !asked.isAnswered;
+  asked = own;
+  // Until the answer comes, the part shows that of another question, or an old one.
+  const waiting = new Refusal({ message: 'Waiting for an answer.' });
+  const late = setTimeout(() => asked === own && showFailure(waiting), patienceMs * (isNew ? 1 : 5));
+  try {
+    const render = await parts[tab]?.(isFirst);
+    if (asked !== own) return;
+    render?.();
+    own.isAnswered = true;
+    showFailure(null);
+  } catch (failure) {
+    own.isRefused = failure instanceof Refusal && [undefined, 3, 7, unauthenticated].includes(failure.code);
+    if (asked === own) showFailure(failure);
+  } finally {
+    clearTimeout(late);
+    own.isOpen = false;
+  }
+}
+
+function renderOverview() {
+  renderNotices(lastStatus, lastOverview);
+  if (lastOverview === null) return;
+  renderNumbers(lastOverview);
+  renderEvents(lastOverview);
+}
+
+function followAddress() {
+  const tab = currentTab();
+  document.body.dataset.tab = tab;
+  for (const one of byId('tabs').querySelectorAll('a')) {
+    one.href = addressWith({ tab: one.dataset.tab ?? '' });
+    one.ariaCurrent = one.dataset.tab === tab ? 'page' : null;
+  }
+  for (const part of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-part]'))) part.hidden = part.dataset.part !== tab;
+  for (const input of inputs) input.value = filter(input.dataset.filter ?? '');
+  inputOf('local').checked = filter('time') === 'local';
+  byId('session').hidden = sessionStorage.getItem('user') === null || (tab !== 'keys' && tab !== 'usage');
+  setText(byId('who'), `Logged in as ${sessionStorage.getItem('user')}`);
+  renderOverview();
+  refreshPart(true);
+}
+
+// A page that is out of date must not look current.
+async function refreshStatus() {
+  const status = await fetchStatus();
+  document.body.classList.toggle('lost', status === null);
+  if (status === null) {
+    const since = lastStatus ? `What is shown is ${shortDuration(performance.now() - lastContact)} old, and the cluster may be well. ` : '';
+    showSummary(`${lastStatus?.name ?? 'This node'} does not answer.`, 'bad', `${since}Every other node has this page too.`, 'trying again');
+    return;
+  }
+  if (asked.slot < 0) asked.slot = status.appliedSlot;
+  [lastStatus, lastContact] = [status, performance.now()];
+  renderSummary(status);
+  renderWay(status);
+  renderNodes(status);
+  offerNodes(status);
+  refreshPart(false);
+}
+
+async function refreshOverview() {
+  try {
+    const response = await fetch(besidePage('api/overview'), { signal: AbortSignal.timeout(overviewEveryMs) });
+    lastOverview = await response.json();
+  } catch {
+    // The summary says when the node does not answer.
+  }
+  renderOverview();
+}
+
+/** @type {(refresh: () => Promise<void>, everyMs: number) => Promise<void>} */
+async function repeat(refresh, everyMs) {
+  for (;;) {
+    await refresh();
+    await new Promise((resolve) => setTimeout(resolve, everyMs));
+    if (document.hidden) await new Promise((resolve) => document.addEventListener('visibilitychange', resolve, { once: true }));
+  }
+}
+
+let typingTimer = 0;
+for (const input of inputs) {
+  input.addEventListener('input', () => {
+    history.replaceState(null, '', addressWith({ [input.dataset.filter ?? '']: input.value, from: '' }));
+    clearTimeout(typingTimer);
+    typingTimer = setTimeout(followAddress, typingPauseMs);
+  });
+}
+
+byId('login').addEventListener('submit', async (event) => {
+  event.preventDefault();
+  try {
+    const { token } = await ask('login', { name: inputOf('user').value, password: inputOf('password').value });
+    sessionStorage.setItem('token', token);
+    sessionStorage.setItem('user', inputOf('user').value);
+    inputOf('password').value = '';
+    followAddress();
+  } catch (failure) {
+    showFailure(failure);
+  }
+});
+
+byId('logout').addEventListener('click', () => {
+  forgetUser();
+  followAddress();
+});
+
+byId('local').addEventListener('change', () => location.replace(addressWith({ time: inputOf('local').checked ? 'local' : '' })));
+addEventListener('hashchange', followAddress);
+phone.addEventListener('change', followAddress);
+
+repeat(refreshStatus, statusEveryMs);
+repeat(refreshOverview, overviewEveryMs);
+followAddress();

@@ -1,0 +1,85 @@
+// The tree of keys, a level at a time, and the versions of one key.
+
+const shownCharactersMax = 120;
+const changedLinesMax = 200;
+const changedCharactersMax = 600;
+
+/** @type {(name: string, length?: number) => string} */
+const shorten = (name, length = shownCharactersMax) => (name.length > length ? `${name.slice(0, length - 30)}…${name.slice(-29)}` : name);
+
+/** @type {(tab: string, prefix: string) => string} */
+const prefixAddress = (tab, prefix) => addressWith({ tab, prefix, from: '', find: '', key: '', cut: '', before: '' });
+
+// Each level of the prefix is a link.
+/** @type {(tab: string) => HTMLElement} */
+function pathOf(tab) {
+  const levels = filter('prefix').match(/^\/?[^/]*\/|[^/]*\/|[^/]+$/g) ?? [];
+  const links = levels.map((level, index) => link(prefixAddress(tab, levels.slice(0, index + 1).join('')), 'name', shorten(level)));
+  return build('div', 'path', link(prefixAddress(tab, ''), 'name', 'All keys'), ...links);
+}
+
+// A prefix opens its level in the same tab, and a key its versions.
+/** @type {(tab: string, row: KeyGroup, className: string, ...rest: Child[]) => HTMLElement} */
+function groupLink(tab, row, className, ...rest) {
+  const [name, prefix] = [nameOf(row.name), filter('prefix')];
+  const href = row.kind === 'PREFIX' ? prefixAddress(tab, name) : addressWith({ tab: 'keys', key: name, cut: row.kind ?? '', before: '' });
+  const level = prefix.slice(0, prefix.lastIndexOf('/') + 1);
+  const text = shorten(name.startsWith(level) && name !== level ? name.slice(level.length) : name) + (row.kind === 'CUT' ? '…' : '');
+  const element = link(href, className, build('span', 'name', row.kind === 'PREFIX' ? `▸ ${text}` : text), ...rest);
+  if (row.kind !== 'PREFIX' && name === filter('key')) element.ariaCurrent = 'true';
+  return element;
+}
+
+/** @type {(level: Answers['keys']) => void} */
+function renderTree({ rows = [], next }) {
+  draw(
+    'tree', pathOf('keys'),
+    ...rows.map((row) => groupLink('keys', row, 'row', row.kind !== undefined && build('span', 'soft', plural(Number(row.keys), 'key', 'keys')))),
+    rows.length === 0 && remark(filter('find') ? 'No name has that text.' : 'No keys here.'),
+    next !== undefined && link(addressWith({ from: nameOf(next) }), 'more', 'Next keys'));
+}
+
+/** @type {(before: string[], after: string[]) => HTMLElement} */
+function changesOf(before, after) {
+  const changes = differences(before, after);
+  const lines = changes.slice(0, changedLinesMax)
+    .map(([mark, line]) => create(mark === '+' ? 'ins' : 'del', '', `${mark}\u00a0${shorten(line, changedCharactersMax)}`));
+  const rest = changes.length - lines.length;
+  return changes.length === 0 ? remark('No difference.') : build('div', 'value name', ...lines, rest > 0 && `and ${count(rest)} more lines`);
+}
+
+/** @type {(answer: Answers['versions']) => void} */
+function renderVersions({ versions = [], more }) {
+  const values = versions.map(({ value, value_bytes: size }) => {
+    const shown = atob(value ?? '').length;
+    return { ...describeValue(value, shown < Number(size)), cut: shown < Number(size) ? `, of which the first ${bytes(shown)}` : '' };
+  });
+  const items = versions.map(({ revision, version, lease, value_bytes: size }, index) => {
+    const title = `revision ${count(Number(revision))}`;
+    if (version === undefined) return build('li', '', remark(`${title}: deleted`));
+    const { kind, lines, cut } = values[index];
+    const whole = build('div', 'value name', lines.join('\n'));
+    const changes = versions[index + 1]?.version !== undefined && changesOf(values[index + 1].lines, lines);
+    const about = remark(`${title}: ${kind}, ${bytes(Number(size ?? 0))}${cut}${lease ? `, lease ${BigInt(lease).toString(16)}` : ''}`);
+    const isOpen = (index === 0 || !changes) && whole.textContent.length < 4000;
+    const folded = Object.assign(build('details', '', build('summary', 'soft', 'Whole value'), whole), { open: isOpen });
+    return build('li', '', about, folded, changes);
+  });
+  draw(
+    'versions', build('h3', 'name', shorten(filter('key'))), build('ol', '', ...items), items.length === 0 && remark('No versions of this key.'),
+    more === true && link(addressWith({ before: versions[versions.length - 1].revision }), 'more', 'Older versions'));
+}
+
+/** @type {Part} */
+async function loadKeys() {
+  const key = filter('key');
+  const [level, versions] = await Promise.all([
+    ask('keys', { prefix: base64Of(filter('prefix')), search: base64Of(filter('find')), from: base64Of(filter('from')) }),
+    key === '' ? null : ask('versions', { key: base64Of(key), cut: filter('cut') !== '', before: filter('before') || '0' }),
+  ]);
+  return () => {
+    renderTree(level);
+    if (versions) renderVersions(versions);
+    else draw('versions');
+  };
+}

@@ -1,0 +1,67 @@
+// The four numbers and the events, which the node collects from all others.
+
+const eventsShown = 12;
+
+// As the alert has it.
+const quotaWarnedAt = 0.8;
+
+/** @type {(points: number[]) => Element} */
+function curve(points) {
+  const [svg, line] = ['svg', 'polyline'].map((name) => document.createElementNS('http://www.w3.org/2000/svg', name));
+  const highest = Math.max(...points) || 1;
+  line.setAttribute('points', points.map((value, index) => `${index},${(100 - 100 * value / highest).toFixed(1)}`).join(' '));
+  const attributes = { class: 'curve', viewBox: `0 0 ${points.length - 1} 100`, preserveAspectRatio: 'none', 'aria-hidden': 'true' };
+  for (const [name, value] of Object.entries(attributes)) svg.setAttribute(name, value);
+  svg.append(line);
+  return svg;
+}
+
+/** @type {(title: string, points: number[], format: (value: number) => string, note?: string) => HTMLElement} */
+const tile = (title, points, format, note) => build(
+  'div', 'panel', build('h2', 'soft', title), build('p', 'figure', format(points.at(-1) ?? 0)), curve(points),
+  remark(note ?? `10 min, up to ${format(Math.max(...points))}`));
+
+/** @type {(value: number) => string} */
+const perSecond = (value) => `${count(value < 10 ? Math.round(value * 10) / 10 : Math.round(value))}/s`;
+
+/** @type {(overview: Overview) => void} */
+function renderNumbers(overview) {
+  const limit = overview.store_limit_bytes ? `, of ${bytes(Number(overview.store_limit_bytes))}` : '';
+  const backup = overview.backup_time ? `backup ${shortDuration(Math.max(0, Date.now() - Number(overview.backup_time)))} ago`
+    : overview.has_archive ? 'no backup yet' : 'no archive of backups';
+  draw(
+    'numbers',
+    tile('Writes', overview.writes_per_second, perSecond),
+    tile('Reads', overview.reads_per_second, perSecond),
+    tile('Write p99', overview.write_p99_milliseconds, (value) => (value > 0 ? `${count(value < 10 ? value : Math.round(value))} ms` : '–')),
+    tile(`Stored${limit}`, overview.stored_bytes, bytes, backup));
+}
+
+/** @type {(overview: Overview) => void} */
+function renderEvents({ events = [], missing }) {
+  const shown = filter('events') === 'all' ? events : events.slice(0, eventsShown);
+  const rows = shown.flatMap(({ time, text, warning, nodes }, index) => {
+    const date = dateOf(Number(time));
+    // A node that is cut off sees all others go.
+    const witness = nodes.length === 1 && !text.includes(nodes[0]) && build('span', 'soft', ` seen by ${nodes[0]}`);
+    return [
+      (index === 0 || date !== dateOf(Number(shown[index - 1].time))) && build('h3', 'soft', zone() ? `${date}, UTC` : date),
+      link(addressWith({ tab: 'log', at: time, node: '', level: '', text: '' }), 'event', clock(Number(time)),
+        warning ? sign('warn') : create('span'), build('span', '', text, witness)),
+    ];
+  });
+  draw(
+    'events', ...rows, events.length === 0 && remark('Nothing yet.'),
+    shown.length < events.length && link(addressWith({ events: 'all' }), 'more', `All ${events.length} events`), withoutNodes(missing));
+}
+
+/** @type {(status: Status | null, overview: Overview | null) => void} */
+function renderNotices(status, overview) {
+  const share = overview?.fullest_quota ?? 0;
+  draw(
+    'notices',
+    share >= quotaWarnedAt && build(
+      'p', 'notice', `A prefix uses ${Math.floor(100 * share)}% of its quota. Writes beyond the quota are refused, and other prefixes go on. `,
+      link(addressWith({ tab: 'usage' }), '', 'See which one')),
+    ...(status?.warnings ?? []).map((warning) => build('p', 'notice', warning)));
+}

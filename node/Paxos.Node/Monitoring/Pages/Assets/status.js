@@ -1,0 +1,29 @@
+// How both pages read the status, and what its words mean.
+
+const statusTimeoutMs = 3000;
+
+/** @type {Record<string, Tone>} */
+const conditionTones = {
+  Ready: 'good', Blank: 'bad', Quarantined: 'bad', NoSpace: 'bad', DiskStalled: 'bad', NameConflict: 'bad', Diverged: 'bad',
+  StoreFull: 'bad', StoreCorrupt: 'bad', Stopping: 'quiet', Removed: 'quiet',
+};
+
+// What gossip says of a member that reports no condition of its own.
+/** @type {Record<string, Tone>} */
+const stateTones = { ...conditionTones, Alive: 'good', Suspect: 'warn', Dead: 'bad', Left: 'quiet' };
+const awayStates = ['Suspect', 'Dead', 'Left'];
+
+/** @type {(member: Member) => boolean} */
+const isAway = (member) => awayStates.includes(member.state);
+
+// Null where the node does not answer.
+/** @type {() => Promise<Status | null>} */
+async function fetchStatus() {
+  try {
+    const signal = AbortSignal.timeout(statusTimeoutMs);
+    const response = await fetch(besidePage('status.json'), { cache: 'no-store', signal });
+    return response.ok ? await response.json() : null;
+  } catch {
+    return null;
+  }
+}

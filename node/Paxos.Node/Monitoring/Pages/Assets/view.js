@@ -1,0 +1,108 @@
+// What the parts of the cluster's page share: the address, questions to the node, and building elements.
+
+const questionTimeoutMs = 35000;
+
+// Filters stand behind the #, so that no proxy logs the name of a key.
+const address = () => new URLSearchParams(location.hash.slice(1));
+
+/** @type {(name: string) => string} */
+const filter = (name) => address().get(name) ?? '';
+
+// The present address with some filters changed; an empty one is left out.
+/** @type {(changes: Record<string, string>) => string} */
+function addressWith(changes) {
+  const next = address();
+  for (const [name, value] of Object.entries(changes)) {
+    if (value === '') next.delete(name);
+    else next.set(name, value);
+  }
+  return `#${next}`;
+}
+
+// Texts among the children become text nodes, never markup.
+/** @type {<Name extends keyof HTMLElementTagNameMap>(name: Name, className: string, ...children: Child[]) => HTMLElementTagNameMap[Name]} */
+function build(name, className, ...children) {
+  const element = create(name, className);
+  element.append(...children.filter((child) => child !== false));
+  return element;
+}
+
+/** @type {(href: string, className: string, ...children: Child[]) => HTMLAnchorElement} */
+const link = (href, className, ...children) => Object.assign(build('a', className, ...children), { href });
+
+/** @type {<Toned extends HTMLElement>(tone: Tone | undefined, element: Toned) => Toned} */
+function toned(tone, element) {
+  setTone(element, tone);
+  return element;
+}
+
+/** @type {(text: string) => HTMLElement} */
+const remark = (text) => build('p', 'soft', text);
+
+/** @type {Record<Tone, string>} */
+const signs = { good: '●', warn: '◐', bad: '✕', quiet: '○', accent: '●' };
+
+// A word always stands beside it.
+/** @type {(tone: Tone) => HTMLElement} */
+function sign(tone) {
+  const element = toned(tone, create('span', 'sign', signs[tone]));
+  element.ariaHidden = 'true';
+  return element;
+}
+
+// A title may end with a space, a dot and the class of its column.
+/** @type {(titles: string[], rows: Child[][]) => HTMLTableElement} */
+function table(titles, rows) {
+  const columns = titles.map((title) => title.split(' .'));
+  const head = columns.map(([title, className]) => Object.assign(create('th', className, title), { scope: 'col' }));
+  const body = rows.map((cells) => build('tr', '', ...cells.map((cell, index) => build('td', columns[index][1] ?? '', cell))));
+  return build('table', '', build('thead', '', build('tr', '', ...head)), build('tbody', '', ...body));
+}
+
+/** @type {WeakMap<Element, string>} */
+const drawnFrom = new WeakMap();
+
+// A part is replaced only when it would look different, so that it keeps the reader's selection. The focus stays at its link.
+/** @type {(id: string, ...children: Child[]) => void} */
+function draw(id, ...children) {
+  const [part, next] = [byId(id), build('div', '', ...children)];
+  if (drawnFrom.get(part) === next.outerHTML) return;
+  drawnFrom.set(part, next.outerHTML);
+  const focused = part.contains(document.activeElement) ? document.activeElement?.textContent : null;
+  part.replaceChildren(...next.childNodes);
+  if (focused) [...part.querySelectorAll('a')].find((one) => one.textContent === focused)?.focus({ preventScroll: true });
+}
+
+/** A question that the node refused, with the code of gRPC. */
+class Refusal extends Error {
+  /** @param {{ code?: number, message: string }} status */
+  constructor({ code, message }) {
+    super(message.replace(/^etcdserver: /, ''));
+    this.code = code;
+  }
+}
+
+/** @type {<Name extends keyof Answers>(name: Name, question: object) => Promise<Answers[Name]>} */
+async function ask(name, question) {
+  const response = await fetch(besidePage(`api/${name}`), {
+    method: 'POST',
+    headers: { 'Paxos-Page': '1', token: sessionStorage.getItem('token') ?? '' },
+    body: JSON.stringify(question),
+    signal: AbortSignal.timeout(questionTimeoutMs),
+  });
+  if (response.ok) return response.json();
+  const isJson = response.headers.get('Content-Type') === 'application/json';
+  throw new Refusal(isJson ? await response.json() : { message: await response.text() });
+}
+
+const zone = () => (filter('time') === 'local' ? undefined : 'UTC');
+
+/** @type {(time: number) => string} */
+const dateOf = (time) => new Date(time).toLocaleDateString('en-GB', { timeZone: zone(), day: 'numeric', month: 'long' });
+
+/** @type {(time: number) => HTMLTimeElement} */
+const clock = (time) => Object.assign(
+  create('time', '', new Date(time).toLocaleTimeString('en-GB', { timeZone: zone() })), { dateTime: new Date(time).toISOString() });
+
+/** @type {(names: string[] | undefined) => Child} */
+const withoutNodes = (names) => names !== undefined && remark(`Without ${names.join(', ')}: no answer.`);

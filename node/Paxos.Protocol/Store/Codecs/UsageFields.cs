@@ -1,0 +1,40 @@
+using Paxos.Protocol.Encoding;
+
+namespace Paxos.Protocol.Store.Codecs;
+
+/// <summary>How quotas and the results of surveys are encoded.</summary>
+internal static class UsageFields
+{
+    public static ByteWriter Quota(this ByteWriter writer, PrefixQuota quota) =>
+        writer.Bytes(quota.Prefix.Span).SignedVarint(quota.BytesMax).Boolean(quota.IsManaged);
+
+    public static PrefixQuota Quota(this ref ByteReader reader) =>
+        new(reader.Bytes(), reader.SignedVarint()) { IsManaged = reader.Boolean() };
+
+    public static ByteWriter QuotasResult(this ByteWriter writer, QuotasResult result) =>
+        writer.SignedVarint(result.Revision).List(result.Quotas, static (writer, use) => writer.Quota(use.Quota).SignedVarint(use.Bytes));
+
+    public static QuotasResult QuotasResult(this ref ByteReader reader) =>
+        new(reader.SignedVarint(), reader.List(static (ref reader) => new QuotaUse(reader.Quota(), reader.SignedVarint())));
+
+    public static ByteWriter SurveyResult(this ByteWriter writer, SurveyResult result) =>
+        writer.SignedVarint(result.Revision).List(result.Rows, Row).Row(result.Total).Bytes(result.Next.Span);
+
+    public static SurveyResult SurveyResult(this ref ByteReader reader) =>
+        new(reader.SignedVarint(), reader.List(Row), reader.Row(), reader.Bytes());
+
+    public static ByteWriter VersionsResult(this ByteWriter writer, VersionsResult result) => writer.SignedVarint(result.Revision)
+        .List(result.Versions, static (writer, shown) => writer.KeyValue(shown.Version).SignedVarint(shown.ValueBytes))
+        .Boolean(result.More);
+
+    public static VersionsResult VersionsResult(this ref ByteReader reader) => new(
+        reader.SignedVarint(),
+        reader.List(static (ref reader) => new ShownVersion(reader.KeyValue(), reader.SignedVarint())),
+        reader.Boolean());
+
+    private static ByteWriter Row(this ByteWriter writer, SurveyRow row) =>
+        writer.Bytes(row.Name.Span).Byte((byte)row.Kind).SignedVarint(row.Keys).SignedVarint(row.Bytes).SignedVarint(row.HistoryBytes);
+
+    private static SurveyRow Row(this ref ByteReader reader) => new(
+        reader.Bytes(), ByteReader.Known((RowKind)reader.Byte()), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint());
+}

@@ -1,0 +1,72 @@
+namespace Paxos.Protocol.Store.Engine;
+
+/// <summary>
+/// Refuses an operation that would make a prefix larger, and larger than its quota (rule M5). The puts and deletions of a transaction count
+/// together, so one that frees as much as it writes always passes.
+/// </summary>
+internal sealed class QuotaCheck(KeySpace keys)
+{
+    private QuotaTable Table => keys.Quotas;
+
+    /// <summary>The refusal of an operation that makes these puts and deletions; null if there is none.</summary>
+    public FailedResult? FindRefusal(ReadOnlySpan<Operation> writes)
+    {
+        if (Table.IsEmpty || SurelyFit(writes))
+        {
+            return null;
+        }
+
+        var growth = new SortedDictionary<int, long>();
+        foreach (var (key, bytes) in ListChanges([.. writes]))
+        {
+            for (var index = Table.FindInnermost(key.Span); index >= 0; index = Table.ParentOf(index))
+            {
+                growth[index] = growth.GetValueOrDefault(index) + bytes;
+            }
+        }
+
+        return growth.Where(pair => pair.Value > Math.Max(0, Table.RoomOf(pair.Key))).Select(pair => Refuse(Table.Quotas[pair.Key]))
+            .FirstOrDefault();
+    }
+
+    // The writer may lack the right to read the prefix, so the message has no figure of its keys.
+    private static FailedResult Refuse(PrefixQuota quota) => new(
+        StoreError.PrefixFull,
+        $"The prefix \"{KeyText.Escape(quota.Prefix.Span)}\" has no room for this write within its quota of {quota.BytesMax} bytes. "
+        + "Delete keys under it, or raise the quota with 'paxosctl quota set'.");
+
+    // Nearly all writes are far from their quotas, and must not pay for looking their keys up.
+    private bool SurelyFit(ReadOnlySpan<Operation> writes)
+    {
+        var (bytes, room) = (0L, long.MaxValue);
+        foreach (var write in writes)
+        {
+            if (write is PutOperation put)
+            {
+                bytes += KeySpace.LiveBytesOf(put.Key.Length, put.Value.Length);
+                for (var index = Table.FindInnermost(put.Key.Span); index >= 0; index = Table.ParentOf(index))
+                {
+                    room = Math.Min(room, Table.RoomOf(index));
+                }
+            }
+        }
+
+        return bytes <= room;
+    }
+
+    private IEnumerable<(ReadOnlyMemory<byte> Key, long Bytes)> ListChanges(Operation[] writes)
+    {
+        foreach (var put in writes.OfType<PutOperation>().Where(put => !put.KeepsValue))
+        {
+            var before = keys.Keys.Find(put.Key.Span) is { } history ? KeySpace.LiveBytesOf(history) : 0;
+            yield return (put.Key, KeySpace.LiveBytesOf(put.Key.Length, put.Value.Length) - before);
+        }
+
+        // Deletions may overlap, and a key is freed only once.
+        var deleted = new RangeSet(writes.OfType<DeleteRangeOperation>().Select(delete => new KeyRange(delete.Key, delete.RangeEnd)));
+        foreach (var history in deleted.Within(KeyRange.OfPrefix(default)).SelectMany(keys.Keys.Within))
+        {
+            yield return (history.Key, -KeySpace.LiveBytesOf(history));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+using Paxos.Protocol.Store.Tree;
+
+namespace Paxos.Protocol.Store.Engine;
+
+/// <summary>
+/// The quotas of prefixes, and the bytes under each. Only the quotas are in snapshots: the bytes follow from the keys.
+/// </summary>
+internal sealed class QuotaTable
+{
+    private PrefixQuota[] quotas = [];
+    private long[] used = [];
+
+    // For each quota, the one with the longest shorter prefix that it lies in; -1 if there is none.
+    private int[] parents = [];
+
+    /// <summary>In the order of their prefixes, in a list that never changes.</summary>
+    public IReadOnlyList<PrefixQuota> Quotas => quotas;
+
+    public bool IsEmpty => quotas.Length == 0;
+
+    public IEnumerable<QuotaUse> Uses => quotas.Select((quota, index) => new QuotaUse(quota, used[index]));
+
+    /// <summary>The rule that a quota breaks, or null.</summary>
+    public static FailedResult? Check(PrefixQuota quota) =>
+        quota.Prefix.Length is 0 or > PrefixQuota.PrefixBytesMax ? new FailedResult(
+            StoreError.QuotaLimit,
+            $"A quota's prefix must have 1 to {PrefixQuota.PrefixBytesMax} bytes. It has {quota.Prefix.Length}. "
+            + "The setting quota-mebibytes limits the whole store.")
+        : quota.BytesMax is < 0 or > PrefixQuota.LimitMax ? new FailedResult(
+            StoreError.QuotaLimit, $"A quota must be 0 to {PrefixQuota.LimitMax} bytes. It is {quota.BytesMax}.")
+        : null;
+
+    /// <summary>The index of the innermost quota that holds for a key; -1 if none does.</summary>
+    public int FindInnermost(ReadOnlySpan<byte> key)
+    {
+        // Every prefix of the key is also one of the last entry that is not above the key.
+        var index = FindFloor(key);
+        while (index >= 0 && !key.StartsWith(quotas[index].Prefix.Span))
+        {
+            index = parents[index];
+        }
+
+        return index;
+    }
+
+    /// <summary>The index of the quota around another one; -1 if there is none.</summary>
+    public int ParentOf(int index) => parents[index];
+
+    /// <summary>The bytes that are free in a quota; negative if it was set below what is stored.</summary>
+    public long RoomOf(int index) => quotas[index].BytesMax - used[index];
+
+    /// <summary>Follows a change of a key's bytes.</summary>
+    public void Count(ReadOnlySpan<byte> key, long growth)
+    {
+        for (var index = FindInnermost(key); index >= 0; index = parents[index])
+        {
+            used[index] += growth;
+        }
+    }
+
+    /// <summary>Sets a quota or removes it. For a new one it walks the keys of the prefix.</summary>
+    /// <returns>Why it was not done; null if it was.</returns>
+    public FailedResult? Set(PrefixQuota quota, KeyTree keys)
+    {
+        var floor = FindFloor(quota.Prefix.Span);
+        var exists = floor >= 0 && quotas[floor].Prefix.Span.SequenceEqual(quota.Prefix.Span);
+        if (!exists && quota.BytesMax > 0 && quotas.Length == PrefixQuota.CountMax)
+        {
+            return new FailedResult(
+                StoreError.QuotaLimit, $"A store has at most {PrefixQuota.CountMax} quotas, and this one has as many. Remove one first.");
+        }
+
+        // The prefix is copied, or it would keep its batch in memory.
+        PrefixQuota[] added = quota.BytesMax == 0 ? [] : [quota with { Prefix = quota.Prefix.ToArray() }];
+        long[] bytes = quota.BytesMax == 0 ? [] : [exists ? used[floor] : Measure(quota.Prefix, keys)];
+        var (before, after) = (exists ? floor : floor + 1, floor + 1);
+        (quotas, used) = ([.. quotas[..before], .. added, .. quotas[after..]], [.. used[..before], .. bytes, .. used[after..]]);
+        Link();
+        return null;
+    }
+
+    private static long Measure(ReadOnlyMemory<byte> prefix, KeyTree keys) =>
+        keys.Within(KeyRange.OfPrefix(prefix)).Sum(history => KeySpace.LiveBytesOf(history));
+
+    private void Link()
+    {
+        parents = new int[quotas.Length];
+        for (var index = 0; index < quotas.Length; index++)
+        {
+            var parent = index - 1;
+            while (parent >= 0 && !quotas[index].Prefix.Span.StartsWith(quotas[parent].Prefix.Span))
+            {
+                parent = parents[parent];
+            }
+
+            parents[index] = parent;
+        }
+    }
+
+    private int FindFloor(ReadOnlySpan<byte> key)
+    {
+        var (low, high) = (0, quotas.Length);
+        while (low < high)
+        {
+            var middle = (low + high) >>> 1;
+            (low, high) = quotas[middle].Prefix.Span.SequenceCompareTo(key) <= 0 ? (middle + 1, high) : (low, middle);
+        }
+
+        return low - 1;
+    }
+}

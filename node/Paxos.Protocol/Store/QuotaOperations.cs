@@ -1,0 +1,30 @@
+namespace Paxos.Protocol.Store;
+
+/// <summary>A limit for the present keys that begin with a prefix. Bytes are counted as for the size of the store.</summary>
+/// <param name="BytesMax">Above 0; in a <see cref="SetQuotaOperation"/>, 0 removes the quota.</param>
+public sealed record PrefixQuota(ReadOnlyMemory<byte> Prefix, long BytesMax)
+{
+    /// <summary>Quotas in a store. A list of all of them fits into a message.</summary>
+    public const int CountMax = 1_024;
+
+    /// <summary>The longest prefix.</summary>
+    public const int PrefixBytesMax = 256;
+
+    /// <summary>The largest limit, so that no sum overflows.</summary>
+    public const long LimitMax = 1L << 50;
+
+    /// <summary>Whether it comes from a PaxosCluster, and so is removed when that no longer lists it.</summary>
+    public bool IsManaged { get; init; }
+}
+
+/// <summary>A quota with the bytes that its keys take.</summary>
+public sealed record QuotaUse(PrefixQuota Quota, long Bytes);
+
+/// <summary>Sets, changes or removes a quota. It takes no revision. Learners know it from version 0.5.0 on.</summary>
+public sealed record SetQuotaOperation(PrefixQuota Quota) : Operation;
+
+/// <summary>Lists the quotas of the prefixes that the caller may read whole.</summary>
+public sealed record QuotasOperation : Operation;
+
+/// <summary>Quotas in the order of their prefixes. After a change it has the one that was set, or none.</summary>
+public sealed record QuotasResult(long Revision, IReadOnlyList<QuotaUse> Quotas) : OperationResult;

@@ -1,0 +1,100 @@
+namespace Paxos.Protocol.Store;
+
+/// <summary>What a <see cref="SurveyOperation"/> finds out. Messages contain the numbers.</summary>
+public enum SurveyKind
+{
+    /// <summary>One level of the tree that slashes make: the next keys and prefixes, with their numbers of keys.</summary>
+    Level = 1,
+
+    /// <summary>The next keys that contain a text.</summary>
+    Search = 2,
+
+    /// <summary>The largest keys and prefixes, with their bytes.</summary>
+    Usage = 3,
+}
+
+/// <summary>
+/// One step of a walk over the keys with a prefix. It visits a bounded number of keys in a frozen view, and only those that the caller may
+/// read.
+/// </summary>
+/// <param name="Prefix">At most <see cref="NameBytesMax"/> bytes.</param>
+/// <param name="Limit">The most rows, 1 to <see cref="RowsMax"/>. A survey of usage may add two that it has seen only in part.</param>
+public sealed record SurveyOperation(SurveyKind Kind, ReadOnlyMemory<byte> Prefix, int Limit) : ViewOperation
+{
+    /// <summary>Longer names are cut, so that a list of the longest keys stays small.</summary>
+    public const int NameBytesMax = 1_024;
+
+    /// <summary>With the longest names these make a quarter of a megabyte.</summary>
+    public const int RowsMax = 250;
+
+    /// <summary>The keys that a step visits: a few milliseconds, for which other views wait.</summary>
+    public const int VisitsMax = 32_768;
+
+    /// <summary>The first key to visit; empty for the first of the prefix.</summary>
+    public ReadOnlyMemory<byte> From { get; init; }
+
+    /// <summary>For usage: how many slashes after the prefix end a row's name.</summary>
+    public int Depth { get; init; } = 1;
+
+    /// <summary>For a search: the bytes that a key has somewhere after the prefix.</summary>
+    public ReadOnlyMemory<byte> Text { get; init; }
+}
+
+/// <summary>What a row's name stands for. Messages contain the numbers.</summary>
+public enum RowKind
+{
+    /// <summary>One key.</summary>
+    Key = 1,
+
+    /// <summary>All keys that begin with it. It ends with a slash.</summary>
+    Prefix = 2,
+
+    /// <summary>The keys that begin with it, and whose names are too long to show.</summary>
+    Cut = 3,
+}
+
+/// <summary>A key or a group of keys.</summary>
+/// <param name="Keys">How many exist.</param>
+/// <param name="Bytes">Of those keys, as quotas count them. Only for usage.</param>
+/// <param name="HistoryBytes">Of older versions and deleted keys, which a compaction frees. Only for usage.</param>
+public sealed record SurveyRow(ReadOnlyMemory<byte> Name, RowKind Kind, long Keys, long Bytes = 0, long HistoryBytes = 0)
+{
+    /// <summary>What rows of usage are ordered by.</summary>
+    public long AllBytes => Bytes + HistoryBytes;
+
+    /// <summary>The first key after those of this row; empty if there can be none.</summary>
+    public ReadOnlyMemory<byte> End => Kind == RowKind.Key ? (byte[])[.. Name.Span, 0]
+        : KeyRange.OfPrefix(Name) is { IsUnbounded: false } range ? range.RangeEnd
+        : default;
+
+    /// <summary>This row with the numbers of another added.</summary>
+    public SurveyRow Plus(SurveyRow other) =>
+        this with { Keys = Keys + other.Keys, Bytes = Bytes + other.Bytes, HistoryBytes = HistoryBytes + other.HistoryBytes };
+}
+
+/// <summary>The rows of one step, in the order of their names.</summary>
+/// <param name="Total">For usage: the sum of all that the step has visited.</param>
+/// <param name="Next">The <see cref="SurveyOperation.From"/> of the next step; empty after the last.</param>
+public sealed record SurveyResult(long Revision, IReadOnlyList<SurveyRow> Rows, SurveyRow Total, ReadOnlyMemory<byte> Next)
+    : OperationResult;
+
+/// <summary>Reads the newest versions of one key between two revisions. A key that the caller may not read has none.</summary>
+/// <param name="IsCut">Whether the key is only the beginning of one, and stands for the first that exists.</param>
+/// <param name="After">Only versions above this revision.</param>
+/// <param name="Before">Only versions below this revision; 0 for no bound.</param>
+public sealed record VersionsOperation(ReadOnlyMemory<byte> Key, bool IsCut, long After, long Before) : ViewOperation
+{
+    /// <summary>Versions in a result.</summary>
+    public const int CountMax = 10;
+
+    /// <summary>Longer values are cut.</summary>
+    public const int ValueBytesMax = 32 << 10;
+}
+
+/// <summary>A version without its key.</summary>
+/// <param name="ValueBytes">The length of its value before that was cut.</param>
+public sealed record ShownVersion(KeyValue Version, long ValueBytes);
+
+/// <summary>Versions of a key, the newest first.</summary>
+/// <param name="More">Whether there are older ones within the bounds.</param>
+public sealed record VersionsResult(long Revision, IReadOnlyList<ShownVersion> Versions, bool More) : OperationResult;

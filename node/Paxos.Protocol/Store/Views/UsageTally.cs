@@ -1,0 +1,47 @@
+namespace Paxos.Protocol.Store.Views;
+
+/// <summary>Adds up the steps of a survey of usage, and keeps only the largest rows.</summary>
+public sealed class UsageTally(ReadOnlyMemory<byte> prefix, int limit)
+{
+    private List<SurveyRow> rows = [];
+
+    /// <summary>The sum of all keys so far.</summary>
+    public SurveyRow Total { get; private set; } = new(prefix, RowKind.Prefix, 0);
+
+    /// <summary>The largest first.</summary>
+    public IEnumerable<SurveyRow> Largest => rows.OrderByDescending(row => row.AllBytes).Take(limit);
+
+    /// <summary>Adds the next step. Its first row may continue the last one of the step before.</summary>
+    public void Add(SurveyResult step)
+    {
+        Total = Total.Plus(step.Total);
+        foreach (var row in step.Rows)
+        {
+            if (rows is [.., var last] && last.Kind == row.Kind && last.Name.Span.SequenceEqual(row.Name.Span))
+            {
+                rows[^1] = last.Plus(row);
+            }
+            else
+            {
+                // A name would keep the whole result in memory.
+                rows.Add(row with { Name = row.Name.ToArray() });
+            }
+        }
+
+        rows = KeepLargest(rows, limit);
+    }
+
+    /// <summary>The largest rows in their order, and the first and the last, of which other steps may have more.</summary>
+    internal static List<SurveyRow> KeepLargest(List<SurveyRow> rows, int limit)
+    {
+        var kept = Enumerable.Range(0, rows.Count).OrderByDescending(index => rows[index].AllBytes).Take(limit);
+        return rows.Count <= limit ? rows : [.. kept.Union([0, rows.Count - 1]).Order().Select(index => rows[index])];
+    }
+
+    internal static SurveyRow Sum(SurveyRow named, List<SurveyRow> rows) => named with
+    {
+        Keys = rows.Sum(row => row.Keys),
+        Bytes = rows.Sum(row => row.Bytes),
+        HistoryBytes = rows.Sum(row => row.HistoryBytes),
+    };
+}

@@ -1,0 +1,37 @@
+using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Tree;
+
+namespace Paxos.Protocol.Store.Views;
+
+/// <summary>Runs a <see cref="VersionsOperation"/> on a frozen view, on any thread.</summary>
+internal static class VersionReader
+{
+    public static VersionsResult Read(StoreView view, RangeSet readable, VersionsOperation request)
+    {
+        var versions = Find(view, readable, request) is { } history
+            ? ListNewestFirst(history, view.CompactRevision, request).Take(VersionsOperation.CountMax + 1).ToList()
+            : [];
+        return new(view.Revision, [.. versions.Take(VersionsOperation.CountMax)], More: versions.Count > VersionsOperation.CountMax);
+    }
+
+    private static KeyHistory? Find(StoreView view, RangeSet readable, VersionsOperation request) => request.IsCut
+        ? readable.Within(KeyRange.OfPrefix(request.Key)).SelectMany(view.Keys.Within).Take(SurveyOperation.VisitsMax)
+            .Where(history => history.IsLive && history.Key.Length > request.Key.Length).Cast<KeyHistory?>().FirstOrDefault()
+        : readable.Contains(request.Key) ? view.Keys.Find(request.Key.Span) : null;
+
+    private static IEnumerable<ShownVersion> ListNewestFirst(KeyHistory history, long compactRevision, VersionsOperation request)
+    {
+        var oldest = history.CountCompacted(compactRevision);
+        for (var index = history.IndexAt(request.Before > 0 ? request.Before - 1 : long.MaxValue); index >= oldest; index--)
+        {
+            var version = history[index];
+            if (version.ModRevision <= request.After)
+            {
+                yield break;
+            }
+
+            var shown = version with { Value = version.Value[..Math.Min(version.Value.Length, VersionsOperation.ValueBytesMax)] };
+            yield return new(StoreView.ToKeyValue(default, shown), version.Value.Length);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Operator.Api.Quotas;
+
+/// <summary>One change that brings a cluster's quotas nearer to <c>spec.quotas</c>.</summary>
+/// <param name="LimitBytes">0 removes the quota.</param>
+public sealed record QuotaChange(string Prefix, long LimitBytes)
+{
+    /// <summary>What it does, for events and messages.</summary>
+    public string Text => LimitBytes == 0 ? $"remove the quota of {Prefix}" : $"set the quota of {Prefix} to {LimitBytes} bytes";
+
+    /// <summary>A listed quota is taken over if it was set by hand. Removals come first, because they make room in the table.</summary>
+    public static IReadOnlyList<QuotaChange> Between(IReadOnlyList<PresentQuota> present, IReadOnlyList<QuotaSpec> wanted) =>
+    [
+        .. present.Where(one => one.IsManaged && wanted.All(other => other.Prefix != one.Prefix))
+            .Select(one => new QuotaChange(one.Prefix, 0)),
+        .. wanted.Select(one => new QuotaChange(one.Prefix, one.Size!.Whole))
+            .Where(change => !present.Contains(new(change.Prefix, change.LimitBytes, IsManaged: true))),
+    ];
+}
+
+/// <summary>A quota that a cluster has.</summary>
+/// <param name="IsManaged">Whether it comes from the resource.</param>
+public sealed record PresentQuota(string Prefix, long LimitBytes, bool IsManaged);

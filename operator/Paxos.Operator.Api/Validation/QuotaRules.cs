@@ -1,0 +1,50 @@
+using System.Text;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Operator.Api.Validation;
+
+/// <summary>Rules about the quotas of prefixes.</summary>
+internal static class QuotaRules
+{
+    private const string Path = "spec.quotas";
+    private const int PrefixBytesMax = 256;
+    private const long SizeMin = 1 << 10;
+    private const long SizeMax = 1L << 50;
+
+    public static void Check(PaxosCluster cluster, FindingList findings)
+    {
+        var quotas = cluster.Spec.Quotas;
+        if (quotas.Count > 0 && !NodeVersion.IsAtLeast(cluster, NodeVersion.Quotas))
+        {
+            findings.AddError("quota-version", "spec.version",
+                $"spec.version must be {NodeVersion.Quotas} or later with {Path}: older nodes have no quotas of prefixes. "
+                    + $"It is {cluster.Spec.Version}.");
+        }
+
+        foreach (var (index, quota) in quotas.Index())
+        {
+            if (FindFault(quota, quotas.Take(index)) is { } fault)
+            {
+                findings.AddError("quota-list", Path, $"An entry of {Path} must have {fault}");
+            }
+            else if (quotas.FirstOrDefault(other => other.Prefix != quota.Prefix && Lies(quota, other)) is { } outer
+                && outer.Size?.Value < quota.Size?.Value)
+            {
+                findings.AddWarning("quota-overlap", Path,
+                    $"In {Path}, '{quota.Prefix}' never reaches its {quota.Size}: its keys also count for '{outer.Prefix}', which has "
+                        + $"{outer.Size}.");
+            }
+        }
+    }
+
+    private static bool Lies(QuotaSpec inner, QuotaSpec outer) => inner.Prefix.StartsWith(outer.Prefix, StringComparison.Ordinal);
+
+    // 256m is a quarter of a byte, which nobody means.
+    private static string? FindFault(QuotaSpec quota, IEnumerable<QuotaSpec> earlier) =>
+        earlier.Any(other => other.Prefix == quota.Prefix) ? $"a prefix of its own. '{quota.Prefix}' is there twice."
+        : Encoding.UTF8.GetByteCount(quota.Prefix) is > PrefixBytesMax and var bytes
+            ? $"a prefix of at most {PrefixBytesMax} bytes. '{quota.Prefix}' has {bytes}."
+        : quota.Size?.Value is < SizeMin or > SizeMax ? $"a size from 1Ki to 1024Ti, such as 256Mi. '{quota.Prefix}' has {quota.Size}."
+        : null;
+}

@@ -1,0 +1,48 @@
+using Grpc.Core;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Quotas;
+using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Clusters;
+
+/// <summary>Reads and changes the quotas of prefixes at a client node.</summary>
+internal static class QuotaProbe
+{
+    /// <summary>Returns null where the operator keeps no quotas, or cannot ask yet.</summary>
+    public static async Task<QuotaReport?> ReadAsync(ClusterView view, ObservedSecrets secrets, CancellationToken cancellationToken)
+    {
+        if (view.QuotaNode is not { Pod: { } pod })
+        {
+            return null;
+        }
+
+        using var connection = new NodeConnection(pod, NodeImage.ClientPort, secrets);
+        try
+        {
+            return new(pod.Metadata.Name, await new QuotaClient(connection.Channel.CreateCallInvoker()).ReadAsync(cancellationToken));
+        }
+        catch (RpcException failure)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return new(pod.Metadata.Name, Quotas: null, $"{pod.Metadata.Name}: {failure.StatusCode} {failure.Status.Detail}");
+        }
+    }
+
+    /// <exception cref="ActionFailedException">A call fails. The next plan starts from what the earlier ones have done.</exception>
+    public static async Task ApplyAsync(ObservedState observed, ChangeQuotas action, CancellationToken cancellationToken)
+    {
+        using var connection = new NodeConnection(observed.FindPod(action.Pod)!, NodeImage.ClientPort, observed.Secrets);
+        foreach (var change in action.Changes)
+        {
+            try
+            {
+                await new QuotaClient(connection.Channel.CreateCallInvoker()).ApplyAsync(change, cancellationToken);
+            }
+            catch (RpcException failure)
+            {
+                throw new ActionFailedException($"{action.Pod} does not {change.Text}: {failure.Status.Detail}", failure);
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+using System.Diagnostics;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+using Paxos.Operator.Api.Quotas;
+using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary>Changes what a resource says about the store's content, through the stack's client ports.</summary>
+internal sealed class StackCalls(CommandContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
+{
+    /// <summary>Repeats a change until the cluster serves. Every attempt must compare anew, because an answer may be lost.</summary>
+    /// <param name="what">Such as "users".</param>
+    /// <param name="field">The field of the resource.</param>
+    /// <param name="change">Gets a connection, and a function that prints a step.</param>
+    /// <exception cref="CommandFailure">A change is refused, or the cluster does not serve in time.</exception>
+    public async Task RunAsync(
+        IReadOnlyList<StackService> services,
+        string what,
+        string field,
+        Func<EndpointChannel, Action<string>, Task<bool>> change,
+        CancellationToken cancellationToken)
+    {
+        using var members = new StackMembers(context, services, hosts, access);
+        var (clock, progress) = (Stopwatch.StartNew(), new ProgressLine(context.Environment));
+        while (true)
+        {
+            try
+            {
+                await members.OwnConnection.RunAsync(Effect.None, (channel, _) => change(channel, Say), cancellationToken);
+                progress.End();
+                return;
+            }
+            catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && clock.Elapsed < timeout)
+            {
+                progress.Show($"Waiting to set the {what}: {failure.Message}");
+                await Task.Delay(CommandContext.PauseAfterFailure, cancellationToken);
+            }
+            catch (CommandFailure failure)
+            {
+                progress.End();
+                throw new CommandFailure(
+                    failure.ExitCode, $"The {what} are not as {field} says: {failure.Message} Repair that and run the command again.");
+            }
+        }
+
+        void Say(string line)
+        {
+            progress.End();
+            context.WriteError(line);
+        }
+    }
+
+    /// <inheritdoc cref="RunAsync" path="/exception"/>
+    public Task SetQuotasAsync(IReadOnlyList<StackService> services, IReadOnlyList<QuotaSpec> quotas, CancellationToken cancellationToken)
+    {
+        return RunAsync(services, "quotas", "spec.quotas", ChangeAsync, cancellationToken);
+
+        async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> say)
+        {
+            var client = new QuotaClient(channel.Invoker);
+            foreach (var change in QuotaChange.Between(await client.ReadAsync(cancellationToken), quotas))
+            {
+                say(string.Join(' ', [$"Quotas: {change.Text}.", .. await client.ApplyAsync(change, cancellationToken)]));
+            }
+
+            return true;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+// Types of the cluster's page. Answers are the messages of usage.proto and activity.proto as JSON: bytes in base64, long integers as text,
+// and no field that has its default value.
+
+/** False stands for nothing. */
+type Child = Node | string | false;
+
+/** Asks for what a tab shows, and returns what draws it. */
+type Part = (isNew: boolean) => Promise<() => void>;
+
+/** How a node is, in one role or in all. */
+interface Standing {
+  name: string;
+  tone: Tone;
+  works: boolean;
+  note: string;
+}
+
+interface Overview {
+  events?: { time: string; text: string; warning?: boolean; nodes: string[] }[];
+  writes_per_second: number[];
+  reads_per_second: number[];
+  write_p99_milliseconds: number[];
+  stored_bytes: number[];
+  store_limit_bytes?: string;
+  backup_time?: string;
+  has_archive?: boolean;
+  fullest_quota?: number;
+  missing?: string[];
+}
+
+interface KeyGroup {
+  name?: string;
+  kind?: 'PREFIX' | 'CUT';
+  keys?: string;
+  bytes?: string;
+  history_bytes?: string;
+}
+
+interface Source {
+  user?: string;
+  address?: string;
+  prefix?: string;
+}
+
+interface Load extends Source {
+  requests?: number;
+  bytes?: number;
+  waiting?: number;
+}
+
+interface Delay extends Source {
+  verb: string;
+  seconds: number;
+}
+
+interface Answers {
+  login: { token: string };
+  keys: { rows?: KeyGroup[]; next?: string };
+  versions: { versions?: { revision: string; version?: string; value?: string; value_bytes?: string; lease?: string }[]; more?: boolean };
+  usage: { rows?: KeyGroup[]; total: KeyGroup };
+  quotas: { quotas?: { prefix: string; limit_bytes: string; used_bytes?: string }[] };
+  top: { callers?: Load[]; prefixes?: Load[]; slow?: Delay[]; lagging?: Delay[]; missing?: string[] };
+  log: { lines?: { node: string; time: string; level?: number; message: string }[]; omitted?: string; missing?: string[] };
+}
