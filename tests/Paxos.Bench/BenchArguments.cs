@@ -14,7 +14,7 @@ internal sealed record BenchArguments
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
-          against goals      documented, catch-up, snapshots, keys, archive, restore, operator
+          against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, operator
           beside etcd        requests, memory, failover; under memory limits (cgroups): absence, lists, flood
           alone              growth, sizing, acceptors, security, stages
           to judge a change  paired, which is not among all

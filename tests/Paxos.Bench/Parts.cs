@@ -22,7 +22,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     public static IReadOnlyList<string> OfManual { get; } =
     [
         "documented", "requests", "memory", "failover", "absence", "lists", "flood", "growth", "catch-up", "snapshots", "keys",
-        "archive", "restore", "sizing", "acceptors", "security", "operator", "stages",
+        "archive", "restore", "page", "usage", "sizing", "acceptors", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -73,6 +73,10 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Goals(await new Archiving(arguments.Rounds * 3, progress).MeasureAsync());
             case "restore":
                 return Goals(await new Restoring(arguments.Mebibytes, progress).MeasureAsync());
+            case "page":
+                return Goals(await PageCosts.MeasureAsync());
+            case "usage":
+                return Goals(await new UsageCosts(arguments.Rounds * 3, progress).MeasureAsync());
             case "sizing":
                 return Tabled(await new Sizing(arguments, progress).MeasureAsync(), Sizing.Tabulate);
             case "acceptors":
