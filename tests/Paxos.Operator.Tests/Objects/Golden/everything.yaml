@@ -418,7 +418,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: cf4cb22f4df4fadb
+    paxos.dev/applied-hash: b03e74656da12cd8
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -452,7 +452,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e3b2d4286e199aa0
+        paxos.dev/template-hash: "38e4f7702eff35bf"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -548,6 +548,8 @@ spec:
           value: debug
         - name: PAXOS_LOG_FORMAT
           value: json
+        - name: PAXOS_PAGE_SHOW_KEYS
+          value: "true"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -664,7 +666,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "3951232c4c3bc059"
+    paxos.dev/applied-hash: "0f07648c6a09db4c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -698,7 +700,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "602da0b1b899e488"
+        paxos.dev/template-hash: fd57538d6d8b8caf
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -794,6 +796,8 @@ spec:
           value: debug
         - name: PAXOS_LOG_FORMAT
           value: json
+        - name: PAXOS_PAGE_SHOW_KEYS
+          value: "true"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -910,7 +914,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: f9a5cedab16923a3
+    paxos.dev/applied-hash: "2102fa8571be518c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -944,7 +948,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "6845af50a4b691c9"
+        paxos.dev/template-hash: e704282170cd0e13
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1040,6 +1044,8 @@ spec:
           value: debug
         - name: PAXOS_LOG_FORMAT
           value: json
+        - name: PAXOS_PAGE_SHOW_KEYS
+          value: "true"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1156,7 +1162,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "39d2685f7c3dd8f6"
+    paxos.dev/applied-hash: "8d6d44148bcd6d7f"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1190,7 +1196,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "27704641756b0a87"
+        paxos.dev/template-hash: "2ebbda04c58d6c23"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1286,6 +1292,8 @@ spec:
           value: debug
         - name: PAXOS_LOG_FORMAT
           value: json
+        - name: PAXOS_PAGE_SHOW_KEYS
+          value: "true"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1402,7 +1410,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: adf6393c452f59c8
+    paxos.dev/applied-hash: f1aef56c9b052c6f
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1436,7 +1444,7 @@ spec:
         example.com/duty: orders
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,scratch"
-        paxos.dev/template-hash: "8b6556bd61704088"
+        paxos.dev/template-hash: f4d5c0920d20ad2e
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1527,6 +1535,8 @@ spec:
           value: debug
         - name: PAXOS_LOG_FORMAT
           value: json
+        - name: PAXOS_PAGE_SHOW_KEYS
+          value: "true"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1644,7 +1654,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: dbe3fb19b0a3e9bf
+    paxos.dev/applied-hash: e5d1abda9d4ea12c
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1678,7 +1688,7 @@ spec:
         example.com/duty: reads
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "4d655106f3dec7ae"
+        paxos.dev/template-hash: "63af7e2f30511bcd"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1775,6 +1785,8 @@ spec:
           value: debug
         - name: PAXOS_LOG_FORMAT
           value: json
+        - name: PAXOS_PAGE_SHOW_KEYS
+          value: "true"
         - name: PAXOS_ARCHIVE
           value: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
         - name: PAXOS_ARCHIVE_INTERVAL
@@ -1956,7 +1968,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e16351a7b4cb0ff6
+    paxos.dev/applied-hash: "9752804ec2f99330"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1990,7 +2002,7 @@ spec:
         example.com/duty: opens
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "5cbf6578520e0766"
+        paxos.dev/template-hash: "1bb6b81fd99cdb7c"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -2080,6 +2092,8 @@ spec:
           value: debug
         - name: PAXOS_LOG_FORMAT
           value: json
+        - name: PAXOS_PAGE_SHOW_KEYS
+          value: "true"
         - name: TZ
           value: UTC
         - name: ROLE
