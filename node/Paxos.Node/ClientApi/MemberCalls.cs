@@ -28,7 +28,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
         Func<ClusterMember, bool> isWanted, Func<T> own, Question<T> question)
         where T : class
     {
-        var current = status.Current;
+        var current = status.Last;
         var all = await Task.WhenAll(current.Members.Where(isWanted).Select(async member => (member.Name, Answer: await AskOne(member))));
         return (
             [.. all.Where(one => one.Answer is not null).Select(one => (one.Name, one.Answer!))],

@@ -17,6 +17,9 @@ internal interface INodeStatusSource
     /// </summary>
     public NodeStatus Current { get; }
 
+    /// <summary>The same, up to a second old. Unlike <see cref="Current"/>, it does not make the node publish more often.</summary>
+    public NodeStatus Last => Current;
+
     /// <summary>A status made after this call; the newest one if the node's loop is too busy for that.</summary>
     public Task<NodeStatus> ReadFreshAsync(CancellationToken cancellationToken) => Task.FromResult(Current);
 }

@@ -99,6 +99,8 @@ internal sealed class StatusReporter : INodeStatusSource
         }
     }
 
+    public NodeStatus Last => current;
+
     public async Task<NodeStatus> ReadFreshAsync(CancellationToken cancellationToken)
     {
         var own = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

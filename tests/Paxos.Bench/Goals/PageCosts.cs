@@ -80,7 +80,7 @@ internal static class PageCosts
     private static async Task KeepOpenAsync(ClusterNode node, CancellationToken ending)
     {
         using var http = new HttpClient { BaseAddress = new($"http://{node.Host}:{node.WebPort}") };
-        await Task.WhenAll(RepeatAsync("/status.json", 2_000), RepeatAsync("/api/overview", 5_000));
+        await Task.WhenAll(RepeatAsync("/api/status", 2_000), RepeatAsync("/api/overview", 5_000));
 
         async Task RepeatAsync(string path, int milliseconds)
         {

@@ -22,7 +22,7 @@ internal sealed class ActivityService(INodeStatusSource status, MemberCalls memb
     public override async Task<ClusterLog> GetLog(GetLogRequest request, ServerCallContext context)
     {
         OwnReports.Check(request);
-        var names = status.Current.Members.Select(member => member.Name).ToList();
+        var names = status.Last.Members.Select(member => member.Name).ToList();
         if (request.Nodes.Except(names).FirstOrDefault() is { } unknown)
         {
             var shown = SettingRule.Name.IsValid(unknown) ? unknown : "of that name";

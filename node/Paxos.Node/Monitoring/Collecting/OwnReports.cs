@@ -43,7 +43,7 @@ internal sealed class OwnReports(
 
     public NodeActivity ReadActivity()
     {
-        var current = status.Current;
+        var current = status.Last;
         return new()
         {
             Events = { events.Read() },
@@ -57,7 +57,7 @@ internal sealed class OwnReports(
 
     public ClusterLog ReadLog(GetLogRequest request)
     {
-        var name = status.Current.Name;
+        var name = status.Last.Name;
         var position = request.After.FirstOrDefault(one => one.Node == name && one.Instance == logs.Instance);
         var page = logs.Read(Math.Clamp(position?.Sequence ?? 0, 0, long.MaxValue - 1), (LogLevel)request.Level);
         var lines = page.Lines.Select(line => new NodeLogLine

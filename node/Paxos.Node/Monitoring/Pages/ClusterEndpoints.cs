@@ -33,9 +33,12 @@ internal sealed class ClusterEndpoints(
     private static readonly TimeSpan QuestionTimeout = TimeSpan.FromSeconds(30);
 
     private int running;
+    private Tuple<NodeStatus, string>? written;
 
     public void Map(IEndpointRouteBuilder group)
     {
+        group.Map("/api/status", http => WebEndpoints.RespondAsync(
+            http, _ => WebEndpoints.WriteAsync(http, "application/json", ReadStatus())));
         group.Map("/api/overview", http => WebEndpoints.RespondAsync(
             http, async _ => await WebEndpoints.WriteAsync(http, "application/json", await activity.ReadOverviewAsync())));
         group.Map(LogPath, http => RespondAsync(http, ReadLogAsync));
@@ -66,6 +69,13 @@ internal sealed class ClusterEndpoints(
         {
             throw new RpcException(new Status(StatusCode.InvalidArgument, $"A question has at most {QuestionBytesMax} bytes."));
         }
+    }
+
+    // However many pages are open, each status is serialized about once.
+    private string ReadStatus()
+    {
+        var last = status.Last;
+        return (written is { } known && ReferenceEquals(known.Item1, last) ? known : written = new(last, NodeJson.Serialize(last))).Item2;
     }
 
     private async Task RespondAsync(HttpContext http, Func<string, ServerCallContext, Task<string>> answer)
@@ -114,7 +124,7 @@ internal sealed class ClusterEndpoints(
 
         Metadata headers = request.Headers[Credentials.TokenHeader] is [{ } token] ? [new(Credentials.TokenHeader, token)] : [];
         var failure = new RpcException(new Status(StatusCode.Unavailable, "No client node runs. Start one."));
-        var clients = status.Current.Members.Where(member => member.Roles.Contains("client") && !MemberCalls.IsAway(member));
+        var clients = status.Last.Members.Where(member => member.Roles.Contains("client") && !MemberCalls.IsAway(member));
         foreach (var client in clients.OrderBy(member => member.State != "Alive"))
         {
             try

@@ -132,7 +132,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
 
         Assert.DoesNotContain("hidden/", await page.Tab.TextAsync("main"), StringComparison.Ordinal);
         var open = await page.Tab.EvaluateAsync(
-            "Promise.all(['metrics', 'status.json', 'api/overview'].map(async (path) => (await fetch(path)).text())).then(String)");
+            "Promise.all(['metrics', 'api/status', 'api/overview'].map(async (path) => (await fetch(path)).text())).then(String)");
         Assert.DoesNotMatch("hidden/|shop/", $"{open}");
         await page.GoAsync("tab=keys");
         await page.ClickAsync("#logout", "Log out");

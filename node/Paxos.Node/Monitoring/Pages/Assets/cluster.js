@@ -96,7 +96,7 @@ function followAddress() {
 
 // A page that is out of date must not look current.
 async function refreshStatus() {
-  const status = await fetchStatus();
+  const status = await fetchStatus('api/status');
   document.body.classList.toggle('lost', status === null);
   if (status === null) {
     const since = lastStatus ? `What is shown is ${shortDuration(performance.now() - lastContact)} old, and the cluster may be well. ` : '';

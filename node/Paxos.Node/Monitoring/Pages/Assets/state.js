@@ -234,7 +234,7 @@ function showContact(answered) {
 }
 
 async function pollStatus() {
-  const status = await fetchStatus();
+  const status = await fetchStatus('status.json');
   setTimeout(pollStatus, statusEveryMs);
   showContact(status !== null);
   keepDates();

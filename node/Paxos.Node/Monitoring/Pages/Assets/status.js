@@ -17,11 +17,11 @@ const awayStates = ['Suspect', 'Dead', 'Left'];
 const isAway = (member) => awayStates.includes(member.state);
 
 // Null where the node does not answer.
-/** @type {() => Promise<Status | null>} */
-async function fetchStatus() {
+/** @type {(path: string) => Promise<Status | null>} */
+async function fetchStatus(path) {
   try {
     const signal = AbortSignal.timeout(statusTimeoutMs);
-    const response = await fetch(besidePage('status.json'), { cache: 'no-store', signal });
+    const response = await fetch(besidePage(path), { cache: 'no-store', signal });
     return response.ok ? await response.json() : null;
   } catch {
     return null;
