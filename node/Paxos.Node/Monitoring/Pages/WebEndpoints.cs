@@ -82,7 +82,8 @@ internal sealed class WebEndpoints
 
     public static Task WriteAsync(HttpContext context, string contentType, string text)
     {
-        context.Response.ContentType = contentType;
+        // With a length the answer leaves in one write. In chunks its end would follow in a second one.
+        (context.Response.ContentType, context.Response.ContentLength) = (contentType, System.Text.Encoding.UTF8.GetByteCount(text));
         return context.Response.WriteAsync(text, context.RequestAborted);
     }
 
