@@ -99,8 +99,12 @@ listenAddress: 127.0.0.1
 # memory.
 # memoryMebibytes:
 
-# How much memory the store may take before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read
-# this setting. Must be a whole number from 0 to 1048576.
+# The most memory in which a learner caches values of more than 256 bytes. The others are read from its disk. Must be
+# a whole number from 0 to 16777216. Default: what the index leaves of the store's share.
+# valueCacheMebibytes:
+
+# How large the store may be before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read this
+# setting. Must be a whole number from 0 to 1048576.
 # quotaMebibytes: 2048
 
 # Whether the oldest revisions are compacted before the store reaches its quota. With false they stay, and the alarm

@@ -23,7 +23,7 @@ spec:
     replicas: 2
     storage:
       size: 10Gi
-    # A learner holds the whole store in memory.
+    # A learner holds keys and small values in memory, and caches larger values in the rest.
     resources:
       limits:
         memory: 1Gi

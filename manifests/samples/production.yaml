@@ -24,15 +24,15 @@ spec:
       limits: {memory: 512Mi}
   learners:
     replicas: 3
-    # Room for two snapshots of the store and the log after them.
+    # Room for value files, two snapshots and the log after them.
     storage:
       size: 50Gi
       storageClassName: fast
-    # A learner holds the whole store in memory.
+    # A learner holds keys and small values in memory, and caches larger values in the rest.
     resources:
       requests: {cpu: 500m, memory: 2Gi}
       limits: {memory: 4Gi}
-  # At most a third of that, or writes are refused before the quota is reached; see docs/operate/sizing.md.
+  # With small values at most a third of that. With values of 10 KB it may be 16384; see docs/operate/sizing.md.
   consensus:
     quotaMebibytes: 1024
   clients:

@@ -273,4 +273,7 @@ public sealed record ProtocolOptions
 
     /// <summary>The memory of the frozen views from which a learner gives large answers.</summary>
     public Store.ViewLimits Views { get; init; } = Store.ViewLimits.Default;
+
+    /// <summary>How a learner holds large values.</summary>
+    public Store.ValueLimits Values { get; init; } = new();
 }

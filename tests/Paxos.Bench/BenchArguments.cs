@@ -14,7 +14,7 @@ internal sealed record BenchArguments
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
-          against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, operator
+          against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, large, operator
           beside etcd        requests, memory, failover; under memory limits (cgroups): absence, lists, flood
           alone              growth, sizing, acceptors, security, stages
           to judge a change  paired, which is not among all
@@ -39,6 +39,7 @@ internal sealed record BenchArguments
           [--absent-megabytes N]           written in absence; three times as much disk is needed (default: 5000)
           [--list-megabytes N]             what one list returns, 500 keys of 2 KiB for each (default: 200)
           [--flood-writers N]              (default: 3000)
+          [--store-mebibytes N]            the values of the store in large, 1000 at least (default: 8192)
           [--limit-mebibytes N]            of each process in lists and flood (default: 7168 and twice a list)
         Exit code: 0 when every goal is reached, 1 when one is missed or the machine lacks something, 2 for wrong arguments.
         'Paxos.Bench recorded' runs the recorded workload on a cluster that is already running.
@@ -157,6 +158,7 @@ internal sealed record BenchArguments
         "--absent-megabytes" => sizes with { AbsentMegabytes = Number(word, value, 1_000_000) },
         "--list-megabytes" => sizes with { ListMegabytes = Number(word, value, 100_000) },
         "--flood-writers" => sizes with { FloodWriters = Number(word, value, 30_000) },
+        "--store-mebibytes" => sizes with { StoreMebibytes = Math.Max(1_000, Number(word, value, 1_000_000)) },
         "--limit-mebibytes" => sizes with { GivenLimitMebibytes = Number(word, value, 1_000_000) },
         _ => throw new FormatException($"'{word}' is none of {string.Join(", ", All)}, and no option."),
     };

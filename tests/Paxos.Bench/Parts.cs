@@ -13,7 +13,7 @@ namespace Paxos.Bench;
 /// <summary>Measures a part by its name, on clusters that have done nothing before.</summary>
 internal sealed class Parts(BenchArguments arguments, TextWriter progress)
 {
-    private static readonly string[] Comparing = ["requests", "paired", "memory", "failover", "absence", "lists", "flood"];
+    private static readonly string[] Comparing = ["requests", "paired", "memory", "failover", "absence", "lists", "flood", "large"];
 
     private readonly ILoadClient client = arguments.Client is { } program ? new GoClient(program) : new BuiltInClient();
     private readonly OverloadParts overload = new(arguments, progress);
@@ -22,7 +22,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     public static IReadOnlyList<string> OfManual { get; } =
     [
         "documented", "requests", "memory", "failover", "absence", "lists", "flood", "growth", "catch-up", "snapshots", "keys",
-        "archive", "restore", "page", "usage", "sizing", "acceptors", "security", "operator", "stages",
+        "archive", "restore", "page", "usage", "large", "sizing", "acceptors", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -77,6 +77,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Goals(await PageCosts.MeasureAsync());
             case "usage":
                 return Goals(await new UsageCosts(arguments.Rounds * 3, progress).MeasureAsync());
+            case "large":
+                return Goals(await new LargeStore(arguments, progress).MeasureAsync(withEtcd: SystemsOf(part).Contains("etcd")));
             case "sizing":
                 return Tabled(await new Sizing(arguments, progress).MeasureAsync(), Sizing.Tabulate);
             case "acceptors":

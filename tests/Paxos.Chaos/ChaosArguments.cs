@@ -12,9 +12,11 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Chaos -- [--duration 2m] [--topology T] [--signals-only] [--seed N] [--keep]
+               [--no-cache]
                --duration       how long faults strike each topology: a number and s, m or h (default: 2m; at most 24h)
                --topology       apart: ten nodes with one role each; combined: three with all roles (default: one after the other)
                --signals-only   makes no network namespace, disk or cgroup, even as root
+               --no-cache       learners keep large values in files from the first one on, and cache none
                --seed           what decides the schedule (default: 1)
                --keep           leaves logs and the history behind even when all went well
                dotnet run -c Release --project tests/Paxos.Chaos -- --planted-bugs
@@ -29,6 +31,9 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
 
     /// <summary>Whether it creates nothing on the machine but processes and files.</summary>
     public bool IsSignalsOnly { get; init; }
+
+    /// <summary>Whether every large value is read from a file.</summary>
+    public bool HasNoCache { get; init; }
 
     /// <summary>Whether it tries the planted bugs, and no faults.</summary>
     public bool PlantsBugs { get; init; }
@@ -48,6 +53,7 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
                 "--signals-only" => arguments with { IsSignalsOnly = true },
                 "--planted-bugs" when words.Count == 1 => arguments with { PlantsBugs = true },
                 "--planted-bugs" => throw new FormatException("--planted-bugs takes no other option."),
+                "--no-cache" => arguments with { HasNoCache = true },
                 "--keep" => arguments with { Keep = true },
                 var unknown => throw new FormatException($"'{unknown}' is no option."),
             };

@@ -68,6 +68,11 @@ internal sealed class NodeFacts(JsonObject document)
     /// <summary>The requests that wait at a client node.</summary>
     public long PendingRequests => (long)document["client"]!["pending"]!;
 
+    /// <summary>Its learner's large values; null until the store keeps them apart.</summary>
+    public ValueFacts? Values => document["learner"]?["values"] is { } it
+        ? new((long)it["count"]!, (long)it["cachedBytes"]!, (long)it["missing"]!, (long)it["unwritten"]!, (long)it["blockingReads"]!)
+        : null;
+
     /// <summary>Its plaintext connections to and from other nodes.</summary>
     public int PlainPeerConnections => (int)document["tls"]!["plainConnections"]!["peer"]!;
 
@@ -88,3 +93,6 @@ internal sealed class NodeFacts(JsonObject document)
             ulong.Parse(parts[2], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture));
     }
 }
+
+/// <summary>What a learner's status says of its large values.</summary>
+internal sealed record ValueFacts(long Count, long CachedBytes, long Missing, long Unwritten, long BlockingReads);

@@ -250,6 +250,18 @@ internal sealed class Counters
     /// <summary>Writes that found their prefix full.</summary>
     public long QuotaRefusals { get; set; }
 
+    /// <summary>Values that were read from files.</summary>
+    public long ValuesRead { get; set; }
+
+    /// <summary>Value files that were deleted.</summary>
+    public long ValueFilesDeleted { get; set; }
+
+    /// <summary>Times that a learner found values damaged.</summary>
+    public long ValuesDamaged { get; set; }
+
+    /// <summary>Times that a learner had all values again, after others had sent some.</summary>
+    public long ValuesFetched { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -268,7 +280,11 @@ internal sealed class Counters
         }
 
         // Each kind of run answers for its own counts, which stand in the order of the kinds.
-        string[] firsts = [Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), ""];
+        string[] firsts =
+        [
+            Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), nameof(ValuesRead),
+            "",
+        ];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])
             .TakeWhile(property => property.Name != firsts[(int)kind + 1]);

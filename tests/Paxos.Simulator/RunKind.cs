@@ -17,4 +17,7 @@ internal enum RunKind
 
     /// <summary>As a plain run, but prefixes have quotas that come, change and go.</summary>
     Quotas,
+
+    /// <summary>As a run with views, but most values are large, and learners keep them in files.</summary>
+    Values,
 }

@@ -39,6 +39,7 @@ internal sealed class SimulatedProcess
         Plan = plan;
         Index = index;
         Snapshots = new SimulatedSnapshots(new NodeId(plan.Name, Role.Learner), world);
+        Values = new SimulatedValues(new NodeId(plan.Name, Role.Learner), world);
         foreach (var role in plan.Roles.Where(role => role is Role.Acceptor or Role.Learner))
         {
             disks.Add(role, new SimulatedDisk(new NodeId(plan.Name, role), world, isLazy: role == Role.Learner));
@@ -47,6 +48,9 @@ internal sealed class SimulatedProcess
 
     /// <summary>Its learner's snapshot files.</summary>
     public SimulatedSnapshots Snapshots { get; }
+
+    /// <summary>Its learner's value files.</summary>
+    public SimulatedValues Values { get; }
 
     /// <summary>Its name and roles.</summary>
     public ProcessPlan Plan { get; }
@@ -115,7 +119,11 @@ internal sealed class SimulatedProcess
             Seeds,
             PinnedClusterId: 0,
             Membership,
-            world.Options with { JoinOnly = isJoinOnly, HasOrigin = world.Origins.ContainsKey(Name) });
+            DrawCache() with { JoinOnly = isJoinOnly, HasOrigin = world.Origins.ContainsKey(Name) })
+        {
+            ValueFiles = Values,
+        };
+        Values.Open();
         world.Note(TraceKind.Start, new NodeId(Name, default), default, [], null);
         if (!TryOpenDisks(out var recovered))
         {
@@ -128,6 +136,7 @@ internal sealed class SimulatedProcess
             var disk = disks.GetValueOrDefault(role);
             var own = disk is null ? context : context with { FreshDisk = disk.Disk };
             var node = RoleFactory.Make(role, own, new Prng(random.NextBits()), carriesGossip: index == 0);
+            (node as Protocol.Roles.Learner)?.SetSurroundings(world.HasValueFiles, world.HasValueFiles && world.Random.Chance(0.2));
             roles.Add(new SimulatedRole(world, node, disk));
             foreach (var record in recovered.GetValueOrDefault(role) ?? [])
             {
@@ -147,6 +156,11 @@ internal sealed class SimulatedProcess
         Incarnation++;
         roles.Clear();
         Snapshots.Crash();
+        if (isPowerLost)
+        {
+            Values.LosePower();
+        }
+
         foreach (var disk in disks.Values)
         {
             disk.Crash(isPowerLost);
@@ -208,6 +222,10 @@ internal sealed class SimulatedProcess
             }
         });
     }
+
+    private ProtocolOptions DrawCache() => world.HasValueFiles
+        ? world.Options with { Values = world.Options.Values with { CacheBytes = Faults.ValueFaults.DrawCacheBytes(world.Random) } }
+        : world.Options;
 
     private SimulatedRole? HostOf(Role role)
     {

@@ -18,7 +18,11 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
     private ulong newestSealDone;
 
     /// <summary>The slot of the newest durable snapshot that is whole.</summary>
-    public Slot Newest => durable.FindLast(file => file.IsWhole())?.Manifest!.Slot ?? Slot.None;
+    public Slot Newest => durable.FindLast(file => file.IsWhole() && file.HasValues)?.Manifest!.Slot ?? Slot.None;
+
+    /// <summary>What the durable snapshots name in value files.</summary>
+    public IEnumerable<SnapshotAddresses> Addresses =>
+        durable.Where(file => file.IsWhole()).Select(file => file.Addresses).OfType<SnapshotAddresses>();
 
     /// <summary>Whether there is no space for another one.</summary>
     public bool IsFull { get; set; }
@@ -78,7 +82,7 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
         var chunk = file.Chunks[index].ToArray();
         chunk[world.Random.Next(0, chunk.Length - 1)] ^= 1;
         file.Chunks[index] = chunk;
-        world.Checkers.SnapshotHeld(owner, durable.Count > 1 ? durable[^2].Manifest!.Slot : Slot.None);
+        world.Checkers.SnapshotHeld(owner, durable is [.., { HasValues: true } older, _] ? older.Manifest!.Slot : Slot.None);
     }
 
     /// <summary>The newest snapshot that is whole; those that are not are thrown away, as the real host does.</summary>
@@ -94,7 +98,7 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
             yield break;
         }
 
-        yield return new SnapshotRecord(SnapshotManifest.Decode(durable[^1].Manifest!.Bytes));
+        yield return new SnapshotRecord(SnapshotManifest.Decode(durable[^1].Manifest!.Bytes)) { Addresses = durable[^1].Addresses };
         foreach (var chunk in durable[^1].Chunks.Values)
         {
             yield return new SnapshotChunkRecord(new SnapshotChunk(chunk));
@@ -117,7 +121,8 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
 
     private void Seal(SealSnapshotFile seal, File sealing)
     {
-        sealing.Manifest = seal.Manifest;
+        (sealing.Manifest, sealing.Addresses) = (seal.Manifest, seal.Addresses);
+        world.Find(owner.Name)!.Values.RequireDurable(seal.Addresses);
         var number = ++sealsBegun;
         var incarnation = world.Find(owner.Name)!.Incarnation;
         var slow = world.Random.Chance(world.Faults.SlowSnapshotDisk) ? world.Random.Next(100, 2_000) : 0;
@@ -151,7 +156,7 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
             durable.RemoveAt(0);
         }
 
-        world.Checkers.SnapshotHeld(owner, sealing.Manifest!.Slot);
+        world.Checkers.SnapshotHeld(owner, Newest);
     }
 
     private void TellAfter(long milliseconds, Message message)
@@ -170,6 +175,10 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
     private sealed class File
     {
         public SnapshotManifest? Manifest { get; set; }
+
+        public SnapshotAddresses? Addresses { get; set; }
+
+        public bool HasValues => Addresses?.Addresses.Contains(0) != true;
 
         public SortedDictionary<int, ReadOnlyMemory<byte>> Chunks { get; } = [];
 

@@ -1,6 +1,8 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Faults;
 
@@ -87,6 +89,12 @@ internal sealed class World
     /// <summary>The faults in force.</summary>
     public FaultRates Faults { get; set; } = FaultRates.None;
 
+    /// <summary>Whether learners keep large values apart.</summary>
+    public bool HasValueFiles { get; init; }
+
+    /// <summary>Whether the value files of one learner are damaged, so that no other learner can be done without.</summary>
+    public bool DamagesValues { get; set; }
+
     /// <summary>The network.</summary>
     public SimulatedNetwork Network { get; }
 
@@ -135,7 +143,7 @@ internal sealed class World
             Note(TraceKind.Host, envelope.From, envelope.To, [], envelope.Message);
             if (envelope.Message is ClientResponse reply)
             {
-                Replied?.Invoke(envelope.From.Name, reply);
+                Replied?.Invoke(envelope.From.Name, WithoutLoss(reply));
             }
             else if (envelope.Message is JournalReadRequest request)
             {
@@ -144,6 +152,10 @@ internal sealed class World
             else if (envelope.Message is Protocol.Store.Views.ViewWork work)
             {
                 byName[envelope.From.Name].RunLater(() => work.Run());
+            }
+            else if (envelope.Message is ValueWork values)
+            {
+                byName[envelope.From.Name].Values.Take(values);
             }
             else if (envelope.Message is LoadOrigin load)
             {
@@ -207,6 +219,13 @@ internal sealed class World
         process.Crash(isPowerLost: false);
         Fail(process);
     }
+
+    // A learner may lack a value while the others are down. To the application that is as if it had not answered.
+    private ClientResponse WithoutLoss(ClientResponse reply) =>
+        HasValueFiles && reply.Kind == ClientResponseKind.Done
+        && OperationResultCodec.Decode(reply.Result) is FailedResult { Error: StoreError.ValueLost } lost
+            ? new ClientResponse(reply.RequestId, ClientResponseKind.Unavailable, default, lost.Message)
+            : reply;
 
     private void Fail(SimulatedProcess process)
     {

@@ -72,7 +72,7 @@ assembly_of() {
   echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
-# Arguments: how many times 28 seeds, and the tier.
+# Arguments: how many times 32 seeds, and the tier.
 start_seeds() {
   local simulator=("$DOTNET" "$(assembly_of Paxos.Simulator)")
   start "$2-simulator" "${simulator[@]}" --seeds $(($1 * 10))
@@ -80,6 +80,7 @@ start_seeds() {
   start "$2-simulator-users" "${simulator[@]}" --seeds $(($1 * 4)) --first-seed 2000001
   start "$2-simulator-views" "${simulator[@]}" --seeds $(($1 * 2)) --first-seed 3000001
   start "$2-simulator-quotas" "${simulator[@]}" --seeds $(($1 * 2)) --first-seed 4000001
+  start "$2-simulator-values" "${simulator[@]}" --seeds $(($1 * 4)) --first-seed 5000001
 }
 
 # The suites that are started next run at a low priority, one after another. Argument: the name of their queue.
@@ -112,6 +113,7 @@ test_node() {
   fi
   run_tests node Paxos.Node.Tests Area=node
   run chaos "$DOTNET" "$(assembly_of Paxos.Chaos)" --duration 1m
+  run chaos-no-cache "$DOTNET" "$(assembly_of Paxos.Chaos)" --duration 30s --topology combined --no-cache
   run chaos-planted-bugs "$DOTNET" "$(assembly_of Paxos.Chaos)" --planted-bugs
 }
 

@@ -55,6 +55,7 @@ tests:
   - {series: 'paxos_quota_fullest_ratio{instance="a"}', values: 0.8x90}
   - {series: 'paxos_alarm{alarm="CORRUPT"}', values: 1x90}
   - {series: paxos_proposer_trim_blocked, values: 1x90}
+  - {series: paxos_learner_values_lost, values: 1x90}
   - {series: paxos_learner_store_bytes, values: 95x90}
   - {series: paxos_learner_store_room_bytes, values: 100x90}
   - {series: paxos_memory_heap_bytes, values: 95x90}
@@ -83,6 +84,7 @@ tests:
     - {labels: '{alertname="PaxosStoreFull"}', value: 1}
     - {labels: '{alertname="PaxosPrefixNearQuota"}', value: 1}
     - {labels: '{alertname="PaxosStoreCorrupt"}', value: 1}
+    - {labels: '{alertname="PaxosValuesLost"}', value: 1}
     - {labels: '{alertname="PaxosTrimBlocked"}', value: 1}
     - {labels: '{alertname="PaxosStoreNearMemory"}', value: 1}
     - {labels: '{alertname="PaxosMemoryNearLimit"}', value: 1}

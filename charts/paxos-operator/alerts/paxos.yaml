@@ -90,6 +90,15 @@ groups:
       description: >-
         A person or a tool has raised it through etcd's API. Find out why, compare the learners with "paxosctl endpoint hashkv --cluster",
         and end the alarm with "paxosctl alarm disarm" if they agree.
+  - alert: PaxosValuesLost
+    expr: paxos_learner_values_lost > 0
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosvalueslost
+      summary: "{{ $labels.pod }} in {{ $labels.namespace }} lacks values that no running learner has."
+      description: >-
+        Reads of their keys fail. Start the other learners. If they lack the values too, write the keys again or restore a backup.
   - alert: PaxosTrimBlocked
     expr: max by (namespace, paxos_dev_cluster) (paxos_proposer_trim_blocked) > 0
     for: 15m

@@ -117,8 +117,9 @@ internal static class UndoVerb
         Task<TResult> RunAsync<TResult>(Func<WorkProgress, TResult> work) => ArchiveArguments.RunAsync(context, work, cancellationToken);
     }
 
-    private static IEnumerable<KeyValue> Select(StoreView view, KeySelection keys) => view.ExportNewest()
-        .Where(key => !key.IsTombstone && keys.Contains(key.Key.Span))
+    private static IEnumerable<KeyValue> Select(StoreView view, KeySelection keys) => view.ListNewest()
+        .Where(listed => listed.ReadWithoutValue() is { IsTombstone: false } key && keys.Contains(key.Key.Span))
+        .Select(listed => listed.Read())
         .Select(key => new KeyValue
         {
             Key = UnsafeByteOperations.UnsafeWrap(key.Key),

@@ -8,6 +8,7 @@ using Paxos.Cli.Archives;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Yaml;
+using Paxos.Protocol.Messages;
 
 namespace Paxos.Cli.Local;
 
@@ -97,9 +98,10 @@ internal sealed class LocalArchive
         }
 
         var source = new OriginSource(new ArchiveAccess(location, keys), point, Bump: 0);
+        var check = new LoadOrigin(Decided: null) { Spill = ScratchValues.CreateSpill() };
         var loaded = await ArchiveArguments.RunAsync(
             context,
-            progress => source.Load(decided: null, context.Environment.ReadVariable, progress, context.WriteWarning, cancellationToken),
+            progress => source.Load(check, context.Environment.ReadVariable, progress, context.WriteWarning, cancellationToken),
             cancellationToken);
         context.WriteError($"{location} can be restored: {loaded.Store.KeyCount} keys at {loaded.Command.Origin}.");
 

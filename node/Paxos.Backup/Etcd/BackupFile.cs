@@ -20,25 +20,29 @@ public static class BackupFile
 
     private static readonly string[] EmptyBuckets = ["alarm", "cluster", "members", "members_removed"];
 
-    /// <summary>The file of a state in this process's memory.</summary>
+    /// <summary>The file of a state in this process. Its values are read as the file is written.</summary>
     public static BoltWriter LayOut(StoreView view)
     {
         // The deletions of the revision itself are there for a watch from it.
-        var keys = view.ExportNewest().Where(key => !key.IsTombstone || key.ModRevision == view.Revision)
-            .OrderBy(key => key.ModRevision).ThenBy(key => key.Order).ToList();
+        var keys = view.ListNewest().Select(listed => (Key: listed.ReadWithoutValue(), Listed: listed))
+            .Where(it => !it.Key.IsTombstone || it.Key.ModRevision == view.Revision)
+            .Select(it => (it.Key.ModRevision, it.Key.Order, it.Key.IsTombstone, Listed: (ViewedVersion?)it.Listed)).ToList();
+        keys.Sort((one, other) => (one.ModRevision, one.Order).CompareTo((other.ModRevision, other.Order)));
 
         // etcdutl takes the last entry's revision for the store's. If nothing changed there, the empty key stands in.
-        if (view.Revision > 1 && keys.LastOrDefault()?.ModRevision != view.Revision)
+        if (view.Revision > 1 && keys.LastOrDefault().ModRevision != view.Revision)
         {
-            keys.Add(new KeyValue(default, default, 0, view.Revision, 0));
+            keys.Add((view.Revision, 0, IsTombstone: true, Listed: null));
         }
 
+        var mark = new KeyValue(default, default, 0, view.Revision, 0);
         var bucket = new BoltBucket(
             EtcdSchema.KeyBucket,
             keys.Count,
             index => EtcdSchema.EncodeRevision(keys[index].ModRevision, order: index, keys[index].IsTombstone),
-            index => ToPair(keys[index]).CalculateSize(),
-            keys.Select(key => (ReadOnlyMemory<byte>)ToPair(key).ToByteArray()).ToAsyncEnumerable());
+            index => ToPair(keys[index].Listed?.ReadWithoutValue() ?? mark).CalculateSize()
+                + FieldSize(keys[index].Listed?.ValueLength ?? 0),
+            keys.Select(key => (ReadOnlyMemory<byte>)ToPair(key.Listed?.Read() ?? mark).ToByteArray()).ToAsyncEnumerable());
         var users = view.Metadata.Access;
         return LayOut(
             view.Revision,
@@ -105,6 +109,8 @@ public static class BackupFile
             .. EmptyBuckets.Select(name => BoltBucket.From(name)),
         ]);
     }
+
+    private static int FieldSize(int valueBytes) => valueBytes == 0 ? 0 : 1 + CodedOutputStream.ComputeLengthSize(valueBytes) + valueBytes;
 
     private static Node.Protos.Etcd.KeyValue ToPair(KeyValue key) => new()
     {

@@ -24,13 +24,13 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
     }
 
     /// <exception cref="InvalidDataException">The file is damaged, or no store can have its content.</exception>
-    public static EtcdImport Load(BackupIndex index, WorkProgress progress)
+    public static EtcdImport Load(BackupIndex index, WorkProgress progress, ValueSpill? spill)
     {
         try
         {
             // A compaction may have been under way.
             var sweep = index.CompactRevision > 0 ? new SweepPosition(default, IsRepeated: false) : null;
-            var importer = new StoreImporter(new StoreMetadata(index.Head.Revision, index.CompactRevision) { Sweep = sweep });
+            var importer = new StoreImporter(new StoreMetadata(index.Head.Revision, index.CompactRevision) { Sweep = sweep }, spill);
             var hash = new XxHash3();
             long[] head = [index.Head.Revision, index.CompactRevision, index.AuthRevision, index.RequiresLogin ? 1 : 0];
             hash.Append(MemoryMarshal.AsBytes(head.AsSpan()));

@@ -37,18 +37,19 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         return new OriginLoaded(new BeginFrom(origin, RandomNumberGenerator.GetBytes(BeginFrom.TokenKeyBytes)), store);
     }
 
-    /// <param name="decided">The origin that the log names, which counts instead of <see cref="Point"/> and <see cref="Bump"/>.</param>
+    /// <param name="request">The origin that it names counts instead of <see cref="Point"/> and <see cref="Bump"/>.</param>
     /// <param name="warn">Takes sentences about what the state lacks.</param>
     /// <exception cref="BackupException">The source has no such state, or cannot be read.</exception>
     public OriginLoaded Load(
-        Origin? decided,
+        LoadOrigin request,
         Func<string, string?> readVariable,
         WorkProgress progress,
         Action<string> warn,
         CancellationToken cancellationToken)
     {
+        var decided = request.Decided;
         var isFile = Access.Location.Bucket is null && File.Exists(Access.Location.Path);
-        var (store, origin) = isFile ? LoadFile(progress, warn) : LoadArchive();
+        var (store, origin) = isFile ? LoadFile(progress, warn, request.Spill) : LoadArchive();
         return decided is null || decided == origin with { NextRevision = decided.NextRevision }
             ? Offer(store, decided ?? origin)
             : throw Mismatch(decided);
@@ -58,7 +59,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             using var archive = Access.Open(readVariable, cancellationToken);
             var point = decided is null ? Point : decided.ClusterId != 0 ? RestorePoint.Of(decided) : throw Mismatch(decided);
             var plan = RestorePlan.Make(archive, point);
-            var state = Replay.Run(plan, progress, warn).State;
+            var state = Replay.Run(plan, progress, warn, request.Spill).State;
             var (revision, id) = (state.Store.Revision, plan.Chain.Archive.ClusterId);
             var next = Bump == 0 ? revision : Math.Max(revision, plan.HighestRevision) + Bump;
             return (state.Store, new Origin(id, state.AppliedTo, revision, state.Hash.Value, next));
@@ -68,7 +69,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     private BackupException Mismatch(Origin decided) => new(
         $"The cluster begins from {decided}, and {Access.Location} has another state. Give all learners the same source.");
 
-    private (KeyValueStore, Origin) LoadFile(WorkProgress progress, Action<string> warn)
+    private (KeyValueStore, Origin) LoadFile(WorkProgress progress, Action<string> warn, ValueSpill? spill)
     {
         var path = Access.Location.Path;
         if (Point != new RestorePoint())
@@ -88,7 +89,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             var index = EtcdImport.ReadIndex(new FileRegion(file.SafeFileHandle, 0, file.Length), progress);
             string[] unproven = SnapshotTrailer.IsPresent(file) ? [] : [$"{path} has no hash, so a changed value would go unnoticed."];
             unproven.Concat(index.DescribeOmissions()).ToList().ForEach(warn);
-            var (store, hash, _) = EtcdImport.Load(index, progress);
+            var (store, hash, _) = EtcdImport.Load(index, progress, spill);
             return (store, new Origin(0, Slot.None, store.Revision, hash, store.Revision + Bump));
         }
         catch (Exception failure) when (failure is InvalidDataException or InvalidProtocolBufferException or IOException

@@ -2,6 +2,7 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Backup.Reading;
 
@@ -11,13 +12,14 @@ public sealed class Replay
     private readonly Chain chain;
     private readonly WorkProgress progress;
 
-    public Replay(Chain chain, BaseName from, WorkProgress progress)
+    /// <param name="spill">Takes large values out of memory; null for temporary files.</param>
+    public Replay(Chain chain, BaseName from, WorkProgress progress, ValueSpill? spill = null)
     {
         (this.chain, this.progress, Base, Date) = (chain, progress, from, from.Date);
         var manifest = chain.Archive.ReadManifest(from);
         try
         {
-            State = new ReplayedState(manifest, ReadChunks(from, manifest));
+            State = new ReplayedState(manifest, ReadChunks(from, manifest), spill ?? ScratchValues.CreateSpill());
         }
         catch (EncodingException failure)
         {
@@ -34,9 +36,9 @@ public sealed class Replay
 
     /// <summary>The state of a plan. A damaged base is passed over where an older one leads there too.</summary>
     /// <param name="warn">Takes sentences about that, and about what the state may lack.</param>
-    public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn)
+    public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill = null)
     {
-        var replay = Load(plan.Chain, plan.Bases, progress, warn);
+        var replay = Load(plan.Chain, plan.Bases, progress, warn, spill);
         replay.ApplyTo(plan.Point);
         if (plan.Chain.IsGapLoss && replay.State.AppliedTo == plan.Chain.End
             && (plan.IsNewest || plan.Point.At > plan.Chain.To || plan.Point.Revision > replay.State.Store.Revision))
@@ -100,13 +102,13 @@ public sealed class Replay
         }
     }
 
-    private static Replay Load(Chain chain, IReadOnlyList<BaseName> bases, WorkProgress progress, Action<string> warn)
+    private static Replay Load(Chain chain, IReadOnlyList<BaseName> bases, WorkProgress progress, Action<string> warn, ValueSpill? spill)
     {
         for (var index = bases.Count - 1; ; index--)
         {
             try
             {
-                return new Replay(chain, bases[index], progress);
+                return new Replay(chain, bases[index], progress, spill);
             }
             catch (DamagedArchiveException damage) when (index > 0)
             {

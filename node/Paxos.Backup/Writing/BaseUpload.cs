@@ -19,6 +19,11 @@ internal sealed class BaseUpload(IOpenSnapshot snapshot) : IDisposable
     /// <exception cref="EncodingException">The snapshot is damaged.</exception>
     public int WriteNextPart(ClusterArchive archive, ByteWriter scratch)
     {
+        if (!snapshot.Prepare())
+        {
+            return 0;
+        }
+
         uploaded ??= archive.FindParts(Manifest);
         if (Array.IndexOf(uploaded, false) is not (>= 0 and var part))
         {

@@ -27,7 +27,13 @@ public interface ILearnerDisk
 
 public interface IOpenSnapshot : IDisposable
 {
+    /// <summary>Until it is prepared, only its slot and chain hash count.</summary>
     public SnapshotManifest Manifest { get; }
+
+    /// <summary>Does a step of finding the manifest, which takes a pass over the values if they lie apart.</summary>
+    /// <returns>Whether the manifest is known, so that chunks can be read.</returns>
+    /// <exception cref="Protocol.Encoding.EncodingException">It is damaged.</exception>
+    public bool Prepare() => true;
 
     /// <exception cref="Protocol.Encoding.EncodingException">It is damaged.</exception>
     public SnapshotChunk ReadChunk(int index);

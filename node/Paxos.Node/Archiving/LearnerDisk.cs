@@ -3,13 +3,10 @@ using Paxos.Node.Disk;
 using Paxos.Node.Disk.Journals;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Disk.Segments;
-using Paxos.Node.Disk.Storage;
 using Paxos.Node.Monitoring.Health;
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
-using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Node.Archiving;
 
@@ -39,7 +36,7 @@ internal sealed class LearnerDisk(string folder, JournalIndex index, long backlo
     /// <param name="archivedTo">The last slot that the archive is known to have.</param>
     public void AfterTick(Learner learner, bool isFirst, Slot archivedTo)
     {
-        var (store, snapshot) = (learner.Store, learner.Snapshot?.Slot ?? Slot.None);
+        var (store, snapshot) = (learner.Store, learner.WholeSnapshotAt);
         Dates.Add(learner.AppliedTo, store.ClusterTime, time.GetUtcNow());
         position = learner is { Configuration: { } cluster, IsBeginning: false, DivergedReason: "" }
             ? new(cluster.ClusterId, learner.AppliedTo, learner.Hash, snapshot, store.IsBlank ? 0 : Math.Max(1, store.Bytes), isFirst)
@@ -77,38 +74,9 @@ internal sealed class LearnerDisk(string folder, JournalIndex index, long backlo
 
     public long MeasureLogAfter(Slot slot) => index.Find(From(slot.Next)).Sum(extent => (long)extent.Bytes);
 
-    public IOpenSnapshot? OpenSnapshot(Slot slot)
-    {
-        try
-        {
-            return new Opened(SnapshotFile.Open(disk, SnapshotFile.NameOf(slot)));
-        }
-        catch (Exception failure) when (failure is EncodingException or DiskException)
-        {
-            return null;
-        }
-    }
+    public IOpenSnapshot? OpenSnapshot(Slot slot) => Archiving.OpenSnapshot.Open(disk, slot);
 
     public void RequestSnapshot(Slot least) => Volatile.Write(ref requested, least.Number);
 
     private static SlotRange From(Slot first) => new(first, new Slot(ulong.MaxValue));
-
-    private sealed class Opened(SnapshotFile file) : IOpenSnapshot
-    {
-        public SnapshotManifest Manifest => file.Manifest;
-
-        public SnapshotChunk ReadChunk(int index)
-        {
-            try
-            {
-                return file.ReadChunk(index);
-            }
-            catch (DiskException failure)
-            {
-                throw new EncodingException(failure.Message);
-            }
-        }
-
-        public void Dispose() => file.Dispose();
-    }
 }

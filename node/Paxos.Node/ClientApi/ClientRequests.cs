@@ -45,6 +45,9 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     /// <summary>The recent load.</summary>
     public TrafficMeter Traffic { get; } = new(timeProvider);
 
+    /// <summary>The store's size when this node last checked it; null before that.</summary>
+    public Protocol.Store.StatisticsResult? Checked { get; set; }
+
     /// <summary>Requests that wait for a response.</summary>
     public int PendingCount => Volatile.Read(ref pendingCount);
 

@@ -16,6 +16,9 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
     /// <summary>Takes the learner's requests about its snapshot files.</summary>
     public Action<Message>? OnSnapshotWork { get; set; }
 
+    /// <summary>Takes the learner's work on its value files.</summary>
+    public Action<ValueWork>? OnValueWork { get; set; }
+
     /// <summary>Takes the acceptor's requests for votes that are only in its journal.</summary>
     public Action<JournalReadRequest>? OnJournalRead { get; set; }
 
@@ -88,6 +91,9 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
                 break;
             case ViewWork work when OnViewWork is not null:
                 OnViewWork(from, work);
+                break;
+            case ValueWork work when OnValueWork is not null:
+                OnValueWork(work);
                 break;
             case LoadOrigin request when OnLoadOrigin is not null:
                 OnLoadOrigin(request);

@@ -30,7 +30,7 @@ internal sealed record MemoryShares
     /// <summary>The memory of the whole process.</summary>
     public long LimitBytes => Limit.Bytes;
 
-    /// <summary>How large the store may be on this process's learner, as the quota counts it; 0 without a learner.</summary>
+    /// <summary>How large the store's index may be, as the quota counts it; cached values take the rest. 0 without a learner.</summary>
     public required long StoreBytes { get; init; }
 
     /// <summary>Requests of applications that a client node has read and not yet answered.</summary>
@@ -67,6 +67,12 @@ internal sealed record MemoryShares
         VoteTailBytesMax = Math.Min(options.VoteTailBytesMax, VoteBytes),
         LogBytesMax = (int)Math.Min(options.LogBytesMax, LogBytes),
         Views = new(ViewBytes, StoreBytes),
+        Values = options.Values with
+        {
+            // Early enough that the store does not outgrow the memory while the command is on its way.
+            ApartBytes = Math.Min(options.Values.ApartBytes, Math.Min(options.Values.CacheBytes, StoreBytes / 4)),
+            QueueBytes = Math.Min(options.Values.QueueBytes, QueueBytes),
+        },
 
         // What waits there has left the inbox, and becomes a part of the store.
         LearnWindowBytesMax = Math.Min(options.LearnWindowBytesMax, MessageBytes),

@@ -88,6 +88,10 @@ internal sealed record NodeStatus
     /// <summary>The least room that a learner's memory has for the store; null while none reports it.</summary>
     public StoreRoom? StoreRoom { get; init; }
 
+    /// <summary>What <see cref="StoreRoom"/> follows from.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public StoreRooms StoreRooms { get; init; } = StoreRooms.Unknown;
+
     /// <summary>The process's roles, as in its settings: <c>proposer</c>, <c>acceptor</c>, <c>learner</c>, <c>client</c>.</summary>
     public required IReadOnlyList<string> Roles { get; init; }
 

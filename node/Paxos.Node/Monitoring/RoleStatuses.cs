@@ -1,3 +1,4 @@
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Monitoring;
@@ -105,6 +106,9 @@ internal sealed record LearnerStatus
     /// <summary>Bytes of keys and values, old revisions included.</summary>
     public required long StoreBytes { get; init; }
 
+    /// <summary>Its large values; null until the store keeps them apart.</summary>
+    public ValuesStatus? Values { get; init; }
+
     public OperationCounts Operations { get; init; }
 
     /// <summary>A hash over everything applied: equal between learners that applied the same slots.</summary>
@@ -146,3 +150,11 @@ internal sealed record ClientStatus
     /// <summary>The writes among the failures.</summary>
     public long FailedWritesTotal { get; init; }
 }
+
+/// <summary>A learner's large values.</summary>
+/// <param name="Bytes">Of all versions.</param>
+/// <param name="Missing">Values that are damaged, or have not come from another learner yet.</param>
+/// <param name="Unwritten">Values from before the store kept them apart that are in no file yet.</param>
+/// <param name="BlockingReads">Values for which the event loop has waited since the store was loaded.</param>
+internal sealed record ValuesStatus(
+    long Count, long Bytes, long CachedBytes, long Missing, long Unwritten, long BlockingReads, ValueStatus Files);

@@ -64,7 +64,7 @@ internal sealed record RoleFacts(
             reasons.Count == 0 ? NodeCondition.Ready : reasons[0].Condition,
             reasons.Count == 0 ? LeaderNotice(proposer) : reasons[0].Reason,
             [.. reasons.Select(reason => new ReportedCondition(reason.Condition.ToString(), reason.Detail)),
-                .. Notices(proposer, alarms, isBeyondRoom: learner?.Store.Bytes > storeRoomBytes)],
+                .. Notices(proposer, alarms, isBeyondRoom: learner?.Store.IndexBytes > storeRoomBytes)],
             alarms);
     }
 

@@ -56,6 +56,9 @@ internal static class RoleStatusMapping
         Keys = learner.Store.KeyCount,
         Sessions = learner.SessionCount,
         StoreBytes = learner.Store.Bytes,
+        Values = learner.Store is { KeepsValuesApart: true, Values: var it }
+            ? new(it.Count, it.Bytes, it.CachedBytes, it.MissingCount, it.UnplacedCount, it.BlockingReads, learner.Values)
+            : null,
         Operations = learner.Store.Counts,
         ChainHash = learner.Hash.ToString(),
         SnapshotSlot = learner.Snapshot?.Slot.Number ?? 0,

@@ -43,6 +43,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private readonly MemoryShares memory;
     private readonly JournalGrowth journalGrowth = new();
     private readonly DateTimeOffset startedAt;
+    private readonly LearnerSpace? learnerSpace;
     private FreeSpace? freeSpace;
     private TimeSpan? diskFullIn;
     private ClusterHealth lastHealth = ClusterHealth.Starting;
@@ -80,6 +81,7 @@ internal sealed class StatusReporter : INodeStatusSource
         this.requests = requests;
         this.meters = meters;
         client = Find<Client>()?.Role as Client;
+        learnerSpace = Find<Learner>()?.Disk is { } disk ? new LearnerSpace(disk.Files.Path) : null;
         this.eventLog = eventLog;
         this.complete = complete;
         this.timeProvider = timeProvider;
@@ -135,6 +137,7 @@ internal sealed class StatusReporter : INodeStatusSource
             publishedAt = now;
             progress.Add(now.Milliseconds, current.ChosenSlot);
             diskFullIn = ForecastDisk(now);
+            learnerSpace?.Update((Learner)Find<Learner>()!.Role, membership.Members);
             PublishByGossip(current);
             LogClusterHealth(current.Service);
             if (current.Learner is { } learner)
@@ -198,6 +201,11 @@ internal sealed class StatusReporter : INodeStatusSource
             statistics.Add(new StoreRoom(options.Name, memory.StoreBytes, memory.Limit.Source).ToCondition());
         }
 
+        if (learnerSpace?.RoomBytes is { } room)
+        {
+            statistics.Add(new ReportedCondition(ReportedCondition.DiskRoom, $"{room >> 20} MiB"));
+        }
+
         if (diskFullIn is { } left)
         {
             statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
@@ -244,7 +252,11 @@ internal sealed class StatusReporter : INodeStatusSource
         var cluster = CreateClusterFacts(facts, condition, members);
         var service = former.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
         requests.Health = service;
-        var room = ReportedRooms.FindLeast(cluster.Members);
+        var rooms = new StoreRooms(ReportedRooms.FindLeast(cluster.Members), ReportedRooms.FindOnDisks(cluster.Members));
+        var learner = Find<Learner>()?.Role as Learner;
+        var (stored, apart) = learner?.Store is { } store ? (store.Bytes, store.Bytes - store.IndexBytes)
+            : (requests.Checked?.Bytes ?? 0, requests.Checked?.ApartBytes ?? 0);
+        var room = rooms.Project(stored, apart);
         return new NodeStatus
         {
             Name = options.Name,
@@ -252,6 +264,7 @@ internal sealed class StatusReporter : INodeStatusSource
             ClientUrls = options.AdvertiseClientUrls,
             QuotaBytes = options.QuotaBytes,
             StoreRoom = room,
+            StoreRooms = rooms,
             Warnings = client is not null && new StoreLimit(options.QuotaBytes, room).Warning is { } warning ? [warning] : [],
             Roles = [.. options.Roles.Select(NodeOptions.NameOf)],
             Version = ProgramVersion.Text,
@@ -272,11 +285,11 @@ internal sealed class StatusReporter : INodeStatusSource
             ReportedAt = now,
             UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,
             ResidentBytes = Environment.WorkingSet,
-            Memory = MemoryStatus.Read(memory),
+            Memory = MemoryStatus.Read(memory) with { StoreRoomBytes = StoreRooms.Project(memory.StoreBytes, stored, apart) },
             Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
             Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
             Acceptor = Find<Acceptor>() is { } it ? RoleStatusMapping.ToStatus((Acceptor)it.Role, it.Disk, diskFullIn) : null,
-            Learner = RoleStatusMapping.ToStatus(Find<Learner>()?.Role as Learner),
+            Learner = RoleStatusMapping.ToStatus(learner),
             Client = RoleStatusMapping.ToStatus(client, requests),
         };
     }

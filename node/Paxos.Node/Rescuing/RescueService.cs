@@ -11,6 +11,7 @@ using Paxos.Node.Settings;
 using Paxos.Protocol.Learning;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Node.Rescuing;
 
@@ -93,8 +94,25 @@ internal sealed class RescueService(
         }
         while (timeProvider.GetElapsedTime(start) < SearchTime);
 
-        var state = await reader.ReadAsync(roles => roles.OfType<Learner>().FirstOrDefault()?.Salvage(), context.CancellationToken)
+        using var state = await reader.ReadAsync(roles => roles.OfType<Learner>().FirstOrDefault()?.Salvage(), context.CancellationToken)
             ?? throw Refusal($"{request.Learner} has no state to begin from. Take another learner, or restore a backup.");
+        try
+        {
+            await SendAsync(state, plan, request, target, context);
+        }
+        catch (ValueUnreadableException failure)
+        {
+            throw Refusal($"{request.Learner} lacks a value. {failure.Message} Take another learner, or restore a backup.");
+        }
+    }
+
+    private async Task SendAsync(
+        SalvagedState state,
+        RescuePlan plan,
+        RescueExportRequest request,
+        IServerStreamWriter<SnapshotResponse> target,
+        ServerCallContext context)
+    {
         await AddVotesAsync(state, plan, context.CancellationToken);
         if (state.ReadStore().Metadata.Access.State.IsEnabled && IsUnchecked(context))
         {

@@ -7,6 +7,7 @@ using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.Restoration;
 
@@ -85,15 +86,17 @@ internal sealed partial class OriginLoader(
         try
         {
             var work = new WorkProgress(Report);
-            return Folder?.Take(request.Decided, work)
-                ?? options.BeginFrom!.Load(request.Decided, Environment.GetEnvironmentVariable, work, LogWarning, CancellationToken.None);
+            var loaded = Folder?.Take(request, work)
+                ?? options.BeginFrom!.Load(request, Environment.GetEnvironmentVariable, work, LogWarning, CancellationToken.None);
+            request.Spill?.Finish();
+            return loaded;
         }
         catch (DataFolderException failure)
         {
             refusal = failure;
             return new OriginNotLoaded(failure.Message);
         }
-        catch (BackupException failure)
+        catch (Exception failure) when (failure is BackupException or ValueWriteException or DiskException)
         {
             if (Interlocked.Exchange(ref lastFailure, failure.Message) != failure.Message)
             {

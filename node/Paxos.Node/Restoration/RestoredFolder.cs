@@ -10,6 +10,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Node.Restoration;
 
@@ -48,7 +49,7 @@ internal sealed class RestoredFolder
             // The mark's index is that of the database until etcd applies anything.
             var isUntouched = raft.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
             var folder = isUntouched ? new RestoredFolder(options, index) : null;
-            folder?.loaded = folder.IsClaimed ? null : folder.Import(index, progress);
+            folder?.loaded = folder.IsClaimed ? null : folder.Try(index, progress);
             return folder;
         }));
 
@@ -56,10 +57,11 @@ internal sealed class RestoredFolder
 
     /// <summary>Hands the state over.</summary>
     /// <exception cref="DataFolderException">It cannot be read, or the log names another one.</exception>
-    public OriginLoaded Take(Origin? decided, WorkProgress progress)
+    public OriginLoaded Take(LoadOrigin request, WorkProgress progress)
     {
-        var own = Interlocked.Exchange(ref loaded, null) ?? Guard(options, () => Read(options, progress, index => Import(index, progress)));
-        return decided is null || decided == own.Command.Origin ? own : throw Mismatch($"it begins from {decided}");
+        var own = Interlocked.Exchange(ref loaded, null)
+            ?? Guard(options, () => Read(options, progress, index => Import(index, progress, request.Spill)));
+        return request.Decided is not { } decided || decided == own.Command.Origin ? own : throw Mismatch($"it begins from {decided}");
     }
 
     /// <summary>Checks a store that may have come from another learner's snapshot.</summary>
@@ -109,10 +111,18 @@ internal sealed class RestoredFolder
         }
     }
 
-    // etcdutl has bumped the revision, if it was asked to.
-    private OriginLoaded Import(BackupIndex index, WorkProgress progress)
+    // The learner's value files are not open yet. So a store whose values do not fit is only checked here, and loaded again.
+    private OriginLoaded? Try(BackupIndex index, WorkProgress progress)
     {
-        var (store, hash, largest) = EtcdImport.Load(index, progress);
+        var discarded = new ValueLog(new DiscardedValues(), options.Protocol.Values.FileBytes);
+        var tried = Import(index, progress, new ValueSpill(discarded, options.Memory.StoreBytes / 2));
+        return discarded.AppendedBytes == 0 ? tried : null;
+    }
+
+    // etcdutl has bumped the revision, if it was asked to.
+    private OriginLoaded Import(BackupIndex index, WorkProgress progress, ValueSpill? spill)
+    {
+        var (store, hash, largest) = EtcdImport.Load(index, progress, spill);
         return largest <= Math.Max(options.MaxRequestBytes, NodeOptions.DefaultMaxRequestBytes)
             ? OriginSource.Offer(store, new Origin(0, Slot.None, Revision, hash, Revision))
             : throw new DataFolderException(

@@ -99,22 +99,7 @@ internal static class NodeOptionsReader
             ClusterId = settings.Optional(SettingTable.ClusterId) is { } id
                 ? ulong.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)
                 : 0,
-            Protocol = new ProtocolOptions
-            {
-                JoinOnly = settings.Text(SettingTable.JoinOnly) == "true",
-                ReplaceAfterMilliseconds = settings.Number(SettingTable.ReplaceAfter) * 1_000,
-                HeartbeatMilliseconds = settings.Number(SettingTable.Heartbeat),
-                ElectionMinimumMilliseconds = settings.Number(SettingTable.ElectionMinimum),
-                ElectionMaximumMilliseconds = settings.Number(SettingTable.ElectionMaximum),
-
-                // An idle leader hears from the acceptors only once for each heartbeat.
-                QuorumTimeoutMilliseconds = Math.Max(
-                    new ProtocolOptions().QuorumTimeoutMilliseconds, settings.Number(SettingTable.ElectionMinimum)),
-                SnapshotBytes = (long)settings.Number(SettingTable.Snapshot) << 20,
-                SnapshotSlots = settings.Number(SettingTable.Snapshot) << SlotsPerMebibyteBits,
-                TrimCopies = settings.Has(SettingTable.TrimCopies) ? settings.Number(SettingTable.TrimCopies) : DefaultTrimCopies(settings),
-                TrimsWithFewerCopiesWhenFull = settings.Text(SettingTable.TrimWithFewerCopies) == "true",
-            },
+            Protocol = ReadProtocol(settings),
             Gossip = Gossip(settings),
             JournalSegmentBytes = (long)settings.Number(SettingTable.JournalSegment) << 20,
             MemoryBytes = settings.Has(SettingTable.Memory) ? (long)settings.Number(SettingTable.Memory) << 20 : null,
@@ -131,6 +116,26 @@ internal static class NodeOptionsReader
             LogFormat = Enum.Parse<LogFormat>(settings.Text(SettingTable.LogFormat), ignoreCase: true),
         };
     }
+
+    private static ProtocolOptions ReadProtocol(GivenSettings settings) => new()
+    {
+        JoinOnly = settings.Text(SettingTable.JoinOnly) == "true",
+        ReplaceAfterMilliseconds = settings.Number(SettingTable.ReplaceAfter) * 1_000,
+        HeartbeatMilliseconds = settings.Number(SettingTable.Heartbeat),
+        ElectionMinimumMilliseconds = settings.Number(SettingTable.ElectionMinimum),
+        ElectionMaximumMilliseconds = settings.Number(SettingTable.ElectionMaximum),
+
+        // An idle leader hears from the acceptors only once for each heartbeat.
+        QuorumTimeoutMilliseconds = Math.Max(
+            new ProtocolOptions().QuorumTimeoutMilliseconds, settings.Number(SettingTable.ElectionMinimum)),
+        SnapshotBytes = (long)settings.Number(SettingTable.Snapshot) << 20,
+        Values = settings.Has(SettingTable.ValueCache)
+            ? new() { CacheBytes = (long)settings.Number(SettingTable.ValueCache) << 20 }
+            : new(),
+        SnapshotSlots = settings.Number(SettingTable.Snapshot) << SlotsPerMebibyteBits,
+        TrimCopies = settings.Has(SettingTable.TrimCopies) ? settings.Number(SettingTable.TrimCopies) : DefaultTrimCopies(settings),
+        TrimsWithFewerCopiesWhenFull = settings.Text(SettingTable.TrimWithFewerCopies) == "true",
+    };
 
     private static GossipOptions Gossip(GivenSettings settings) => new()
     {

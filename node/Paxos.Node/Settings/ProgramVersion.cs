@@ -9,4 +9,7 @@ internal static class ProgramVersion
     public static string Text { get; } =
         typeof(ProgramVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
             .InformationalVersion.Split('+')[0];
+
+    /// <summary>Whether a member's version, as gossip gives it, is known to be below another one.</summary>
+    public static bool IsOlder(string text, Version than) => Version.TryParse(text.Split('-', '+')[0], out var runs) && runs < than;
 }

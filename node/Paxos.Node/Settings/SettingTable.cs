@@ -197,12 +197,22 @@ internal static class SettingTable
         DefaultText = "the container's limit, or the machine's memory",
     };
 
+    public static Setting ValueCache { get; } = new(
+        "value-cache-mebibytes",
+        "MiB",
+        null,
+        SettingRule.Number(0, 1 << 24),
+        "The most memory in which a learner caches values of more than 256 bytes. The others are read from its disk")
+    {
+        DefaultText = "what the index leaves of the store's share",
+    };
+
     public static Setting Quota { get; } = new(
         "quota-mebibytes",
         "MiB",
         "2048",
         SettingRule.Number(0, 1 << 20),
-        "How much memory the store may take before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read "
+        "How large the store may be before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read "
             + "this setting");
 
     public static Setting QuotaCompaction { get; } = new(
@@ -303,7 +313,8 @@ internal static class SettingTable
     [
         Name, Role, Acceptors, Peers, Data, ListenAddress, AdvertiseAddress, WebPort, ClientPorts, AdvertiseClientUrls, PeerPort,
         KeepAliveInterval, KeepAliveTimeout, ClusterId, JoinOnly, ReplaceAfter, Heartbeat, ElectionMinimum, ElectionMaximum, JournalSegment,
-        Snapshot, TrimCopies, TrimWithFewerCopies, Memory, Quota, QuotaCompaction, AutoCompactionMode, AutoCompactionRetention,
+        Snapshot, TrimCopies, TrimWithFewerCopies, Memory, ValueCache, Quota, QuotaCompaction, AutoCompactionMode,
+        AutoCompactionRetention,
         WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
         GossipSuspicionMultiplier, .. ArchiveSettings.All, .. SecuritySettings.All, LogLevel, LogFormat, Config,
     ];

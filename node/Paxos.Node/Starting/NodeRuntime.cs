@@ -3,6 +3,7 @@ using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.Connections;
 using Paxos.Node.Disk.Threads;
+using Paxos.Node.Logging;
 using Paxos.Node.Loop;
 using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
@@ -50,6 +51,7 @@ internal sealed partial class NodeRuntime : IDisposable
     private readonly FormerCluster former;
     private readonly ArchiveThread archive;
     private readonly EventLog eventLog;
+    private readonly AuditLog audit;
     private readonly NodeFailure failure;
     private readonly ILogger<NodeRuntime> logger;
     private readonly IReadOnlyList<HostedRole> roles;
@@ -84,6 +86,7 @@ internal sealed partial class NodeRuntime : IDisposable
         OriginLoader origin,
         ArchiveThread archive,
         EventLog eventLog,
+        AuditLog audit,
         SecurityReporter security,
         NodeFailure failure,
         TimeProvider timeProvider,
@@ -102,7 +105,7 @@ internal sealed partial class NodeRuntime : IDisposable
         this.clusterIdFilter = clusterIdFilter;
         this.former = former;
         this.archive = archive;
-        this.eventLog = eventLog;
+        (this.eventLog, this.audit) = (eventLog, audit);
         this.failure = failure;
         this.logger = logger;
         var router = new MessageRouter(options.Name, inbox, links, requests.Complete)
@@ -284,6 +287,12 @@ internal sealed partial class NodeRuntime : IDisposable
     {
         eventLog.Write(role, fact);
         leadership.Observe(fact);
+        foreach (var (key, revision) in (fact as ValuesLost)?.Names ?? [])
+        {
+            // In the audit, because the rest of the log names no keys.
+            audit.Write(options.Name, "disk", "value", $"lost at revision {revision}", AuditLog.Range(key.Span, default));
+        }
+
         if (fact is NameConflict conflict && conflict.Name == options.Name)
         {
             var other = conflict.Older.PeerAddress == options.PeerAddress ? conflict.Newer : conflict.Older;

@@ -104,10 +104,13 @@ internal sealed class RoleFactory
                 $"The data folder {path} is damaged: {damage} Empty it: a learner fetches everything from the others again.");
         }
 
-        var node = CreateRole(role, disk?.Id ?? FreshDisk(), carriesGossip);
+        var values = role == Role.Learner ? new ValueFolder(disk!.SharedFiles) : null;
+        var node = CreateRole(role, disk?.Id ?? FreshDisk(), carriesGossip, values);
         if (node is Learner learner)
         {
-            RecoverLearner(learner, recovered.Records, disk!, router, onFailure);
+            disk!.Values = new ValueThreads(values!, message => router.PostFromDisk(learner.Id, message), onFailure);
+            router.OnValueWork = disk.Values.Enqueue;
+            RecoverLearner(learner, recovered.Records, disk, router, onFailure);
         }
         else
         {
@@ -142,7 +145,7 @@ internal sealed class RoleFactory
         router.OnSnapshotWork = disk.Snapshots.Enqueue;
     }
 
-    private BaseNode CreateRole(Role role, DiskId disk, bool carriesGossip)
+    private BaseNode CreateRole(Role role, DiskId disk, bool carriesGossip, ValueFolder? values = null)
     {
         var context = new NodeContext(
             options.Name,
@@ -154,6 +157,7 @@ internal sealed class RoleFactory
             options.Memory.ApplyTo(options.Protocol) with { HasOrigin = HasOrigin })
         {
             LocalRoles = localRoles,
+            ValueFiles = values,
         };
         var random = new Prng(RandomSeeds.Next());
         return role switch

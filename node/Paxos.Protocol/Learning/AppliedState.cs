@@ -25,6 +25,9 @@ internal sealed class AppliedState(ProtocolOptions options)
     /// <summary>The slot in which this incarnation has begun the store from an origin; none if it has not.</summary>
     public Slot BegunIn { get; private set; }
 
+    /// <summary>Whether a batch was applied in part. Then nothing is answered or applied until a snapshot replaces the state.</summary>
+    public bool IsTorn { get; set; }
+
     // The lowest slot whose batch is held; the slot after the last one applied when none is.
     private Slot First => new(AppliedTo.Number + 1 - (ulong)batches.Count);
 
@@ -71,7 +74,7 @@ internal sealed class AppliedState(ProtocolOptions options)
     {
         var slot = restored.Manifest.Slot;
         Invariant.Check(slot > AppliedTo, $"L3: a snapshot at slot {slot} would take back slots up to {AppliedTo}");
-        Machine = restored.Machine;
+        (Machine, IsTorn) = (restored.Machine, false);
         AppliedTo = slot;
         Hash = restored.Manifest.ChainHash;
         batches.Clear();

@@ -1,3 +1,4 @@
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -12,6 +13,8 @@ internal sealed class BatchApplier(
     LearnWindow window,
     SnapshotWriter snapshots,
     OriginLoad origin,
+    ValueKeeper values,
+    BatchGate gate,
     Subscriptions subscriptions,
     WaitingWatches watches)
 {
@@ -41,6 +44,7 @@ internal sealed class BatchApplier(
     public void Restore(RestoredState restored)
     {
         state.Restore(restored);
+        values.Follow();
         snapshots.Restart(restored);
         window.RemoveTo(state.AppliedTo);
 
@@ -112,13 +116,17 @@ internal sealed class BatchApplier(
 
     private bool TryApply(Slot slot, Batch batch)
     {
-        if (!origin.TryPass(batch))
+        if (!gate.TryPass(slot, batch) || !origin.TryPass(batch))
         {
             return false;
         }
 
         node.Persist(new ChosenRecord(slot, batch));
-        var results = state.Apply(slot, batch);
+        if (gate.Apply(slot, batch) is not { } results)
+        {
+            return false;
+        }
+
         snapshots.CountSlot(batch, isRecovering: false);
         foreach (var result in results)
         {

@@ -1,6 +1,8 @@
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.Learning;
 
@@ -8,11 +10,11 @@ namespace Paxos.Protocol.Learning;
 /// Begins a blank store from an earlier state. A learner whose host has a source loads the state, and then proposes its name. The first
 /// such command in the log decides (rule O1), and no learner applies its batch without that very state, or a snapshot behind it (rule O2).
 /// </summary>
-internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWriter snapshots)
+internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWriter snapshots, ValueKeeper values)
 {
     private OriginLoaded? loaded;
     private Origin? decided;
-    private bool isLoading;
+    private ValueSpill? loading;
     private string failure = string.Empty;
     private Instant nextStep;
 
@@ -20,7 +22,10 @@ internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWrit
     public bool NeedsSnapshot => decided is not null && (!HasSource || failure.Length > 0);
 
     /// <summary>Whether the host loads a state, beside which a fetched snapshot would take as much memory again.</summary>
-    public bool IsLoading => isLoading;
+    public bool IsLoading => loading is not null;
+
+    /// <summary>Whether a state waits for its batch, so that value files may be needed which the store does not name.</summary>
+    public bool HasLoaded => loaded is not null;
 
     /// <summary>Whether the store must not be served yet: it is going to begin, or its first snapshot is not durable.</summary>
     public bool IsPending => state.Machine.Store.IsBlank ? HasSource || decided is not null : !IsDurable;
@@ -45,15 +50,15 @@ internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWrit
             return;
         }
 
-        if (!HasSource || isLoading || !node.Now.HasReached(nextStep))
+        if (!HasSource || IsLoading || !node.Now.HasReached(nextStep))
         {
             return;
         }
 
         if (loaded is null && (decided is not null || (leader is not null && mayStart)))
         {
-            isLoading = true;
-            node.SendToHost(new LoadOrigin(decided));
+            loading = values.CreateSpill();
+            node.SendToHost(new LoadOrigin(decided) { Spill = loading });
         }
         else if (loaded is not null && decided is null && leader is { } known)
         {
@@ -62,10 +67,17 @@ internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWrit
         }
     }
 
-    public void OnLoaded(OriginLoaded message) => (isLoading, loaded, failure) = (false, message, string.Empty);
+    public void OnLoaded(OriginLoaded message)
+    {
+        EndLoad();
+        (loaded, failure) = (message, string.Empty);
+    }
 
-    public void OnNotLoaded(OriginNotLoaded message) =>
-        (isLoading, failure, nextStep) = (false, message.Reason, node.Now.Plus(node.Options.SnapshotRetryMilliseconds));
+    public void OnNotLoaded(OriginNotLoaded message)
+    {
+        EndLoad();
+        (failure, nextStep) = (message.Reason, node.Now.Plus(node.Options.SnapshotRetryMilliseconds));
+    }
 
     /// <summary>Begins the store if the next batch says so; false if that batch must wait for the state.</summary>
     public bool TryPass(Batch batch)
@@ -84,5 +96,14 @@ internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWrit
         }
 
         return isSame;
+    }
+
+    private void EndLoad()
+    {
+        if (loading is not null)
+        {
+            values.Log.Adopt(loading.Log);
+            loading = null;
+        }
     }
 }

@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Learning;
 /// Cluster time moves only with batches. When no batch comes and a lease should have expired by this learner's own clock, it asks the
 /// leader for an empty one. The time that the leader writes on that batch decides, and nothing else (rule M3).
 /// </summary>
-internal sealed class PassTimeTimer(BaseNode node, AppliedState state)
+internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotWriter snapshots)
 {
     private long clusterTime;
     private Instant changedAt;
@@ -41,9 +41,10 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state)
     private long? FindDelay()
     {
         var store = state.Machine.Store;
-        var longest = store.IsSweeping ? node.Options.SweepMilliseconds : node.Options.PassTimeMilliseconds;
+        var needsSlot = store.IsSweeping || snapshots.NeedsSlot;
+        var longest = needsSlot ? node.Options.SweepMilliseconds : node.Options.PassTimeMilliseconds;
         return store.FirstLeaseEnd is { } end ? Math.Clamp(end - clusterTime, 0, longest)
-            : store.IsSweeping ? longest
+            : needsSlot ? longest
             : null;
     }
 }

@@ -2,6 +2,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Snapshots;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning;
 
@@ -9,14 +10,20 @@ namespace Paxos.Protocol.Learning;
 /// The best state that is left when most acceptors are lost: a learner's, and the votes that follow it. A vote may never have been chosen,
 /// so they are applied to a copy, and the old cluster stays as it is in case its disks turn up. Any one thread may use it.
 /// </summary>
-public sealed class SalvagedState
+public sealed class SalvagedState : IDisposable
 {
     private readonly SnapshotSource source;
     private readonly ProtocolOptions options;
+    private readonly IValueFiles files;
+    private readonly long writtenTo;
+    private readonly ValuePin pin;
     private StateMachine? copy;
 
-    internal SalvagedState(SnapshotSource source, ProtocolOptions options) =>
+    internal SalvagedState(SnapshotSource source, ProtocolOptions options, ValueLog log)
+    {
         (this.source, this.options, AppliedTo) = (source, options, source.Slot);
+        (files, writtenTo, pin) = (log.Files, log.WrittenTo, log.Pin());
+    }
 
     /// <summary>The last slot that it includes.</summary>
     public Slot AppliedTo { get; private set; }
@@ -42,18 +49,31 @@ public sealed class SalvagedState
         return AppliedTo > before;
     }
 
+    /// <summary>Lets the learner delete the value files that only this state needs.</summary>
+    public void Dispose() => pin.Dispose();
+
+    // Large values that are in files stay there.
     private StateMachine Copy()
     {
         var store = new StoreImporter(source.Store.Metadata);
         var sessions = new SessionTable();
         source.Sessions.ToList().ForEach(sessions.Import);
         source.Store.Leases.ToList().ForEach(store.Add);
-        foreach (var version in source.Store.ExportAll())
+        foreach (var version in source.Store.ListVersions(withCompacted: true))
         {
-            store.Add(version);
+            if (version.Place is { Address: > 0 } place && place.Address < writtenTo)
+            {
+                store.Add(version.ReadWithoutValue(), place, isMissing: false);
+            }
+            else
+            {
+                store.Add(version.Read());
+            }
         }
 
+        var copied = store.Finish();
+        copied.Values.ReadFrom(files);
         var timeToLive = options.SessionTimeToLiveMilliseconds;
-        return new StateMachine(timeToLive, store.Finish(), sessions) { Reconfiguration = source.Reconfiguration };
+        return new StateMachine(timeToLive, copied, sessions) { Reconfiguration = source.Reconfiguration };
     }
 }

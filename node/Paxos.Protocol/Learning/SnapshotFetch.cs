@@ -1,4 +1,5 @@
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Snapshots;
@@ -9,10 +10,10 @@ namespace Paxos.Protocol.Learning;
 /// The chunks of one snapshot that other learners send. Every learner that offers the same snapshot is a source; the chunks received are
 /// kept when a source is lost, so that the transfer continues from there with the next one.
 /// </summary>
-internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest)
+internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, SnapshotValues values)
 {
     private readonly SnapshotDecoder decoder =
-        new(manifest, node.Configuration!.ClusterId, node.Options.SessionTimeToLiveMilliseconds);
+        new(manifest, node.Configuration!.ClusterId, node.Options.SessionTimeToLiveMilliseconds) { Locate = values.Locate };
 
     private readonly SortedSet<NodeId> sources = [];
     private readonly SortedDictionary<int, (NodeId Source, Instant SentAt)> requested = [];

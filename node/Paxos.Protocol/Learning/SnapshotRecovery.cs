@@ -2,13 +2,18 @@ using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning;
 
 /// <summary>Reads a snapshot back from the learner's own disk at its start.</summary>
-internal sealed class SnapshotRecovery(BaseNode node, AppliedState state)
+internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueLog log)
 {
     private SnapshotDecoder? decoder;
+    private int located;
+
+    /// <summary>Those of the snapshot that is being read, or was read last.</summary>
+    public SnapshotAddresses? Addresses { get; set; }
 
     /// <summary>
     /// Takes a manifest, one of its chunks, or the reason why a snapshot cannot be read; the last chunk returns the state, unless it is
@@ -20,9 +25,13 @@ internal sealed class SnapshotRecovery(BaseNode node, AppliedState state)
         {
             switch (record)
             {
-                case SnapshotRecord { Manifest: var manifest }:
+                case SnapshotRecord { Manifest: var manifest } begun:
+                    (Addresses, located) = (begun.Addresses, 0);
                     decoder = node.Configuration is { } configuration && manifest.Slot > state.AppliedTo
                         ? new SnapshotDecoder(manifest, configuration.ClusterId, node.Options.SessionTimeToLiveMilliseconds)
+                        {
+                            Locate = Locate,
+                        }
                         : null;
                     return null;
                 case UnusableSnapshotRecord unusable:
@@ -42,6 +51,12 @@ internal sealed class SnapshotRecovery(BaseNode node, AppliedState state)
             Reject(failure.Message);
             return null;
         }
+    }
+
+    private (long Address, bool IsMissing) Locate(ValueName name, ValuePlace place)
+    {
+        var address = Addresses?.Addresses.ElementAtOrDefault(located++) ?? 0;
+        return (address, !log.Covers(place with { Address = address }));
     }
 
     private void Reject(string reason)

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -10,7 +11,8 @@ namespace Paxos.Protocol.Learning;
 /// Snapshots between learners: fetches one if the acceptors have trimmed slots that this learner lacks (rule T3), and sends its own newest
 /// one to others.
 /// </summary>
-internal sealed class SnapshotTransfer(BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, OriginLoad origin)
+internal sealed class SnapshotTransfer(
+    BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, OriginLoad origin, BatchGate gate)
 {
     // Snapshots that could not be decoded although every chunk was right. They are very rare, so the oldest ones are forgotten.
     private const int UnusableSnapshotsMax = 16;
@@ -26,8 +28,8 @@ internal sealed class SnapshotTransfer(BaseNode node, AppliedState state, LearnW
         : IsTrimmed ? $"slots up to {window.KnownTrimmedTo} were trimmed, and it waits for a learner with a snapshot of them"
         : string.Empty;
 
-    /// <summary>Whether acceptors have trimmed slots that this learner lacks, or it lacks the state that the cluster begins from.</summary>
-    public bool NeedsSnapshot => (IsTrimmed || origin.NeedsSnapshot) && !origin.IsLoading;
+    /// <summary>Whether acceptors have trimmed slots that this learner lacks, or it lacks an origin or a value to apply the next.</summary>
+    public bool NeedsSnapshot => (IsTrimmed || origin.NeedsSnapshot || gate.IsStuck) && !origin.IsLoading;
 
     private bool IsTrimmed => state.AppliedTo < window.KnownTrimmedTo;
 
@@ -60,9 +62,14 @@ internal sealed class SnapshotTransfer(BaseNode node, AppliedState state, LearnW
     /// <summary>Offers the newest durable snapshot to a learner that lacks slots in it.</summary>
     public void OnOfferRequest(NodeId from, OfferRequest request)
     {
-        if (writer.Durable is { } own && own.Slot > request.Above)
+        if (writer.Whole is { } own && own.Slot > request.Above)
         {
             node.SendAtOnce(from, new OfferResponse(own.Bytes));
+        }
+        else if (state.Machine.Store.KeepsValuesApart && request.Above < state.AppliedTo)
+        {
+            // The other learner may be stuck at a value, and then no trimming has made this snapshot necessary.
+            writer.Request(request.Above.Next);
         }
     }
 
@@ -88,8 +95,7 @@ internal sealed class SnapshotTransfer(BaseNode node, AppliedState state, LearnW
 
         if (fetch is null ? NeedsSnapshot : fetch.IsStalled && manifest.Id != fetch.Manifest.Id)
         {
-            fetch = new SnapshotFetch(node, manifest);
-            writer.BeginFetched(manifest);
+            fetch = new SnapshotFetch(node, manifest, writer.BeginFetched(manifest));
             node.Report(new SnapshotFetchStarted(manifest.Id, manifest.Chunks.Count, from.Name));
         }
 

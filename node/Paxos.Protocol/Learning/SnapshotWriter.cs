@@ -1,7 +1,9 @@
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning;
 
@@ -9,13 +11,14 @@ namespace Paxos.Protocol.Learning;
 /// Writes snapshots: of this learner's own state, a slice at each tick, or one that <see cref="SnapshotTransfer"/> fetches. One file is
 /// written at a time, by the process around the role, and the snapshot counts only once that has made it durable.
 /// </summary>
-internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence)
+internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence, ValueKeeper values)
 {
     private readonly SnapshotSchedule schedule = new(node.Options.SnapshotSlots, node.Options.SnapshotBytes);
     private SnapshotAttempt attempt = new(node, 0, Slot.None);
 
     // The file that is being made durable. A fetched one may begin meanwhile.
-    private (ulong Attempt, SnapshotManifest Manifest, bool IsFetched)? sealing;
+    private (ulong Attempt, SnapshotManifest Manifest, bool IsFetched, SnapshotValues Values)? sealing;
+    private SnapshotValues? durableValues;
     private Instant? retryAt;
     private bool isLate;
     private bool hasFailed;
@@ -25,6 +28,12 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     public Slot? KeepsLogAfter { get; set; }
 
     public SnapshotManifest? Durable { get; private set; }
+
+    /// <summary>The newest durable snapshot, unless this learner lacks some of its values.</summary>
+    public SnapshotManifest? Whole => durableValues?.IsWhole == false ? null : Durable;
+
+    /// <summary>Whether a snapshot is asked for, and no slot has come since the last one.</summary>
+    public bool NeedsSlot => requested > state.AppliedTo;
 
     /// <summary>Whether a snapshot is being fetched; this learner begins none of its own state meanwhile.</summary>
     public bool IsFetching => attempt.IsFetching;
@@ -37,7 +46,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         : hasFailed ? "Failed"
         : "Idle";
 
-    private bool IsBusy => attempt.Encoder is not null || sealing is not null || IsFetching;
+    private bool IsBusy => attempt.Encoder is not null || attempt.Finished is not null || sealing is not null || IsFetching;
 
     // A change of the acceptors is complete only when snapshots hold the slot in which its epoch started (rule E5).
     private Slot EpochStartedIn => state.Machine.Reconfiguration.StartedIn;
@@ -48,7 +57,14 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// </summary>
     public void CountSlot(Batch batch, bool isRecovering)
     {
-        if (schedule.AddSlot(batch.Bytes.Length, state.Machine.Store.Bytes) || state.AppliedTo == EpochStartedIn
+        var store = state.Machine.Store;
+        if (store.KeepsValuesApart && attempt.Encoder is { LeavesValuesApart: false })
+        {
+            // Values leave the memory from now on, and this snapshot would have to read them in the event loop.
+            GiveUpOwn();
+        }
+
+        if (schedule.AddSlot(batch.Bytes.Length, store.Bytes, SnapshotSchedule.WeightOf(store)) || state.AppliedTo == EpochStartedIn
             || state.AppliedTo == state.BegunIn)
         {
             isLate = isRecovering || IsBusy;
@@ -59,15 +75,23 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
     }
 
-    /// <summary>Makes a snapshot soon, unless the newest one holds a slot, which must be applied.</summary>
+    /// <summary>Makes a snapshot soon, unless the newest one holds a slot, which must be applied or the next one.</summary>
     public void Request(Slot least) => requested = Slot.Max(requested, least);
 
     public void Restart(RestoredState restored) => schedule.Restart(restored.Growth, state.Machine.Store.Bytes);
 
     /// <summary>The state was recovered from this snapshot on the learner's own disk.</summary>
-    public void Recover(SnapshotManifest manifest)
+    public void Recover(SnapshotManifest manifest, SnapshotAddresses? addresses)
     {
-        Durable = manifest;
+        (Durable, durableValues) = (manifest, new SnapshotValues(state, values));
+        durableValues.Recover(addresses);
+        durableValues.Dispose();
+        if (addresses is not null)
+        {
+            values.Log.SkipTo(addresses.NextFile);
+            values.Retention.Recover(addresses);
+        }
+
         divergence.AddSnapshot(manifest.Id);
     }
 
@@ -92,13 +116,28 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>
     /// Begins the file of a snapshot that is fetched. One of this learner's own state would be outdated soon, and is given up.
     /// </summary>
-    public void BeginFetched(SnapshotManifest manifest) => attempt = attempt.Next(manifest.Slot, manifest.ChunkBytes, encoder: null);
+    public SnapshotValues BeginFetched(SnapshotManifest manifest)
+    {
+        attempt = attempt.Next(manifest.Slot, manifest.ChunkBytes, encoder: null, new SnapshotValues(state, values));
+        return attempt.Values!;
+    }
 
     /// <summary>Writes a chunk, unless the file was given up for lack of space.</summary>
     public void Write(int index, ReadOnlyMemory<byte> chunk) => attempt.Write(index, chunk);
 
     /// <summary>Every chunk of the fetched snapshot was written.</summary>
-    public void SealFetched(SnapshotManifest manifest) => Seal(manifest, isFetched: true);
+    public void SealFetched(SnapshotManifest manifest) => Finish(manifest);
+
+    /// <summary>Asks for the finished file to be made durable, once its values are.</summary>
+    public void SealIfReady()
+    {
+        if (attempt.Finished is var (manifest, isFetched) && attempt.Values!.MakeDurable())
+        {
+            sealing = (attempt.Number, manifest, isFetched, attempt.Values);
+            values.Retention.OnSealing(attempt.Number, attempt.Values.Addresses);
+            attempt.Seal();
+        }
+    }
 
     /// <summary>The fetched snapshot is not needed, or unusable.</summary>
     public void DropFetched() => attempt.Drop();
@@ -111,6 +150,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
 
     public void OnWritten(SnapshotWritten written)
     {
+        values.Retention.OnWritten(written.Attempt);
         if (sealing is not { } done || done.Attempt != written.Attempt)
         {
             return;
@@ -124,7 +164,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             node.Persist(new TrimRecord(Slot.Min(older.Slot, KeepsLogAfter ?? older.Slot)));
         }
 
-        Durable = done.Manifest;
+        (Durable, durableValues) = (done.Manifest, done.Values);
         if (done.IsFetched)
         {
             divergence.AddSnapshot(done.Manifest.Id);
@@ -136,6 +176,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>The disk has no room. The last durable snapshot stays, and this learner tries again later.</summary>
     public void OnWriteFailed(SnapshotWriteFailed failed)
     {
+        values.Retention.OnFailed(failed.Attempt);
         if (failed.Attempt != attempt.Number && failed.Attempt != sealing?.Attempt)
         {
             return;
@@ -152,7 +193,8 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>Reports the newest durable snapshot to the leader, which lets acceptors trim by it (rule T1).</summary>
     public void OnStatusRequest(NodeId from, SnapshotStatusRequest request, DiskId disk, bool isBehind)
     {
-        var held = Durable;
+        var held = Whole;
+        isBehind |= held != Durable || values.Writer.Failure.Length > 0;
         var (slot, hash) = (held?.Slot ?? Slot.None, held?.ChainHash ?? ChainHash.Empty);
         node.SendAtOnce(
             from,
@@ -166,24 +208,27 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     {
         var machine = state.Machine;
         var configuration = (machine.Reconfiguration.Configurations ?? node.Configurations)?.Find(machine.Reconfiguration.Epoch);
-        return configuration is null ? null : new SnapshotSource(
+        return configuration is null || state.IsTorn ? null : new SnapshotSource(
             configuration, state.AppliedTo, state.Hash, schedule.Growth, machine.Store.Snapshot(), machine.Sessions.Freeze())
         {
             Reconfiguration = machine.Reconfiguration,
+            LeavesValuesApart = machine.Store.KeepsValuesApart,
         };
     }
 
     private void Begin()
     {
-        isLate = false;
+        // While a store is converted, some values have no address that a snapshot could name.
+        isLate = state.Machine.Store is { KeepsValuesApart: true, Values.UnplacedCount: > 0 };
         retryAt = null;
-        if (Freeze() is not { } source)
+        if (isLate || Freeze() is not { } source)
         {
             return;
         }
 
         var chunkBytes = node.Options.SnapshotChunkBytes;
-        attempt = attempt.Next(state.AppliedTo, chunkBytes, new SnapshotEncoder(source, chunkBytes));
+        attempt = attempt.Next(state.AppliedTo, chunkBytes, new SnapshotEncoder(source, chunkBytes), new SnapshotValues(state, values));
+        attempt.Values!.Freeze();
     }
 
     // Nothing is served until the origin is on this disk, so only the disk sets the pace.
@@ -198,22 +243,37 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     private void WriteSlice(SnapshotEncoder making)
     {
         var index = making.NextIndex;
-        if (making.NextChunk(node.Options.SnapshotItemsPerTickMax) is { } chunk)
+        try
         {
-            Write(index, chunk);
+            if (making.NextChunk(node.Options.SnapshotItemsPerTickMax) is { } chunk)
+            {
+                Write(index, chunk);
+            }
         }
-        else if (making.Manifest is { } manifest)
+        catch (ValueUnreadableException failure)
+        {
+            // Only a small store that was much larger while it was restored has values in files and in its snapshots.
+            values.Reads.Lose(failure.Value.Name, failure.Value.Place);
+            GiveUpOwn();
+        }
+
+        if (making.Manifest is { } manifest)
         {
             divergence.AddSnapshot(manifest.Id);
-            Seal(manifest, isFetched: false);
+            Finish(manifest);
         }
     }
 
-    private void Seal(SnapshotManifest manifest, bool isFetched)
+    private void GiveUpOwn()
     {
-        if (attempt.TrySeal(manifest))
-        {
-            sealing = (attempt.Number, manifest, isFetched);
-        }
+        attempt.GiveUp();
+        attempt.Drop();
+        isLate = true;
+    }
+
+    private void Finish(SnapshotManifest manifest)
+    {
+        attempt.Finish(manifest);
+        SealIfReady();
     }
 }

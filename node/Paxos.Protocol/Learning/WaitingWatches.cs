@@ -1,3 +1,4 @@
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Sessions;
@@ -7,7 +8,7 @@ using Paxos.Protocol.Store.Codecs;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>Answers watches: at once if there are changes already, else with the next ones, or at the deadline with none.</summary>
-internal sealed class WaitingWatches(BaseNode node, AppliedState state)
+internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate gate)
 {
     private readonly WatchIndex watches = new(node.Options.WatchesMax);
     private long notifiedTo;
@@ -24,6 +25,12 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state)
         }
 
         var (operation, failure) = StateMachine.Decode(query.Operation);
+        if (operation is not null && gate.MustWait(operation))
+        {
+            RespondWithValues(operation, [(client, query.RequestId)]);
+            return;
+        }
+
         var result = failure ?? state.Machine.Store.Read(operation!);
         if (query.WaitMilliseconds <= 0 || operation is null || Caller.Unwrap(operation) is not (var caller, ChangesOperation changes)
             || !IsEmpty(changes, result))
@@ -62,6 +69,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state)
             : watches.FindAffected(store.ChangedAfter(before));
         Operation? lastRead = null;
         ReadOnlyMemory<byte> response = default;
+        List<(Operation Read, List<(NodeId, ulong)> Watches)>? cold = null;
         foreach (var watch in affected)
         {
             // There was nothing for it up to here. Equal watches are answered by one read.
@@ -69,8 +77,12 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state)
             if (read != lastRead)
             {
                 lastRead = read;
-                var result = store.Read(read);
-                response = IsEmpty(watch.Operation, result) ? default : OperationResultCodec.Encode(result);
+                var result = gate.MustWait(read) ? null : store.Read(read);
+                response = result is null || IsEmpty(watch.Operation, result) ? default : OperationResultCodec.Encode(result);
+                if (result is null)
+                {
+                    (cold ??= []).Add((read, []));
+                }
             }
 
             if (!response.IsEmpty)
@@ -78,7 +90,14 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state)
                 watches.Remove(watch);
                 Respond(watch.Client, watch.RequestId, response);
             }
+            else if (cold is [.., var last] && ReferenceEquals(last.Read, lastRead))
+            {
+                watches.Remove(watch);
+                last.Watches.Add((watch.Client, watch.RequestId));
+            }
         }
+
+        cold?.ForEach(equal => RespondWithValues(equal.Read, equal.Watches));
     }
 
     /// <summary>
@@ -102,6 +121,20 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state)
     private static bool IsEmpty(ChangesOperation operation, OperationResult result) =>
         result is ChangesResult { Changes.Count: 0 } changes && changes.Next > changes.Revision
         && changes.AccessVersion <= operation.KnownAccessVersion;
+
+    private void RespondWithValues(Operation read, List<(NodeId Client, ulong RequestId)> equal)
+    {
+        gate.Answer(read, until => RespondAll(state.Machine.Store.Read(read, until)), RespondAll);
+
+        void RespondAll(OperationResult? result)
+        {
+            if (result is not null)
+            {
+                var response = OperationResultCodec.Encode(result);
+                equal.ForEach(watch => Respond(watch.Client, watch.RequestId, response));
+            }
+        }
+    }
 
     private void Respond(NodeId client, ulong requestId, ReadOnlyMemory<byte> result) =>
         node.SendAtOnce(client, new QueryResponse(requestId, result));

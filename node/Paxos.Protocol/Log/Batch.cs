@@ -118,6 +118,7 @@ public sealed class Batch : IEquatable<Batch>
         EpochStarted it => writer.Byte(6).Fixed32(it.Epoch),
         ExpectMembers it => writer.Byte(7).Expected(it),
         BeginFrom it => it.Write(writer.Byte(9)),
+        KeepValuesApart => writer.Byte(10),
         _ => throw new System.Diagnostics.UnreachableException($"No encoding for {command.GetType().Name}."),
     };
 
@@ -134,7 +135,8 @@ public sealed class Batch : IEquatable<Batch>
             6 => new EpochStarted(reader.Fixed32()),
             7 => reader.Expected(),
             9 => BeginFrom.Read(ref reader),
-            _ => throw new EncodingException($"A command's kind must be 1 to 9. It is {kind}."),
+            10 => new KeepValuesApart(),
+            _ => throw new EncodingException($"A command's kind must be 1 to 10. It is {kind}."),
         };
     }
 

@@ -29,6 +29,12 @@ public sealed record KeepAlive(SessionId Session) : Command;
 /// </summary>
 public sealed record PassTime : Command;
 
+/// <summary>
+/// From its slot on, snapshots leave large values to the learners' value files. A learner before 0.5.0 stops at it, so it is proposed only
+/// while no such node is known (rule U3).
+/// </summary>
+public sealed record KeepValuesApart : Command;
+
 /// <summary>Names one command of one session.</summary>
 /// <param name="Sequence">Its number within the session.</param>
 public readonly record struct CommandKey(SessionId Session, ulong Sequence);

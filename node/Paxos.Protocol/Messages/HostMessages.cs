@@ -106,7 +106,11 @@ public sealed record WriteSnapshotChunk(ulong Attempt, int Index, ReadOnlyMemory
 /// <see cref="ProtocolOptions.SnapshotsKept"/> snapshots may be deleted. The response is <see cref="SnapshotWritten"/>.
 /// </summary>
 /// <param name="Manifest">The manifest, which is written behind the chunks.</param>
-public sealed record SealSnapshotFile(ulong Attempt, SnapshotManifest Manifest) : Message;
+public sealed record SealSnapshotFile(ulong Attempt, SnapshotManifest Manifest) : Message
+{
+    /// <summary>For a snapshot that leaves its values apart: where they are. It must be durable before the snapshot is.</summary>
+    public SnapshotAddresses? Addresses { get; init; }
+}
 
 /// <summary>Gives up an attempt.</summary>
 public sealed record DropSnapshotFile(ulong Attempt) : Message;

@@ -4,6 +4,7 @@ using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store.Values;
 using static Paxos.Protocol.Encoding.ByteReader;
 
 namespace Paxos.Protocol.Messages;
@@ -246,6 +247,9 @@ public static class MessageCodec
         OfferResponse it => writer.Byte(74).Bytes(it.Manifest.Span),
         ChunkRequest it => writer.Byte(75).Snapshot(it.Snapshot).Varint((ulong)it.Index),
         ChunkResponse it => writer.Byte(76).Snapshot(it.Snapshot).Varint((ulong)it.Index).Bytes(it.Chunk.Span),
+        ValuesRequest it => writer.Byte(77).Fixed64(it.Nonce)
+            .List(it.Names, static (writer, name) => writer.Bytes(name.Key.Span).SignedVarint(name.Revision)),
+        ValuesResponse it => writer.Byte(78).Fixed64(it.Nonce).List(it.Values, static (writer, value) => writer.Bytes(value.Span)),
         _ => null,
     };
 
@@ -259,6 +263,8 @@ public static class MessageCodec
         74 => new OfferResponse(reader.Bytes()),
         75 => new ChunkRequest(reader.Snapshot(), ReadChunkIndex(ref reader)),
         76 => new ChunkResponse(reader.Snapshot(), ReadChunkIndex(ref reader), reader.Bytes()),
+        77 => new ValuesRequest(reader.Fixed64(), reader.List(static (ref it) => new ValueName(it.Bytes(), it.SignedVarint()))),
+        78 => new ValuesResponse(reader.Fixed64(), reader.List(static (ref it) => it.Bytes())),
         _ => null,
     };
 

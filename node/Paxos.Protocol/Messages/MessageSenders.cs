@@ -18,10 +18,11 @@ public static class MessageSenders
         Role.Acceptor => message is Accepted or Confirmed or NoSpace or Nack or Trimmed or PreElectionResponse or Promise or VotesResponse
             or IdentityResponse or JournalPositionReport or JournalPositionResponse or FetchRequest,
 
-        // A learner submits no write, only the commands that let leases end in an idle cluster, and that fill a blank store.
+        // A learner submits no write, only the commands that let time pass, fill a blank store, or change the form of snapshots.
         Role.Learner => message is CommandResponses or QueryResponse or ReadIndexRequest or SubscribeResponse or SessionOpened
             or ProgressReport or FetchRequest or FetchResponse or VotesRequest or SnapshotStatusResponse or StateReport or OfferRequest
-            or OfferResponse or ChunkRequest or ChunkResponse or Submit { Commands: [PassTime or BeginFrom] },
+            or OfferResponse or ChunkRequest or ChunkResponse or ValuesRequest or ValuesResponse
+            or Submit { Commands: [PassTime or BeginFrom or KeepValuesApart] },
         Role.Client => message is Submit or Query or SubscribeRequest,
         _ => false,
     };

@@ -7,7 +7,11 @@ namespace Paxos.Protocol.Messages;
 
 /// <summary>Asks for the state; the response is <see cref="OriginLoaded"/> or <see cref="OriginNotLoaded"/>.</summary>
 /// <param name="Decided">The origin that the log names; null while it names none, and the host's settings choose.</param>
-public sealed record LoadOrigin(Origin? Decided) : Message;
+public sealed record LoadOrigin(Origin? Decided) : Message
+{
+    /// <summary>Takes the large values out of memory during the load. It is the host's until the response.</summary>
+    public ValueSpill? Spill { get; init; }
+}
 
 /// <summary>The host has a state.</summary>
 /// <param name="Store">Has passed <see cref="OriginStep.Prepare"/>, and is the learner's from now on.</param>

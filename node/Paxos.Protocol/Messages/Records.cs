@@ -71,7 +71,11 @@ public sealed record QuarantineRecord(string Reason) : DurableRecord;
 public sealed record NewestGroupRecord(ulong NewestGroup) : DurableRecord;
 
 /// <summary>Only recovered: a durable snapshot. Its chunks follow in order, and then the log.</summary>
-public sealed record SnapshotRecord(SnapshotManifest Manifest) : DurableRecord;
+public sealed record SnapshotRecord(SnapshotManifest Manifest) : DurableRecord
+{
+    /// <inheritdoc cref="SealSnapshotFile.Addresses"/>
+    public SnapshotAddresses? Addresses { get; init; }
+}
 
 /// <summary>Only recovered: the next chunk of the preceding <see cref="SnapshotRecord"/>.</summary>
 public sealed record SnapshotChunkRecord(SnapshotChunk Chunk) : DurableRecord;

@@ -21,6 +21,9 @@ public sealed record NodeContext(
     /// <summary>The same object for all roles of the process.</summary>
     public LocalRoles LocalRoles { get; init; } = new();
 
+    /// <summary>A learner's value files; null for other roles.</summary>
+    public Store.Values.IValueFiles? ValueFiles { get; init; }
+
     /// <summary>The other nodes with a role that gossip believes to be alive.</summary>
     public IReadOnlyList<NodeId> OthersWith(Role role) =>
     [

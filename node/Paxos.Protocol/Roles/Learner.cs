@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Paxos.Protocol.Learning;
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -12,10 +13,13 @@ namespace Paxos.Protocol.Roles;
 /// of their commands. Its disk only saves time: what is missing there is fetched again. This class hands messages and ticks to the parts in
 /// <see cref="Learning"/>, each of which has its own state.
 /// </summary>
-public sealed class Learner : AdoptingNode
+public sealed partial class Learner : AdoptingNode
 {
     private readonly AppliedState state;
     private readonly LearnWindow window;
+    private readonly ValueKeeper values;
+    private readonly BatchGate gate;
+    private readonly ValueUpkeep upkeep;
     private readonly BatchApplier applier;
     private readonly LogCatchUp catchUp;
     private readonly CurrentLeader leader;
@@ -41,16 +45,20 @@ public sealed class Learner : AdoptingNode
         window = new LearnWindow(Options.LearnWindowSlotsMax, Options.LearnWindowBytesMax);
         leader = new CurrentLeader(this, state);
         divergence = new DivergenceCheck(this, state);
-        recovery = new SnapshotRecovery(this, state);
-        snapshots = new SnapshotWriter(this, state, divergence);
-        origin = new OriginLoad(this, state, snapshots);
-        transfer = new SnapshotTransfer(this, state, window, snapshots, origin);
+        values = new ValueKeeper(this, state);
+        gate = new BatchGate(this, state, values) { Advance = Advance };
+        var readGate = new ReadGate(state, values, () => MayAnswer);
+        recovery = new SnapshotRecovery(this, state, values.Log);
+        snapshots = new SnapshotWriter(this, state, divergence, values);
+        upkeep = new ValueUpkeep(this, state, values, snapshots);
+        origin = new OriginLoad(this, state, snapshots, values);
+        transfer = new SnapshotTransfer(this, state, window, snapshots, origin, gate);
         subscriptions = new Subscriptions(this, state);
-        responder = new QueryResponder(this, state);
+        responder = new QueryResponder(this, state, values, readGate);
         reads = new ReadQueue(this, state, responder);
-        watches = new WaitingWatches(this, state);
-        passTime = new PassTimeTimer(this, state);
-        applier = new BatchApplier(this, state, window, snapshots, origin, subscriptions, watches);
+        watches = new WaitingWatches(this, state, readGate);
+        passTime = new PassTimeTimer(this, state, snapshots);
+        applier = new BatchApplier(this, state, window, snapshots, origin, values, gate, subscriptions, watches);
         catchUp = new LogCatchUp(this, state, window, applier, snapshots);
         context.LocalRoles.AddLearner(slot => AppliedTo >= slot && NotReadyReason.Length == 0);
     }
@@ -88,6 +96,12 @@ public sealed class Learner : AdoptingNode
     /// <summary>The newest durable snapshot; null without one.</summary>
     public SnapshotId? Snapshot => snapshots.Durable?.Id;
 
+    /// <summary>The slot of that snapshot; none if this learner lacks some of its values.</summary>
+    public Slot WholeSnapshotAt => snapshots.Whole?.Slot ?? Slot.None;
+
+    /// <summary>Its value files and its cache.</summary>
+    public ValueStatus Values => values.Status;
+
     /// <summary>Bytes of the newest durable snapshot; 0 without one.</summary>
     public long SnapshotBytes => snapshots.Durable?.Length ?? 0;
 
@@ -105,12 +119,18 @@ public sealed class Learner : AdoptingNode
         : divergence.HasDiverged ? $"{DivergedReason}; find out which is right, and empty the other's data folder"
         : transfer.WaitingReason is { Length: > 0 } reason ? reason
         : origin.IsPending ? origin.WaitingReason
+        : gate.WaitingReason is { Length: > 0 } lack ? lack
         : Leader.Length == 0 ? "no leader is known"
         : IsFarBehind ? $"applied {AppliedTo} of {KnownChosenTo}"
         : string.Empty;
 
+    /// <summary>The frozen views that it holds.</summary>
+    internal IEnumerable<Store.Engine.StoreView> Views => responder.Views;
+
     /// <inheritdoc/>
     protected override bool IsClusterConfirmed => wasClusterChecked;
+
+    private bool MayAnswer => !divergence.HasDiverged && !state.IsTorn;
 
     private bool IsFarBehind => AppliedTo.Plus((ulong)Options.LearnWindowSlotsMax) < KnownChosenTo;
 
@@ -118,7 +138,12 @@ public sealed class Learner : AdoptingNode
     public ProgressReport? ReadProgress() => identity is null ? null : state.CreateReport(identity.Disk);
 
     /// <summary>A copy of its state, for a rescue; null if it has none that another cluster could begin from.</summary>
-    public SalvagedState? Salvage() => !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options) : null;
+    public SalvagedState? Salvage() =>
+        !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options, values.Log) : null;
+
+    /// <summary>Tells what only the host knows: whether no node is older than 0.5.0, and whether the disk is nearly full.</summary>
+    public void SetSurroundings(bool mayKeepValuesApart, bool isDiskShort) =>
+        (upkeep.MayPropose, values.IsDiskShort) = (mayKeepValuesApart, isDiskShort);
 
     /// <summary>For an archive: keeps the journal after a slot, or with null no longer.</summary>
     public void KeepLogAfter(Slot? slot) => snapshots.KeepsLogAfter = slot;
@@ -136,8 +161,11 @@ public sealed class Learner : AdoptingNode
                 Configurations = recovered.FindConfigurations();
                 break;
             case ChosenRecord chosen when chosen.Slot == AppliedTo.Next && state.FindBeginning(chosen.Batch) is null:
-                state.Apply(chosen.Slot, chosen.Batch);
-                snapshots.CountSlot(chosen.Batch, isRecovering: true);
+                if (gate.TryPassAtStart(chosen.Slot, chosen.Batch) && gate.Apply(chosen.Slot, chosen.Batch) is not null)
+                {
+                    snapshots.CountSlot(chosen.Batch, isRecovering: true);
+                }
+
                 break;
             case ChosenRecord or FaultyRecord or QuarantineRecord or TrimRecord:
                 // The slots after a damaged place or from an origin on are fetched again, and those of a snapshot are applied already.
@@ -149,7 +177,8 @@ public sealed class Learner : AdoptingNode
                 if (recovery.Add(record) is { } restored)
                 {
                     applier.Restore(restored);
-                    snapshots.Recover(restored.Manifest);
+                    snapshots.Recover(restored.Manifest, recovery.Addresses);
+                    recovery.Addresses = null;
                 }
 
                 break;
@@ -208,6 +237,8 @@ public sealed class Learner : AdoptingNode
         snapshots.Tick();
         Store.Repack();
         responder.Tick();
+        values.Tick(origin.HasLoaded ? long.MinValue : responder.OldestView);
+        upkeep.Tick(leader.Node);
         leader.DropSilent();
         catchUp.RequestMissing();
         passTime.Tick(leader.Node);
@@ -223,7 +254,8 @@ public sealed class Learner : AdoptingNode
     /// <inheritdoc/>
     protected override void OnFlush()
     {
-        if (!divergence.HasDiverged)
+        values.Flush(isTick: false);
+        if (MayAnswer)
         {
             reads.Flush(leader.Node);
             watches.EndExpired();
@@ -232,35 +264,11 @@ public sealed class Learner : AdoptingNode
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnRoleMessage(NodeId from, Message message)
+    private void Advance()
     {
-        switch (message)
+        if (!divergence.HasDiverged)
         {
-            case StateReport report:
-                divergence.OnStateReport(from, report);
-                break;
-            case SnapshotChunkWritten written:
-                snapshots.OnChunkWritten(written);
-                transfer.RequestChunks();
-                break;
-            case SnapshotWritten written:
-                snapshots.OnWritten(written);
-                break;
-            case SnapshotWriteFailed failed:
-                snapshots.OnWriteFailed(failed);
-                break;
-            case SnapshotChunkRead read:
-                transfer.OnChunkRead(read);
-                break;
-            default:
-                // A learner that diverged may hold wrong data, so it answers nothing else.
-                if (!divergence.HasDiverged)
-                {
-                    OnLogMessage(from, message);
-                }
-
-                break;
+            applier.Advance();
         }
     }
 
@@ -271,97 +279,6 @@ public sealed class Learner : AdoptingNode
             reported = state.Machine.Reconfiguration;
             LearnConfigurations(reported.Configurations);
             leader.ReportProgressNow(identity!.Disk);
-        }
-    }
-
-    private void OnLogMessage(NodeId from, Message message)
-    {
-        switch (message)
-        {
-            case Learn learn:
-                OnLearn(from, learn);
-                break;
-            case FetchRequest request:
-                catchUp.OnFetchRequest(from, request);
-                break;
-            case FetchResponse response:
-                catchUp.OnFetchResponse(from, response);
-                break;
-            case VotesResponse response:
-                catchUp.OnVotesResponse(from, response);
-                break;
-            case ProgressRequest:
-                SendAtOnce(from, state.CreateReport(identity!.Disk));
-                break;
-            case OriginLoaded loaded:
-                origin.OnLoaded(loaded);
-                applier.Advance();
-                break;
-            case OriginNotLoaded failed:
-                origin.OnNotLoaded(failed);
-                break;
-            case LinkLost lost:
-                leader.OnLinkLost(lost);
-                break;
-            default:
-                OnSnapshotMessage(from, message);
-                break;
-        }
-    }
-
-    private void OnSnapshotMessage(NodeId from, Message message)
-    {
-        switch (message)
-        {
-            case SnapshotStatusRequest request:
-                snapshots.OnStatusRequest(from, request, identity!.Disk, transfer.NeedsSnapshot || IsFarBehind);
-                break;
-            case OfferRequest request:
-                transfer.OnOfferRequest(from, request);
-                break;
-            case OfferResponse response:
-                transfer.OnOfferResponse(from, response);
-                break;
-            case ChunkRequest request:
-                transfer.OnChunkRequest(from, request);
-                break;
-            case ChunkResponse response:
-                if (transfer.OnChunkResponse(from, response) is { } restored)
-                {
-                    Install(restored);
-                }
-
-                break;
-            default:
-                OnClientMessage(from, message);
-                break;
-        }
-    }
-
-    private void OnClientMessage(NodeId from, Message message)
-    {
-        switch (message)
-        {
-            case Query or SubscribeRequest when origin.IsPending:
-                break;
-            case Query { Kind: RequestKind.LinearizableRead } query:
-                reads.Add(from, query);
-                break;
-            case Query { Kind: RequestKind.Watch } query:
-                watches.Add(from, query);
-                break;
-            case Query query:
-                reads.AddSerializable(from, query);
-                break;
-            case ReadIndexResponse response:
-                reads.OnReadIndexResponse(response);
-                break;
-            case Store.Views.ViewWorkDone done:
-                responder.OnWorkDone(done);
-                break;
-            case SubscribeRequest request:
-                subscriptions.OnSubscribeRequest(from, request, Leader);
-                break;
         }
     }
 

@@ -92,6 +92,9 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                     Sessions.Touch(keepAlive.Session, ClusterTime) ? CommandResponseKind.Executed : CommandResponseKind.SessionExpired);
             case Execute execute:
                 return Execute(execute);
+            case KeepValuesApart:
+                Store.KeepsValuesApart = true;
+                return null;
             case PassTime or BeginFrom:
                 return null;
             default:

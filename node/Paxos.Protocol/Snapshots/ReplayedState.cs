@@ -10,12 +10,16 @@ namespace Paxos.Protocol.Snapshots;
 public sealed class ReplayedState
 {
     private readonly StateMachine machine;
+    private readonly ValueSpill? spill;
 
     /// <summary>Loads a snapshot.</summary>
+    /// <param name="spill">Takes large values out of memory; null to keep all there.</param>
     /// <exception cref="EncodingException">It is damaged or incomplete.</exception>
-    public ReplayedState(SnapshotManifest manifest, IEnumerable<SnapshotChunk> chunks)
+    public ReplayedState(SnapshotManifest manifest, IEnumerable<SnapshotChunk> chunks, ValueSpill? spill = null)
     {
-        var decoder = new SnapshotDecoder(manifest, manifest.ClusterId, new ProtocolOptions().SessionTimeToLiveMilliseconds);
+        this.spill = spill;
+        var timeToLive = new ProtocolOptions().SessionTimeToLiveMilliseconds;
+        var decoder = new SnapshotDecoder(manifest, manifest.ClusterId, timeToLive) { Spill = spill };
         foreach (var chunk in chunks)
         {
             decoder.Add(chunk);
@@ -55,6 +59,7 @@ public sealed class ReplayedState
     public void Apply(Batch batch, long untilRevision = long.MaxValue)
     {
         machine.Apply(AppliedTo.Next, batch, untilRevision);
+        spill?.Settle(Store);
         if (Store.Revision < untilRevision)
         {
             (AppliedTo, Hash) = (AppliedTo.Next, Hash.With(AppliedTo.Next, batch));

@@ -1,10 +1,10 @@
-using System.Buffers.Binary;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Values;
 using static Paxos.Protocol.Store.Engine.ImportRules;
 
 namespace Paxos.Protocol.Snapshots;
@@ -21,14 +21,11 @@ internal sealed record RestoredState(SnapshotManifest Manifest, Configuration Co
 /// </summary>
 internal sealed class SnapshotDecoder
 {
-    // The largest item is a response that a session keeps. It may be larger than a value with its key.
-    private const int ItemBytesMax = SessionTable.ResponseBytesMax + 1024;
-
     private readonly SnapshotManifest manifest;
     private readonly long sessionTimeToLiveMilliseconds;
     private readonly SessionTable sessions = new();
     private readonly List<CachedResponse> responses = [];
-    private ReadOnlyMemory<byte> pending;
+    private readonly SnapshotItems items = new();
     private StoreImporter? store;
     private Configuration? configuration;
     private ReconfigurationState reconfiguration = ReconfigurationState.Initial;
@@ -50,6 +47,12 @@ internal sealed class SnapshotDecoder
         this.sessionTimeToLiveMilliseconds = sessionTimeToLiveMilliseconds;
     }
 
+    /// <summary>Tells where this learner has a value that the snapshot leaves apart. Without it, all of them are missing.</summary>
+    public Func<ValueName, ValuePlace, (long Address, bool IsMissing)>? Locate { get; init; }
+
+    /// <summary>Takes large values that the snapshot has out of memory; null to keep all there.</summary>
+    public ValueSpill? Spill { get; init; }
+
     /// <summary>The index of the next chunk.</summary>
     public int NextIndex { get; private set; }
 
@@ -62,18 +65,9 @@ internal sealed class SnapshotDecoder
     {
         manifest.Check(NextIndex, next);
         NextIndex++;
-        var chunk = next.Bytes;
-        while (!chunk.IsEmpty)
+        foreach (var item in items.Split(next.Bytes))
         {
-            // Only an item that lies in several chunks is copied.
-            var taken = Math.Min(chunk.Length, CountMissing(pending.IsEmpty ? chunk.Span : pending.Span, pending.Length));
-            pending = pending.IsEmpty ? chunk[..taken] : (byte[])[.. pending.Span, .. chunk.Span[..taken]];
-            chunk = chunk[taken..];
-            if (CountMissing(pending.Span, pending.Length) == 0)
-            {
-                Take(pending[sizeof(uint)..]);
-                pending = default;
-            }
+            Take(item);
         }
     }
 
@@ -81,22 +75,16 @@ internal sealed class SnapshotDecoder
     /// <exception cref="EncodingException">The snapshot is incomplete.</exception>
     public RestoredState Finish()
     {
-        if (!IsComplete || !isEnded || pending.Length > 0)
+        if (!IsComplete || !isEnded || items.PendingBytes > 0)
         {
             throw new EncodingException(
-                $"The snapshot {manifest} ends after {NextIndex} of {manifest.Chunks.Count} chunks, {pending.Length} bytes into an item.");
+                $"The snapshot {manifest} ends after {NextIndex} of {manifest.Chunks.Count} chunks, "
+                + $"{items.PendingBytes} bytes into an item.");
         }
 
         var machine = new StateMachine(sessionTimeToLiveMilliseconds, store!.Finish(), sessions) { Reconfiguration = reconfiguration };
+        machine.Store.KeepsValuesApart = manifest.LeavesValuesApart;
         return new RestoredState(manifest, configuration!, growth, machine);
-    }
-
-    // The bytes that an item lacks; those that its length lacks, as long as that is incomplete.
-    private static int CountMissing(ReadOnlySpan<byte> start, int present)
-    {
-        var size = BinaryPrimitives.TryReadUInt32LittleEndian(start, out var stated) ? stated : 0;
-        Require(size <= ItemBytesMax, $"An item of a snapshot has at most {ItemBytesMax} bytes. One says {size}.");
-        return sizeof(uint) + (int)size - present;
     }
 
     private void Take(ReadOnlyMemory<byte> item)
@@ -142,15 +130,14 @@ internal sealed class SnapshotDecoder
                 Require(versions == 0, $"A quota of a snapshot follows {versions} versions of keys.");
                 store!.Add(reader.Quota());
                 break;
-            case SnapshotItemKind.KeyVersion:
-                store!.Add(reader.KeyValue() with { Order = (int)reader.SignedVarint() });
-                versions++;
+            case SnapshotItemKind.KeyVersion or SnapshotItemKind.LargeVersion:
+                TakeVersion(kind, ref reader);
                 break;
             case SnapshotItemKind.End:
                 TakeEnd(reader.Varint(), reader.Varint(), reader.Varint());
                 break;
             default:
-                throw new EncodingException($"An item of a snapshot must be of kind 1 to 10. It is {(byte)kind}.");
+                throw new EncodingException($"An item of a snapshot must be of kind 1 to 11. It is {(byte)kind}.");
         }
 
         reader.ExpectEnd();
@@ -159,11 +146,29 @@ internal sealed class SnapshotDecoder
     private void TakeHeader(ref ByteReader reader)
     {
         (configuration, var slot, var hash, growth, var metadata, reconfiguration) = SnapshotHeader.Read(ref reader);
-        store = new StoreImporter(metadata);
+        store = new StoreImporter(metadata, Spill);
         Require(
             configuration.ClusterId == manifest.ClusterId && configuration.Epoch == manifest.Epoch && slot == manifest.Slot
                 && hash == manifest.ChainHash && reconfiguration.Epoch == manifest.Epoch,
             $"The snapshot {manifest} holds the state of {configuration} at slot {slot} with the chain hash {hash}.");
+    }
+
+    private void TakeVersion(SnapshotItemKind kind, ref ByteReader reader)
+    {
+        var version = reader.KeyValue() with { Order = (int)reader.SignedVarint() };
+        versions++;
+        Require(
+            manifest.LeavesValuesApart ? version.Value.Length <= ValuePlace.SmallBytesMax : kind == SnapshotItemKind.KeyVersion,
+            $"The value of revision {version.ModRevision} is not where the format of the snapshot {manifest} has it.");
+        if (kind == SnapshotItemKind.KeyVersion)
+        {
+            store!.Add(version);
+            return;
+        }
+
+        var place = new ValuePlace(0, (int)reader.Fixed32(), reader.Fixed32());
+        var (address, isMissing) = Locate?.Invoke(new ValueName(version.Key, version.ModRevision), place) ?? (0, true);
+        store!.Add(version, place with { Address = address }, isMissing);
     }
 
     private void TakeSession(ref ByteReader reader)

@@ -36,6 +36,12 @@ internal sealed class SnapshotEncoder
     /// <summary>The manifest, once every chunk was returned; null before.</summary>
     public SnapshotManifest? Manifest { get; private set; }
 
+    /// <inheritdoc cref="SnapshotSource.LeavesValuesApart"/>
+    public bool LeavesValuesApart => source.LeavesValuesApart;
+
+    /// <summary>The address of each value that was left apart so far.</summary>
+    public List<long> Addresses { get; } = [];
+
     /// <summary>Encodes at most <paramref name="itemsMax"/> items, or until a chunk is full.</summary>
     /// <returns>
     /// The next chunk, or null if it is not full yet or there is none. The encoder reuses its memory after <see cref="Release"/>.
@@ -55,9 +61,9 @@ internal sealed class SnapshotEncoder
         if (writer.Length == 0)
         {
             var (clusterId, epoch) = (source.Configuration.ClusterId, source.Configuration.Epoch);
-            var format = source.Store.Metadata.Quotas.Count > 0 ? SnapshotManifest.QuotaFormat
-                : !source.Store.Metadata.Access.State.IsInitial ? SnapshotManifest.AccessFormat
-                : source.Reconfiguration.IsInitial ? SnapshotManifest.CurrentFormat : SnapshotManifest.ReconfiguredFormat;
+            var metadata = source.Store.Metadata;
+            var format = source.LeavesValuesApart ? SnapshotManifest.ApartFormat
+                : SnapshotManifest.FormatOf(metadata.Quotas.Count > 0, !metadata.Access.State.IsInitial, source.Reconfiguration);
             Manifest ??= new SnapshotManifest(clusterId, epoch, source.Slot, source.ChainHash, length, chunkBytes, hashes, format);
             return null;
         }
@@ -123,12 +129,10 @@ internal sealed class SnapshotEncoder
             yield return step;
         }
 
-        foreach (var version in source.Store.ExportAll())
+        foreach (var version in source.Store.ListVersions(withCompacted: true))
         {
             versions++;
-            item = Begin(SnapshotItemKind.KeyVersion);
-            writer.KeyValue(version).SignedVarint(version.Order);
-            yield return End(item);
+            yield return End(WriteVersion(version));
         }
 
         item = Begin(SnapshotItemKind.End);
@@ -172,17 +176,26 @@ internal sealed class SnapshotEncoder
         }
     }
 
-    // An item consists of its length, its kind, and its fields.
-    private int Begin(SnapshotItemKind kind)
+    private int WriteVersion(ViewedVersion listed)
     {
-        var start = writer.Length;
-        writer.Fixed32(0).Byte((byte)kind);
-        return start;
+        var place = source.LeavesValuesApart ? listed.Place : null;
+        var item = Begin(place is null ? SnapshotItemKind.KeyVersion : SnapshotItemKind.LargeVersion);
+        var version = place is null ? listed.Read() : listed.ReadWithoutValue();
+        writer.KeyValue(version).SignedVarint(version.Order);
+        if (place is var (address, valueBytes, checksum))
+        {
+            writer.Fixed32((uint)valueBytes).Fixed32(checksum);
+            Addresses.Add(address);
+        }
+
+        return item;
     }
+
+    private int Begin(SnapshotItemKind kind) => SnapshotItems.Begin(writer, kind);
 
     private bool End(int start)
     {
-        writer.Fixed32At(start, (uint)(writer.Length - start - sizeof(uint)));
+        SnapshotItems.End(writer, start);
         return true;
     }
 
@@ -216,42 +229,7 @@ internal sealed record SnapshotSource(
     IEnumerable<SessionSnapshot> Sessions)
 {
     public ReconfigurationState Reconfiguration { get; init; } = ReconfigurationState.Initial;
-}
 
-/// <summary>
-/// The kinds of items in a snapshot, in this order: the header; the sessions by id, each followed by its responses; the leases by id; in
-/// formats 4 and 5 the state of authentication, the roles and the users by name; in format 5 the quotas by prefix; the versions of all
-/// keys, by key and revision; the end. Each item begins with its length in 4 bytes.
-/// </summary>
-internal enum SnapshotItemKind : byte
-{
-    /// <summary>Configuration, slot and store metadata; in format 3 also the state of reconfiguration.</summary>
-    Header = 1,
-
-    /// <summary>A session.</summary>
-    Session = 2,
-
-    /// <summary>A response that the preceding session keeps.</summary>
-    Response = 3,
-
-    /// <summary>A version of a key.</summary>
-    KeyVersion = 4,
-
-    /// <summary>The number of sessions, leases and versions.</summary>
-    End = 5,
-
-    /// <summary>A lease.</summary>
-    Lease = 6,
-
-    /// <summary>The auth revision and the key of tokens.</summary>
-    Access = 7,
-
-    /// <summary>A role.</summary>
-    UserRole = 8,
-
-    /// <summary>A user.</summary>
-    User = 9,
-
-    /// <summary>The quota of a prefix.</summary>
-    Quota = 10,
+    /// <summary>Whether the snapshot has only the lengths and checksums of large values.</summary>
+    public bool LeavesValuesApart { get; init; }
 }

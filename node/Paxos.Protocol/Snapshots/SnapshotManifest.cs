@@ -21,6 +21,9 @@ public sealed class SnapshotManifest
     /// <summary>The format while a prefix has a quota.</summary>
     public const uint QuotaFormat = 5;
 
+    /// <summary>The format once the store keeps its large values apart, whatever else it has.</summary>
+    public const uint ApartFormat = 6;
+
     /// <summary>The maximum size of a chunk: 1 MiB, so that none blocks a stream between nodes for long.</summary>
     public const int ChunkBytesMax = 1 << 20;
 
@@ -51,6 +54,7 @@ public sealed class SnapshotManifest
         Length = length;
         ChunkBytes = chunkBytes;
         Chunks = chunks;
+        LeavesValuesApart = format == ApartFormat;
         bytes = Encode(slot, format);
         Id = new SnapshotId(slot, SnapshotHash.Compute(bytes));
     }
@@ -79,6 +83,9 @@ public sealed class SnapshotManifest
     /// <summary>The hash of each chunk, in order.</summary>
     public IReadOnlyList<SnapshotHash> Chunks { get; }
 
+    /// <summary>Whether the chunks have only the lengths and checksums of large values.</summary>
+    public bool LeavesValuesApart { get; }
+
     /// <summary>The encoding.</summary>
     public ReadOnlyMemory<byte> Bytes => bytes;
 
@@ -104,10 +111,10 @@ public sealed class SnapshotManifest
                 $"A snapshot's manifest of {source.Length} bytes is damaged or cut short: it states the hash {stated} and has {found}.");
         }
 
-        if (format > QuotaFormat)
+        if (format > ApartFormat)
         {
             throw new UnsupportedFormatException(
-                $"A snapshot has format version {format}. This program knows versions up to {QuotaFormat}. "
+                $"A snapshot has format version {format}. This program knows versions up to {ApartFormat}. "
                 + "Use the version that wrote it.");
         }
 
@@ -158,6 +165,10 @@ public sealed class SnapshotManifest
 
     /// <summary>Its id.</summary>
     public override string ToString() => Id.ToString();
+
+    /// <summary>The oldest format that holds a state with its values, so that as many versions as possible can read it.</summary>
+    internal static uint FormatOf(bool hasQuotas, bool hasUsers, ReconfigurationState reconfiguration) =>
+        hasQuotas ? QuotaFormat : hasUsers ? AccessFormat : reconfiguration.IsInitial ? CurrentFormat : ReconfiguredFormat;
 
     private static SnapshotManifest DecodeBody(ReadOnlyMemory<byte> body)
     {

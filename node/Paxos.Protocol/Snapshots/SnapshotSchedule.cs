@@ -1,3 +1,5 @@
+using Paxos.Protocol.Store.Engine;
+
 namespace Paxos.Protocol.Snapshots;
 
 /// <summary>
@@ -8,6 +10,8 @@ namespace Paxos.Protocol.Snapshots;
 /// <param name="bytesMax">The maximum growth between two snapshots of a small store.</param>
 internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
 {
+    private const int ApartValueWeight = 720;
+
     // Each slot counts as a minimum growth. If slots were counted separately, one snapshot would often directly follow another.
     private readonly long slotBytesMin = (bytesMax + slotsMax - 1) / slotsMax;
 
@@ -18,6 +22,12 @@ internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
     /// minimum growth of a slot. So the sum is never less than the size of the store.
     /// </summary>
     public long Growth { get; private set; }
+
+    /// <summary>
+    /// The size of a store, in which a value that is kept apart counts as a few hundred bytes. The distance is then some eight times the
+    /// snapshot: little is written twice, and a start has little log to apply.
+    /// </summary>
+    public static long WeightOf(KeyValueStore store) => Math.Min(store.Bytes, store.IndexBytes + (ApartValueWeight * store.Values.Count));
 
     /// <summary>Continues after a restored snapshot.</summary>
     /// <param name="growth">The growth up to its slot.</param>
@@ -31,8 +41,9 @@ internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
     /// <summary>Adds a slot.</summary>
     /// <param name="batchBytes">The size of its batch.</param>
     /// <param name="bytes">The size of the store after it.</param>
+    /// <param name="weight">What a snapshot of it costs; see <see cref="WeightOf"/>. Null for its size.</param>
     /// <returns>Whether a snapshot is due.</returns>
-    public bool AddSlot(int batchBytes, long bytes)
+    public bool AddSlot(int batchBytes, long bytes, long? weight = null)
     {
         var before = Growth;
         Growth += Math.Max(slotBytesMin, Math.Max(batchBytes, bytes - storeBytes));
@@ -41,7 +52,7 @@ internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
         // Snapshots of a large store are less frequent: the distance doubles until it is at least half of the store's size. With the
         // whole size, a store that only grows would always exceed the distance just before it is reached.
         var shift = 0;
-        while (shift < 24 && bytesMax << shift < bytes / 2)
+        while (shift < 24 && bytesMax << shift < (weight ?? bytes) / 2)
         {
             shift++;
         }

@@ -119,7 +119,11 @@ public sealed record HashResult(long Revision, long HashRevision, long CompactRe
 /// <param name="Bytes">The approximate memory of all versions.</param>
 /// <param name="Alarms">The active alarms.</param>
 public sealed record StatisticsResult(long Revision, long CompactRevision, long Keys, long Bytes, IReadOnlyList<Alarm> Alarms)
-    : OperationResult;
+    : OperationResult
+{
+    /// <summary>The part of <see cref="Bytes"/> that learners keep in value files, and that takes no memory.</summary>
+    public long ApartBytes { get; init; }
+}
 
 /// <summary>The operation was rejected and changed nothing.</summary>
 /// <param name="Message">A sentence with the rule and the value, but without any stored bytes.</param>

@@ -115,6 +115,9 @@ public enum StoreError
 
     /// <summary>A limit of <see cref="PrefixQuota"/> would be exceeded.</summary>
     QuotaLimit = 37,
+
+    /// <summary>A value that the read needs is damaged on this learner's disk, and no running learner has it.</summary>
+    ValueLost = 38,
 }
 
 /// <summary>The results of operations whose callers are refused.</summary>

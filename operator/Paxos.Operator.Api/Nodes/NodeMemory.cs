@@ -8,7 +8,7 @@ public static class NodeMemory
 
     private const long Mebibyte = 1 << 20;
 
-    /// <summary>How large a store a learner holds within a limit, in MiB; beyond that, writes are refused.</summary>
+    /// <summary>How large a store a learner holds within a limit, without large values, in MiB; beyond it, writes are refused.</summary>
     public static long StoreMebibytesWithin(long limitBytes)
     {
         var heap = Math.Max(limitBytes / 2, limitBytes - (48 * Mebibyte) - (limitBytes / 16));
@@ -37,6 +37,6 @@ public static class NodeMemory
     public static string? FindShortfall(long limitBytes, long quotaMebibytes) =>
         StoreMebibytesWithin(limitBytes) is var room && room < quotaMebibytes
             ? $"writes are refused at a store of {room} MiB. Set {FieldOf(NodeNames.Learner)} to {LimitMebibytesFor(quotaMebibytes)}Mi, or "
-                + $"spec.consensus.quotaMebibytes to {room}."
+                + $"spec.consensus.quotaMebibytes to {room}. Values of more than 256 bytes do not count: they lie on the disk."
             : null;
 }

@@ -88,6 +88,9 @@ internal static class NodePod
         container.Args = ["--verify-archive", "--cluster-id", clusterId];
         container.VolumeMounts = [.. container.VolumeMounts.Where(mount => mount.Name != DataVolume)];
         container.Env = [.. PodArchive.AddTo(pod, cluster.Spec with { Bootstrap = null }), .. extras.Env];
+
+        // The store's large values wait in temporary files while it is replayed.
+        pod.Volumes.Single(volume => volume.Name == TemporaryVolume).EmptyDir.SizeLimit = null;
         return pod;
     }
 

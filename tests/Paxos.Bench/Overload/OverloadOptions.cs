@@ -14,6 +14,9 @@ internal sealed record OverloadOptions
     /// <summary>What one list returns.</summary>
     public int ListMegabytes { get; init; } = 200;
 
+    /// <summary>The values of the store that is larger than memory.</summary>
+    public int StoreMebibytes { get; init; } = 8_192;
+
     public int FloodWriters { get; init; } = 3_000;
 
     /// <summary>The limit of each process beside lists and the flood; null for <see cref="LimitMebibytes"/>'s own.</summary>

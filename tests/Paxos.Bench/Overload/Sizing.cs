@@ -8,13 +8,18 @@ namespace Paxos.Bench.Overload;
 /// <summary>A store, and the MiB that the formulas of docs/operate/sizing.md give for it.</summary>
 internal sealed record SizedStore(int Keys, int KeyBytes, int ValueBytes, int OldVersions)
 {
-    public double Store => (((double)Keys * (KeyBytes + ValueBytes + 240)) + ((double)OldVersions * (ValueBytes + 80))) / (1 << 20);
+    public double Store => SizeWith(ValueBytes);
 
-    public int Memory => (int)Math.Ceiling(Math.Max(512, (3 * Store) + 128));
+    public double Index => SizeWith(ValueBytes > 256 ? 0 : ValueBytes);
 
-    public double LearnerDisk => (5 * Store) + 512;
+    public int Memory => (int)Math.Ceiling(Math.Max(512, (3 * Index) + 128));
 
-    public double AcceptorDisk => (2 * Store) + 512;
+    public double LearnerDisk => (2.5 * Store) + (8 * Index) + 1_024;
+
+    public double AcceptorDisk => Math.Min(8 * Index, 2 * Store) + 512;
+
+    private double SizeWith(int valueBytes) =>
+        (((double)Keys * (KeyBytes + valueBytes + 240)) + ((double)OldVersions * (valueBytes + 80))) / (1 << 20);
 }
 
 /// <summary>The most MiB that any node had for a store.</summary>
@@ -76,8 +81,8 @@ internal sealed class Sizing(BenchArguments arguments, TextWriter progress)
                 WriterCount, number => number < puts ? new() { Key = KeyOf(sized, number), Value = value } : null);
             while (await Task.WhenAny(writing, Task.Delay(TimeSpan.FromMilliseconds(100))) != writing)
             {
-                learnerDisk = Math.Max(learnerDisk, cluster.DataFolders.Max(folder => MebibytesIn(folder, "learner")));
-                acceptorDisk = Math.Max(acceptorDisk, cluster.DataFolders.Max(folder => MebibytesIn(folder, "acceptor")));
+                learnerDisk = Math.Max(learnerDisk, cluster.DataFolders.Max(folder => MebibytesIn($"{folder}/learner")));
+                acceptorDisk = Math.Max(acceptorDisk, cluster.DataFolders.Max(folder => MebibytesIn($"{folder}/acceptor")));
             }
 
             await writing;
@@ -88,8 +93,8 @@ internal sealed class Sizing(BenchArguments arguments, TextWriter progress)
     private static ByteString KeyOf(SizedStore sized, long number) =>
         ByteString.CopyFromUtf8(Text($"{number % sized.Keys}").PadLeft(sized.KeyBytes, '0'));
 
-    // A file may be deleted while the folder is read.
-    private static double MebibytesIn(string folder, string role) => new DirectoryInfo(Path.Combine(folder, role))
+    /// <summary>The size of a folder's files, which may be deleted meanwhile.</summary>
+    public static double MebibytesIn(string folder) => new DirectoryInfo(folder)
         .EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Exists ? file.Length : 0) / (double)(1 << 20);
 
     private static string Both(double formula, double measured) => Text($"{formula:#,0} ({measured:#,0})");

@@ -9,17 +9,16 @@ using Paxos.Processes;
 
 namespace Paxos.Bench.Systems;
 
-/// <summary>Three members of a real etcd, with its own defaults.</summary>
+/// <summary>Members of a real etcd, three unless told otherwise, with its own defaults.</summary>
 internal sealed class EtcdCluster : IMemberSystem
 {
-    private const int MemberCount = 3;
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly string folder = SystemStart.NewFolder();
-    private readonly int[] clientPorts = [.. Enumerable.Range(0, MemberCount).Select(_ => FreePorts.Take())];
-    private readonly int[] peerPorts = [.. Enumerable.Range(0, MemberCount).Select(_ => FreePorts.Take())];
-    private readonly Process[] processes = new Process[MemberCount];
+    private readonly int[] clientPorts;
+    private readonly int[] peerPorts;
+    private readonly Process[] processes;
     private readonly string[] programs;
     private readonly string[] flags;
 
@@ -27,7 +26,9 @@ internal sealed class EtcdCluster : IMemberSystem
     {
         this.programs = programs;
         this.flags = flags;
-        Members = [.. Enumerable.Range(0, MemberCount).Select(index => new Member(this, index))];
+        (clientPorts, peerPorts) = ([.. programs.Select(_ => FreePorts.Take())], [.. programs.Select(_ => FreePorts.Take())]);
+        processes = new Process[programs.Length];
+        Members = [.. Enumerable.Range(0, programs.Length).Select(index => new Member(this, index))];
     }
 
     /// <inheritdoc/>
@@ -53,11 +54,15 @@ internal sealed class EtcdCluster : IMemberSystem
     public static Task<EtcdCluster> StartAsync(string? program) => StartAsync(() => program ?? EtcdPrograms.Server);
 
     /// <summary>The same, with a program for each member and further flags.</summary>
-    public static async Task<EtcdCluster> StartAsync(Func<string> nextProgram, params string[] flags)
+    public static Task<EtcdCluster> StartAsync(Func<string> nextProgram, params string[] flags) =>
+        StartAsync(members: 3, nextProgram, flags);
+
+    /// <summary>The same, with any number of members.</summary>
+    public static async Task<EtcdCluster> StartAsync(int members, Func<string> nextProgram, params string[] flags)
     {
-        var programs = Enumerable.Range(0, MemberCount).Select(_ => nextProgram()).ToArray();
+        var programs = Enumerable.Range(0, members).Select(_ => nextProgram()).ToArray();
         var cluster = new EtcdCluster(programs, flags);
-        for (var member = 0; member < MemberCount; member++)
+        for (var member = 0; member < members; member++)
         {
             cluster.Start(member, state: "new");
         }
@@ -107,7 +112,7 @@ internal sealed class EtcdCluster : IMemberSystem
         await Task.WhenAll(Members.Select(member => member.KillAsync()));
         Array.ForEach(Directory.GetDirectories(folder), data => Directory.Delete(data, recursive: true));
         var clock = Stopwatch.StartNew();
-        await Task.WhenAll(Enumerable.Range(0, MemberCount).Select(async member =>
+        await Task.WhenAll(Enumerable.Range(0, programs.Length).Select(async member =>
         {
             await Command.RunAsync(folder, EtcdPrograms.Client, ["snapshot", "restore", snapshot, .. IdentityOf(member)]);
             Start(member, state: "new");
@@ -138,7 +143,7 @@ internal sealed class EtcdCluster : IMemberSystem
 
     private async Task<int> FindLeaderAsync()
     {
-        for (var member = 0; member < MemberCount; member++)
+        for (var member = 0; member < programs.Length; member++)
         {
             using var channel = new EndpointChannel(At(clientPorts[member]), Timeout);
             var status = await channel.Etcd.Maintenance.StatusAsync(new StatusRequest());

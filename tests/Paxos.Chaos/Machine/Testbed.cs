@@ -41,7 +41,8 @@ internal sealed class Testbed
     /// <param name="folder">An empty folder.</param>
     /// <param name="undo">Records how to remove it.</param>
     /// <param name="progress">Reports what is not possible here.</param>
-    public static async Task<Testbed> MakeAsync(string folder, Topology topology, bool isSignalsOnly, Undo undo, Progress progress)
+    public static async Task<Testbed> MakeAsync(
+        string folder, Topology topology, bool isSignalsOnly, bool hasNoCache, Undo undo, Progress progress)
     {
         var unwanted = isSignalsOnly ? "--signals-only is given" : null;
         var noNetworks = unwanted ?? await Networks.ObstacleAsync();
@@ -62,7 +63,8 @@ internal sealed class Testbed
         }
 
         var disks = noDisks is null ? await MakeDisksAsync(folder, layout, undo) : [];
-        var cluster = new ProcessCluster(Directory.CreateDirectory(Path.Combine(folder, "cluster")).FullName, places, Settings);
+        var settings = hasNoCache ? [.. Settings, "valueCacheMebibytes: 0"] : Settings;
+        var cluster = new ProcessCluster(Directory.CreateDirectory(Path.Combine(folder, "cluster")).FullName, places, settings);
         undo.Add("the nodes", () => cluster.DisposeAsync().AsTask());
         foreach (var node in cluster.Nodes.Where(node => disks.ContainsKey(node.Name)))
         {

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Paxos.Node.Tests.Cli;
+using Paxos.Node.Tests.Processes;
 using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Archiving;
@@ -7,24 +8,8 @@ namespace Paxos.Node.Tests.Archiving;
 /// <summary>Real nodes that upload each second.</summary>
 internal static class ArchivingCluster
 {
-    public static async Task<ProcessCluster> StartAsync(int nodes, string archive, params string[] settings)
-    {
-        var cluster = new ProcessCluster(
-            Directory.CreateTempSubdirectory("paxos-cluster-").FullName,
-            [.. ClusterShape.PlaceCombined(nodes).Select(node => new NodePlace(node, "127.0.0.1", NodeUnderTest.Path))],
-            [$"archive: {archive}", "archiveInterval: 1s", .. settings]);
-        try
-        {
-            cluster.StartMissing();
-            await cluster.UntilReadyAsync();
-            return cluster;
-        }
-        catch
-        {
-            await cluster.DisposeAsync();
-            throw;
-        }
-    }
+    public static Task<ProcessCluster> StartAsync(int nodes, string archive, params string[] settings) =>
+        CombinedCluster.StartAsync(nodes, [$"archive: {archive}", "archiveInterval: 1s", .. settings]);
 
     public static async Task<CommandLine.Outcome> ControlAsync(this ProcessCluster cluster, params string[] arguments)
     {

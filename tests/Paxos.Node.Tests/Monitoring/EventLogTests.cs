@@ -41,6 +41,11 @@ public sealed class EventLogTests
             return Configuration.Form([new ConfiguredAcceptor("a1", default)]);
         }
 
+        if (type.IsInterface)
+        {
+            return Array.CreateInstance(type.GenericTypeArguments[0], 0);
+        }
+
         if (type.IsValueType)
         {
             return RuntimeHelpers.GetUninitializedObject(type);

@@ -32,6 +32,36 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await RollBesideLoadAsync(cluster, "down", cluster.Clients[0], Last, rest);
     }
 
+    [ReleasedNodeFact(LastNode)]
+    public async Task A_large_store_is_converted_after_the_last_node_was_upgraded_and_a_kill_meanwhile_loses_nothing()
+    {
+        const int Count = 6_000;
+        await using var cluster = new ProcessCluster(Last, new ClusterShape());
+        cluster.StartMissing();
+        await cluster.UntilReadyAsync();
+        await LargeValues.WriteAsync(cluster.Clients[0], Count, round: 1);
+        string[] rest = [.. cluster.Nodes.Select(node => node.Name).Where(name => name is not ("client1" or "acceptor1"))];
+
+        await RollBesideLoadAsync(cluster, "first", cluster.Clients[1], NodeUnderTest.Path, ["client1"]);
+        await RollBesideLoadAsync(cluster, "most", cluster.Clients[0], NodeUnderTest.Path, rest);
+        Assert.Empty(cluster.Of("learner").SelectMany(LargeValues.FilesOf));
+        var killing = KillWhileConvertingAsync(cluster["learner2"]);
+        await RollBesideLoadAsync(cluster, "last", cluster.Clients[0], NodeUnderTest.Path, ["acceptor1"]);
+        await killing;
+
+        await LargeValues.CheckAsync(cluster.Clients[0], Count, round: 1);
+        await cluster["learner1"].KillAsync();
+        await LargeValues.CheckAsync(cluster.Clients[0], Count, round: 1);
+
+        async Task KillWhileConvertingAsync(ClusterNode learner)
+        {
+            await cluster.UntilAsync("the conversion begins", () => Task.FromResult(LargeValues.FilesOf(learner).Length > 0));
+            await learner.KillAsync();
+            learner.Start();
+            await LargeValues.UntilSavedAsync(cluster, learner);
+        }
+    }
+
     [ReleasedNodeFact(FirstNode)]
     public async Task An_upgrade_under_load_loses_nothing_and_can_be_undone_until_the_acceptors_change()
     {

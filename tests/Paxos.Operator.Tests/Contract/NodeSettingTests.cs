@@ -122,7 +122,8 @@ public sealed class NodeSettingTests
         Assert.Equal(
             ["name", "role", "acceptors", "peers", "data", "listen-address", "advertise-address", "web-port", "client-ports",
                 "advertise-client-urls", "peer-port", "grpc-keepalive-interval", "grpc-keepalive-timeout", "cluster-id", "join-only",
-                "trim-with-fewer-copies", "memory-mebibytes", .. ArchiveSettings.All.Select(setting => setting.Name),
+                "trim-with-fewer-copies", "memory-mebibytes", "value-cache-mebibytes",
+                .. ArchiveSettings.All.Select(setting => setting.Name),
                 "cert-file", "key-file", "trusted-ca-file", "client-cert-auth", "client-cert-optional", "client-cert-allowed-hostname",
                 "client-crl-file", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "peer-crl-file", "cluster-name",
                 "tls-min-version", "tls-max-version", "cipher-suites", "allow-plain", "web-password-file", "auth-token-ttl",

@@ -67,6 +67,8 @@ public sealed class MessageCodecTests
         new OfferResponse(new byte[] { 1 }),
         new ChunkRequest(Snapshot, 3),
         new ChunkResponse(Snapshot, 3, new byte[] { 1 }),
+        new ValuesRequest(7, [new(new byte[] { 1 }, 5)]),
+        new ValuesResponse(7, [new byte[] { 2 }, default]),
     ];
 
     [Fact]
@@ -106,7 +108,8 @@ public sealed class MessageCodecTests
                 typeof(AcceptorsRequest), typeof(AcceptorChangeRequest), typeof(ExpectationRequest), typeof(AcceptorsResponse),
                 typeof(BeginSnapshotFile), typeof(WriteSnapshotChunk), typeof(SealSnapshotFile), typeof(DropSnapshotFile),
                 typeof(ReadSnapshotChunk), typeof(SnapshotChunkWritten), typeof(SnapshotWritten), typeof(SnapshotWriteFailed),
-                typeof(SnapshotChunkRead)])
+                typeof(SnapshotChunkRead), typeof(ReadValues), typeof(ValuesRead), typeof(WriteValues), typeof(ValuesWritten),
+                typeof(SyncValues), typeof(ValuesSynced), typeof(DeleteValueFile)])
             .Select(type => type.Name);
 
         Assert.Empty(missing);

@@ -96,5 +96,5 @@ public class KeyHistoryTests
             .Select(i => $"{(history[i].IsTombstone ? 'd' : 'p')}{history[i].ModRevision}"));
 
     private static IEnumerable<string> ReadAt(KeyHistory history, params long[] revisions) =>
-        revisions.Select(revision => history.TryReadAt(revision, out var version) ? Text(version.Value) : "-");
+        revisions.Select(revision => history.TryReadAt(revision, out var version) ? Text(version.Value.Read()) : "-");
 }

@@ -83,7 +83,7 @@ public sealed class QuotaTests
 
             store.Apply(operation);
 
-            var keys = store.Snapshot().ExportNewest().Where(key => !key.IsTombstone).ToList();
+            var keys = store.Snapshot().ListNewest().Select(key => key.Read()).Where(key => !key.IsTombstone).ToList();
             Assert.All(store.Quotas, use => Assert.Equal(
                 keys.Where(key => key.Key.Span.StartsWith(use.Quota.Prefix.Span)).Sum(key => 240 + key.Key.Length + key.Value.Length),
                 use.Bytes));

@@ -47,7 +47,7 @@ public class VersionArenaTests
     {
         var all = Enumerable.Range(0, 50).SelectMany(_ => AddBatch(16, 256, 100)).ToList();
 
-        Assert.All(all, added => Assert.True(arena.Pages.Read(added.Id).Value.Span == added.Version.Value.Span));
+        Assert.All(all, added => Assert.True(arena.Pages.Read(added.Id).Value.Read().Span == added.Version.Value.Read().Span));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public class VersionArenaTests
     private static void AssertReads(VersionPages pages, IEnumerable<Added> versions) => Assert.DoesNotContain(versions, added =>
     {
         var read = pages.Read(added.Id, out var key);
-        return !key.Span.SequenceEqual(added.Key.Span) || !read.Value.Span.SequenceEqual(added.Version.Value.Span)
+        return !key.Span.SequenceEqual(added.Key.Span) || !read.Value.Read().Span.SequenceEqual(added.Version.Value.Read().Span)
             || read with { Value = added.Version.Value } != added.Version;
     });
 
@@ -92,7 +92,11 @@ public class VersionArenaTests
         return [.. Enumerable.Range(0, count).Select(index =>
         {
             var entry = batch.AsMemory(index * (keyBytes + valueBytes), keyBytes + valueBytes);
-            var version = new KeyVersion(2, ++revision, index + 1, entry[keyBytes..]) { Lease = (long)prng.NextBits(), Order = index };
+            var version = new KeyVersion(2, ++revision, index + 1, new(entry[keyBytes..]))
+            {
+                Lease = (long)prng.NextBits(),
+                Order = index,
+            };
             return new Added(arena.Add(entry[..keyBytes], version, previous: null), entry[..keyBytes], version);
         })];
     }

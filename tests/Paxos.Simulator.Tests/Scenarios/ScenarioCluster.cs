@@ -25,7 +25,10 @@ internal sealed class ScenarioCluster : IDisposable
     /// <summary>A cluster in which nothing runs yet.</summary>
     public ScenarioCluster(Topology topology, ulong seed = 1, ProtocolOptions? options = null)
     {
-        World = new World(new Prng(seed), topology, options ?? new ProtocolOptions(), trace);
+        World = new World(new Prng(seed), topology, options ?? new ProtocolOptions(), trace)
+        {
+            HasValueFiles = options?.Values.ApartBytes == 0,
+        };
         World.Network.Custody = Take;
         World.Replied += (client, reply) => replies.Add((new NodeId(client, Role.Client), reply));
     }
@@ -100,6 +103,13 @@ internal sealed class ScenarioCluster : IDisposable
     /// <summary>Asks a client node to append a value; returns the request's number.</summary>
     public ulong Write(string value, string client = "client1") =>
         Send(client, RoleFixture.Append(value), RequestKind.Write);
+
+    /// <summary>Has a write done.</summary>
+    public void Do(Operation write)
+    {
+        var request = Send("client1", RoleFixture.Encoded(write), RequestKind.Write);
+        RunUntil(() => IsDone(request), $"{write.GetType().Name} is answered");
+    }
 
     /// <summary>Asks a client node to read all values.</summary>
     public ulong ReadAll(string client = "client1") =>

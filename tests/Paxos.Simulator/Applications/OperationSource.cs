@@ -84,6 +84,8 @@ internal sealed class OperationSource(Prng random, WorkloadRates rates)
         }
 
         var text = string.Create(CultureInfo.InvariantCulture, $"request{number}");
+        var isApart = rates.ApartValues > 0 && random.Chance(rates.ApartValues);
+        text = isApart ? text.PadRight((int)random.Next(250, 700), '.') : text;
         var value = Bytes(random.Chance(rates.LargeValues) ? text.PadRight((int)random.Next(1_000, 20_000), '.') : text);
         var key = DrawKey();
         if (random.Chance(rates.Leases))
@@ -120,6 +122,15 @@ internal sealed class OperationSource(Prng random, WorkloadRates rates)
         if (one == other)
         {
             return new TransactionOperation([Compare(one)], [put, Read(one)], [Read(other), Delete(one, number)]);
+        }
+
+        if (rates.ApartValues > 0 && random.Chance(0.4))
+        {
+            // The range finds another key than it would have before the deletion, so its value is not loaded beforehand.
+            return new TransactionOperation(
+                [Compare(one)],
+                [new PutOperation(Bytes(other), default) { KeepsValue = true }, put],
+                [Delete("key1", number), new RangeOperation(Bytes("key"), Bytes("kez"), Limit: 1, Revision: 0, MinModRevision: 0)]);
         }
 
         var nested = new TransactionOperation(

@@ -47,6 +47,20 @@ internal sealed record WorkloadRates(
         WatchersPerClient = 1,
     };
 
+    /// <summary>Chance that a value is too large for the index. With it come operations that read old values.</summary>
+    public double ApartValues { get; init; }
+
+    /// <summary>Draws one in which most values go to files, are read back, and die.</summary>
+    public static WorkloadRates DrawForValues(Prng random) => Draw(random) with
+    {
+        ApplicationsPerClient = (int)random.Next(1, 3),
+        Keys = (int)random.Next(2, 9),
+        LargeValues = 0,
+        ApartValues = random.Next(5, 10) / 10.0,
+        Compactions = random.Next(0, 15) / 100.0,
+        Transactions = random.Next(1, 4) / 10.0,
+    };
+
     /// <summary>Draws one.</summary>
     public static WorkloadRates Draw(Prng random) => new(
         ApplicationsPerClient: (int)random.Next(1, 6),

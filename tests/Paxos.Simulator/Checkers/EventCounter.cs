@@ -36,6 +36,12 @@ internal sealed class EventCounter(Counters counters) : Checker
                 throw Violation($"{role} has stopped: {diverged.Reason}");
             case ForbiddenMessageDropped dropped:
                 throw Violation($"N3: {role} dropped a {dropped.Kind} of {dropped.From}");
+            case ValuesDamaged:
+                counters.ValuesDamaged++;
+                break;
+            case ValuesComplete { Count: > 0 }:
+                counters.ValuesFetched++;
+                break;
             case VotesDamaged:
                 counters.DamagedReads++;
                 break;

@@ -36,10 +36,10 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
     /// <param name="process">Whose disk.</param>
     /// <param name="except">Processes whose snapshots do not count.</param>
     public bool IsSpare(SimulatedProcess process, IReadOnlyCollection<string> except) =>
-        process.Snapshots.Newest == Slot.None
-        || world.Processes.Any(other => other != process
-            && !except.Contains(other.Name)
-            && other.Snapshots.Newest >= process.Snapshots.Newest);
+        !world.DamagesValues && (process.Snapshots.Newest == Slot.None
+            || world.Processes.Any(other => other != process
+                && !except.Contains(other.Name)
+                && other.Snapshots.Newest >= process.Snapshots.Newest));
 
     /// <summary>Damages the disks of a process that is about to start, or leaves them alone.</summary>
     public void BeforeStart(SimulatedProcess process)
@@ -58,7 +58,7 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
     // Where two must hold what is trimmed, one that holds more may be lost as well: nobody was told to trim what it alone holds. Not two
     // soon after one another: a leader may count a copy for a moment after it was lost.
     private bool IsOneOfTwo(SimulatedProcess process) =>
-        world.Options.TrimCopies > 1
+        world.Options.TrimCopies > 1 && !world.DamagesValues
         && (lostAt is not { } last || world.Agenda.Now - last > TrimChecker.LossMilliseconds)
         && world.Processes.Any(other => other != process
             && other.Plan.Has(Role.Learner)
@@ -85,6 +85,7 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
         Note(process, Role.Learner, "replaced");
         process.DiskOf(Role.Learner).Wipe();
         process.Snapshots.Wipe();
+        process.Values.Wipe();
         world.Checkers.Wiped(new NodeId(process.Name, Role.Learner));
     }
 

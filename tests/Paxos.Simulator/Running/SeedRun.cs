@@ -27,6 +27,7 @@ internal sealed class SeedRun
     private readonly Watchers watchers;
     private readonly Users? users;
     private readonly QuotaSetter? quotas;
+    private readonly ValueFaults? values;
     private readonly Nemesis nemesis;
     private readonly long safetyMilliseconds;
 
@@ -40,12 +41,16 @@ internal sealed class SeedRun
         var rates = isChanging ? FaultRates.DrawChanging(random) : random.Chance(0.05) ? FaultRates.None : FaultRates.Draw(random);
         rates = rates.WithoutThese(options.Without);
         safetyMilliseconds = isChanging || hasUsers ? random.Next(5_000, 9_000) : random.Next(6_000, 14_000);
-        world = new World(random, topology, LimitMemory(DrawOptions(random, topology), seed), trace) { Faults = rates };
-        var hasViews = KindOf(seed) == RunKind.Views;
+        var (hasValues, drawn) = (KindOf(seed) == RunKind.Values, LimitMemory(DrawOptions(random, topology), seed));
+        drawn = hasValues ? drawn with { Values = ValueFaults.DrawLimits(random), SweepMilliseconds = 200 } : drawn;
+        world = new World(random, topology, drawn, trace) { Faults = rates, HasValueFiles = hasValues };
+        values = hasValues ? new ValueFaults(world) : null;
+        var hasViews = KindOf(seed) == RunKind.Views || (hasValues && random.Chance(0.5));
         book = new RequestBook(world) { ReadsViews = hasViews, HasUrgentWrites = hasViews };
         var hasQuotas = KindOf(seed) == RunKind.Quotas;
         var workloadRates = isChanging ? WorkloadRates.DrawLight(random)
             : hasUsers || hasQuotas ? WorkloadRates.DrawForUsers(random)
+            : hasValues ? WorkloadRates.DrawForValues(random)
             : WorkloadRates.Draw(random);
         workloadRates = workloadRates with { OperationsMax = options.OperationsMax };
         users = hasUsers ? new Users(world, workloadRates, book) : null;
@@ -70,7 +75,7 @@ internal sealed class SeedRun
 #endif
 
     /// <summary>What the run of a seed is about.</summary>
-    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Quotas, (Math.Max(1, seed) - 1) / KindSeeds);
+    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Values, (Math.Max(1, seed) - 1) / KindSeeds);
 
     /// <summary>Runs a seed.</summary>
     /// <param name="seed">It decides everything.</param>
@@ -170,6 +175,7 @@ internal sealed class SeedRun
     private void RunPhases()
     {
         Phase($"safety for {safetyMilliseconds} ms: {world.Topology}; {world.Faults}");
+        values?.Begin();
         world.StartAll();
         workload.Begin();
         watchers.Begin();
@@ -179,6 +185,7 @@ internal sealed class SeedRun
         world.Agenda.Run(safetyMilliseconds);
 
         Phase("liveness");
+        values?.IsOver = true;
         world.Faults = FaultRates.None with { DelayMilliseconds = 3, SyncMilliseconds = 3 };
         var ending = new Ending(world, nemesis);
         ending.Begin();
@@ -198,6 +205,7 @@ internal sealed class SeedRun
         RunUntil(() => book.Outstanding == 0, () => $"these watches get no reply: {book.DescribeOutstanding()}");
         RunUntil(LearnersHaveEverything, DescribeLearners);
         RunUntil(() => GossipChecker.Disagreement(world) is null, () => GossipChecker.Disagreement(world)!);
+        RunUntil(ValuesAreInOrder, () => values!.FindDisorder() ?? DescribeLearners());
         ending.LetOneLie();
         if (world.Counters.Chosen == 0)
         {
@@ -257,6 +265,10 @@ internal sealed class SeedRun
             Phase($"stuck: {node.Id} in epoch {node.Configuration?.Epoch}: {node.NotReadyReason}");
         }
     }
+
+    // It reads every value, so it is not asked after each event.
+    private bool ValuesAreInOrder() =>
+        values is null || (world.Agenda.Happened % 64 == 0 && LearnersHaveEverything() && values.FindDisorder() is null);
 
     private bool LearnersHaveEverything()
     {

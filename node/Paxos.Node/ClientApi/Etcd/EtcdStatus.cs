@@ -122,6 +122,7 @@ internal static class EtcdStatus
         StoreError.RootRoleMissing => Precondition("root user does not have root role"),
         StoreError.InvalidAuthChange => Invalid("invalid auth management"),
 
+        StoreError.ValueLost => new Status(StatusCode.DataLoss, $"etcdserver: {failed.Message}"),
         StoreError.NoRoomToSort => Exhausted(failed.Message),
 
         // The operation was done, but its result is no longer known: to the caller this is a write without an answer.

@@ -65,7 +65,7 @@ internal sealed class EtcdStore(
 
     /// <summary>The members before a version. Those that are down count too, because they read the log when they return.</summary>
     public IEnumerable<ClusterMember> FindOlderMembers(Version version) =>
-        status.Current.Members.Where(member => Version.TryParse(member.Version.Split('-', '+')[0], out var runs) && runs < version);
+        status.Current.Members.Where(member => ProgramVersion.IsOlder(member.Version, version));
 
     /// <summary>The quotas that a caller may see. A learner that does not know the operation has none.</summary>
     /// <exception cref="RpcException">The store does not answer, or refuses the caller.</exception>

@@ -120,6 +120,7 @@ internal sealed class StoreService(
         StoreError.Compacted or StoreError.FutureRevision => new Status(StatusCode.OutOfRange, failed.Message),
         StoreError.ResultForgotten => new Status(StatusCode.Aborted, failed.Message),
         StoreError.QuotaExceeded => new Status(StatusCode.ResourceExhausted, $"The cluster {failed.Message}. Nothing was stored."),
+        StoreError.ValueLost => new Status(StatusCode.DataLoss, failed.Message),
         StoreError.PrefixFull => new Status(StatusCode.ResourceExhausted, "A prefix is full. Nothing was stored."),
         StoreError.Corrupt => new Status(StatusCode.DataLoss, $"The cluster {HealthEvaluator.SentenceOf(AlarmKind.Corrupt)}."),
         _ => new Status(StatusCode.InvalidArgument, failed.Message),

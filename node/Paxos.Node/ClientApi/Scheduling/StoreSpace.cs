@@ -90,7 +90,9 @@ internal sealed class StoreSpace
     /// <param name="clientNodes">How many nodes take writes, each with a credit of its own.</param>
     public void Renew(long endedBefore, long? storeBytes, StoreLimit limit, int clientNodes)
     {
-        refusal = RefusalOf($"; {limit.Describe()}");
+        refusal = limit.Room is { IsDisk: true } disk
+            ? new(StoreError.QuotaExceeded, HealthEvaluator.SentenceOf(disk))
+            : RefusalOf($"; {limit.Describe()}");
         var room = limit.Room?.Bytes ?? long.MaxValue;
         var isFull = storeBytes > room;
         lock (guard)

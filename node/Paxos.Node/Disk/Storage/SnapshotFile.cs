@@ -1,12 +1,13 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using System.IO.Hashing;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Node.Disk.Storage;
 
-/// <summary>A finished snapshot on disk: its chunks, its manifest, and a trailer that gives the manifest's length.</summary>
+/// <summary>A finished snapshot on disk: its chunks, the addresses of values that it leaves apart, its manifest, and a trailer.</summary>
 internal sealed class SnapshotFile : IDisposable
 {
     /// <summary>Bytes of the trailer: magic 8, length of the manifest 8, length of the file 8.</summary>
@@ -15,6 +16,9 @@ internal sealed class SnapshotFile : IDisposable
     private const string Prefix = "snapshot-";
     private const ulong Magic = 0x4650_414E_5358_4150; // "PAXSNAPF"
     private const long ManifestBytesMax = 8L << 20;
+
+    private const int HashBytes = 16;
+    private const int AddressesPerPart = 8_192;
 
     private readonly IDiskFile file;
 
@@ -40,6 +44,25 @@ internal sealed class SnapshotFile : IDisposable
         BinaryPrimitives.WriteInt64LittleEndian(trailer.AsSpan(8), manifestBytes);
         BinaryPrimitives.WriteInt64LittleEndian(trailer.AsSpan(16), fileBytes);
         return trailer;
+    }
+
+    /// <summary>What stands between the chunks and the manifest, in parts: the next file's number, the addresses, and their hash.</summary>
+    public static IEnumerable<byte[]> Encode(SnapshotAddresses addresses)
+    {
+        var hash = new XxHash128();
+        foreach (var numbers in addresses.Addresses.Prepend(addresses.NextFile).Chunk(AddressesPerPart))
+        {
+            var part = new byte[numbers.Length * sizeof(long)];
+            for (var index = 0; index < numbers.Length; index++)
+            {
+                BinaryPrimitives.WriteInt64LittleEndian(part.AsSpan(index * sizeof(long)), numbers[index]);
+            }
+
+            hash.Append(part);
+            yield return part;
+        }
+
+        yield return hash.GetCurrentHash();
     }
 
     /// <summary>Opens a file and reads its manifest; chunks are checked when they are read.</summary>
@@ -89,6 +112,35 @@ internal sealed class SnapshotFile : IDisposable
         var chunk = new SnapshotChunk(bytes);
         Manifest.Check(index, chunk);
         return chunk;
+    }
+
+    /// <summary>Where the values are that the snapshot leaves apart; null if it leaves none.</summary>
+    /// <exception cref="EncodingException">They are damaged.</exception>
+    public SnapshotAddresses? ReadAddresses()
+    {
+        if (!Manifest.LeavesValuesApart)
+        {
+            return null;
+        }
+
+        var end = file.Length - TrailerBytes - Manifest.Bytes.Length - HashBytes;
+        var (hash, stated) = (new XxHash128(), new byte[HashBytes]);
+        var numbers = new long[Math.Max(0, end - Manifest.Length) / sizeof(long)];
+        var isRead = numbers.Length > 0 && file.TryRead(end, stated);
+        for (var first = 0; isRead && first < numbers.Length; first += AddressesPerPart)
+        {
+            var part = new byte[Math.Min(AddressesPerPart, numbers.Length - first) * sizeof(long)];
+            isRead = file.TryRead(Manifest.Length + ((long)first * sizeof(long)), part);
+            hash.Append(part);
+            for (var index = 0; index < part.Length / sizeof(long); index++)
+            {
+                numbers[first + index] = BinaryPrimitives.ReadInt64LittleEndian(part.AsSpan(index * sizeof(long)));
+            }
+        }
+
+        return isRead && hash.GetCurrentHash().AsSpan().SequenceEqual(stated)
+            ? new SnapshotAddresses(new ArraySegment<long>(numbers)[1..], NextFile: numbers[0])
+            : throw new EncodingException($"The addresses of the values of the snapshot {Manifest.Id} in {file.Path} are damaged.");
     }
 
     public void Dispose() => file.Dispose();

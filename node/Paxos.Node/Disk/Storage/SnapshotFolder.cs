@@ -58,15 +58,20 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
     /// <summary>Makes the file that was begun durable under its name. Does nothing when none is.</summary>
     /// <returns>Whether there was one.</returns>
     /// <exception cref="DiskException">The disk fails, or is full.</exception>
-    public bool Seal(SnapshotManifest manifest)
+    public bool Seal(SnapshotManifest manifest, SnapshotAddresses? addresses = null)
     {
         if (unfinished is null)
         {
             return false;
         }
 
-        var end = manifest.Length + manifest.Bytes.Length;
-        unfinished.Write(manifest.Length, manifest.Bytes.Span);
+        var end = manifest.Length;
+        foreach (var part in (addresses is null ? [] : SnapshotFile.Encode(addresses)).Append(manifest.Bytes.ToArray()))
+        {
+            unfinished.Write(end, part);
+            end += part.Length;
+        }
+
         unfinished.Write(end, SnapshotFile.Trailer(manifest.Bytes.Length, end + SnapshotFile.TrailerBytes));
         unfinished.Sync();
         disk.SyncFolder();
@@ -139,7 +144,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         try
         {
             using var file = SnapshotFile.Open(disk, name);
-            recover(new SnapshotRecord(file.Manifest));
+            recover(new SnapshotRecord(file.Manifest) { Addresses = file.ReadAddresses() });
             foreach (var chunk in Enumerable.Range(0, file.Manifest.Chunks.Count).SelectAhead(file.ReadChunk))
             {
                 recover(new SnapshotChunkRecord(chunk));

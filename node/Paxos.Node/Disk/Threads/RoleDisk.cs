@@ -64,6 +64,12 @@ internal sealed class RoleDisk : IDisposable
     /// <summary>What writes a learner's snapshots; null for others. It starts and stops with the journal's thread.</summary>
     public SnapshotThread? Snapshots { get; set; }
 
+    /// <summary>The same files for several threads at once. Calls that hang are not noticed.</summary>
+    public IDisk SharedFiles => folder.Disk;
+
+    /// <summary>What reads and writes a learner's value files; null for others. It stops with the journal's thread.</summary>
+    public ValueThreads? Values { get; set; }
+
     /// <summary>What reads an acceptor's votes; null for others. It starts and stops with the journal's thread.</summary>
     public VoteReaderThread? Votes { get; set; }
 
@@ -132,6 +138,7 @@ internal sealed class RoleDisk : IDisposable
     public void Dispose()
     {
         Snapshots?.Dispose();
+        Values?.Dispose();
         thread.Dispose();
 
         // After the journal's thread, which may still release a request.

@@ -107,7 +107,7 @@ internal sealed class SnapshotThread : IDisposable
                     new SnapshotChunkWritten(write.Attempt, write.Index));
                 break;
             case SealSnapshotFile seal:
-                Write(seal.Attempt, () => folder.Seal(seal.Manifest), new SnapshotWritten(seal.Attempt));
+                Write(seal.Attempt, () => folder.Seal(seal.Manifest, seal.Addresses), new SnapshotWritten(seal.Attempt));
                 break;
             default:
                 throw new System.Diagnostics.UnreachableException($"A learner sent the disk a {request.GetType().Name}.");

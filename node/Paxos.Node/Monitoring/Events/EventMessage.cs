@@ -14,7 +14,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     /// <summary>The message for an event that <paramref name="role"/> reported.</summary>
     public static EventMessage For(NodeId role, Event fact) =>
         ForForming(role, fact) ?? ForElection(role, fact) ?? ForLearning(role, fact) ?? ForMember(fact) ?? ForSnapshot(role, fact)
-        ?? new EventMessage(Information, 1099, "{Role}: {Event}.", role, fact.GetType().Name);
+        ?? ForValues(role, fact) ?? new EventMessage(Information, 1099, "{Role}: {Event}.", role, fact.GetType().Name);
 
     private static EventMessage? ForForming(NodeId role, Event fact) => fact switch
     {
@@ -44,6 +44,25 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         ConfigurationLearned learned => new(Information, 1010, "{Role}: the acceptors are {Configuration}.", role, learned.Configuration),
         AcceptorChangeCompleted change => new(
             Information, 1011, "{Role}: the change to {Configuration} is complete; no other disk is needed.", role, change.Configuration),
+        _ => null,
+    };
+
+    private static EventMessage? ForValues(NodeId role, Event fact) => fact switch
+    {
+        ValuesGoApart apart => new(
+            Information, 1601, "{Role}: moves {Count} large values, {Mebibytes} MiB, into value files, which only 0.5.0 and later read.",
+            role, apart.Count, apart.Bytes >> 20),
+        ValuesDamaged damaged => new(
+            Warning, 1602, "{Role}: {Count} values are damaged, the last in value file {File}. It asks other learners; check the disk.",
+            role, damaged.Count, damaged.File),
+        ValuesComplete complete => new(
+            Information, 1603, "{Role}: has all values; {Count} came from other learners.", role, complete.Count),
+        ValuesLost lost => new(
+            Critical, 1604, "{Role}: no running learner has {Count} of its values. The audit log names their keys. Start the other "
+                + "learners, or write the keys again and compact, or restore a backup.",
+            role, lost.Count),
+        ValueDiskChanged { Failure: "" } => new(Information, 1605, "{Role}: values {Change}", role, "can be written again."),
+        ValueDiskChanged full => new(Warning, 1605, "{Role}: values {Change}", role, $"cannot be written; free space. {full.Failure}"),
         _ => null,
     };
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Node.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Store;
@@ -63,6 +64,7 @@ internal static class HealthEvaluator
         return acceptors.Spare < 0 ? ReadsOnly(readers, $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors "
                 + $"can write, {acceptors.Needed} needed; {Remedy.Describe(acceptors.Missing, -acceptors.Spare)}")
             : facts.HasAlarm(AlarmKind.StoreFull) ? ReadsOnly(roles, SentenceOf(AlarmKind.StoreFull) + ExplainFullMemory(facts))
+            : ReportedRooms.FindOnDisks(facts.Members) is { Bytes: 0 } disk ? ReadsOnly(roles, SentenceOf(disk))
             : WithFillingDisk(Up(roles, isAlone: facts.Members.Count == 1), facts);
     }
 
@@ -75,6 +77,9 @@ internal static class HealthEvaluator
             + "otherwise compare the learners with paxosctl endpoint hashkv before you disarm it",
         _ => throw new UnreachableException($"An alarm of kind {alarm}."),
     };
+
+    /// <summary>The same for disks that are nearly full. That needs no alarm: writes go on as soon as there is room.</summary>
+    public static string SentenceOf(StoreRoom disk) => $"serves reads only: {disk.Describe()}";
 
     public static ClusterHealth Down(string reason) => new(ClusterHealthState.DoesNotServe, 0, $"does not serve: {reason}");
 

@@ -25,6 +25,9 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// <summary>A figure: how large a store the memory of a learner holds.</summary>
     public const string Room = "Room";
 
+    /// <summary>A figure: how large a store the disk of a learner holds, once it keeps values apart.</summary>
+    public const string DiskRoom = "DiskRoom";
+
     /// <summary>A figure: when an acceptor's disk is full, while trimming is blocked.</summary>
     public const string DiskFullIn = "DiskFullIn";
 

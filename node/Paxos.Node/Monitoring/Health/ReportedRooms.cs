@@ -1,5 +1,6 @@
 using System.Globalization;
 using Paxos.Node.Memory;
+using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.Monitoring.Health;
@@ -20,6 +21,14 @@ internal static class ReportedRooms
         .OfType<StoreRoom>()
         .MinBy(room => room.Bytes);
 
+    /// <summary>The room that half of the running learners have on their disks. A single full disk must not stop the others.</summary>
+    public static StoreRoom? FindOnDisks(IEnumerable<Member> members)
+    {
+        var learners = members.Where(member => ClusterFacts.IsRunning(member) && member.Roles.Has(Role.Learner));
+        var rooms = learners.Select(ReportedOnDisk).OrderBy(room => room?.Bytes ?? long.MaxValue).ToList();
+        return rooms.ElementAtOrDefault(rooms.Count / 2);
+    }
+
     /// <summary>The room that a member reports, or null.</summary>
     public static StoreRoom? ReportedBy(Member member) =>
         ReportedCondition.Find(member, ReportedCondition.Room)?.Split(' ') is [var size, "MiB", var origin, ..]
@@ -30,4 +39,10 @@ internal static class ReportedRooms
 
     public static ReportedCondition ToCondition(this StoreRoom room) =>
         new(ReportedCondition.Room, $"{room.Bytes >> 20} MiB {room.Source}");
+
+    private static StoreRoom? ReportedOnDisk(Member member) =>
+        ReportedCondition.Find(member, ReportedCondition.DiskRoom)?.Split(' ') is [var size, "MiB"]
+        && int.TryParse(size, NumberStyles.None, CultureInfo.InvariantCulture, out var mebibytes)
+            ? new StoreRoom(member.Name, (long)mebibytes << 20, default) { IsDisk = true }
+            : null;
 }

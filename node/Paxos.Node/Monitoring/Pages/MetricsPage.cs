@@ -162,6 +162,21 @@ internal static class MetricsPage
             "paxos_learner_snapshot_failed",
             "1 while there is no room for a new snapshot.",
             Flag(learner.SnapshotState == "Failed"));
+        WriteValues(text, learner.Values ?? new(0, 0, 0, 0, 0, 0, new(0, 0, 0, 0, 0, false, string.Empty)));
+    }
+
+    private static void WriteValues(PrometheusText text, ValuesStatus values)
+    {
+        text.Gauge("paxos_learner_value_bytes", "Bytes of the values that it keeps apart, in value files.", values.Bytes);
+        text.Gauge("paxos_learner_value_cached_bytes", "The part of those that is in memory.", values.CachedBytes);
+        text.Gauge("paxos_learner_value_file_bytes", "Bytes of its value files, with dead values.", values.Files.FileBytes);
+        text.Gauge("paxos_learner_values_missing", "Values that are damaged, or have not come from another learner yet.", values.Missing);
+        text.Gauge(
+            "paxos_learner_values_lost", "Missing values that no running learner has.", values.Files.AreMissingLost ? values.Missing : 0);
+        text.Counter(
+            "paxos_learner_value_reads_total", "Values that were read from the files, except for large answers.", values.Files.Reads);
+        text.Counter("paxos_learner_value_packed_bytes_total", "Bytes of values that were written anew.", values.Files.PackedBytes);
+        text.Counter("paxos_learner_values_damaged_total", "Values that were found damaged.", values.Files.Damaged);
     }
 
     private static void WriteQuotas(PrometheusText text, QuotaStatus? quotas, bool hidesPrefixes)

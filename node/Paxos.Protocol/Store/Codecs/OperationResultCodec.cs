@@ -42,8 +42,8 @@ public static class OperationResultCodec
         AccessResult it => writer.Byte(19).AccessResult(it),
         HashResult it => writer.Byte(16).SignedVarint(it.Revision).SignedVarint(it.HashRevision).SignedVarint(it.CompactRevision)
             .Fixed32(it.Hash),
-        StatisticsResult it => writer.Byte(17).SignedVarint(it.Revision).SignedVarint(it.CompactRevision).SignedVarint(it.Keys)
-            .SignedVarint(it.Bytes).Alarms(it.Alarms),
+        StatisticsResult it => (it.ApartBytes == 0 ? writer.Byte(17) : writer.Byte(25).SignedVarint(it.ApartBytes))
+            .SignedVarint(it.Revision).SignedVarint(it.CompactRevision).SignedVarint(it.Keys).SignedVarint(it.Bytes).Alarms(it.Alarms),
         ViewResult it => EncodeView(it, writer.Byte(20)),
         SliceResult it => writer.Byte(ViewFields.SliceKind).Fixed32((uint)it.Overhang).Raw(it.Bytes.Span),
         QuotasResult it => writer.Byte(22).QuotasResult(it),
@@ -88,8 +88,7 @@ public static class OperationResultCodec
             14 => new AlarmResult(reader.SignedVarint(), reader.Alarms()),
             15 => DecodeChanges(ref reader),
             16 => new HashResult(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Fixed32()),
-            17 => new StatisticsResult(
-                reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Alarms()),
+            17 or 25 => DecodeStatistics(apartBytes: kind == 17 ? 0 : reader.SignedVarint(), ref reader),
             18 => DecodeChanges(ref reader) with { AccessVersion = reader.SignedVarint() },
             19 => reader.AccessResult(),
             20 when depth == 0 => new ViewResult(reader.Fixed64(), reader.SignedVarint(), reader.ScanSizes())
@@ -100,7 +99,7 @@ public static class OperationResultCodec
             22 => reader.QuotasResult(),
             23 => reader.SurveyResult(),
             24 => reader.VersionsResult(),
-            _ => throw new EncodingException($"A result's kind must be 1 to 24, and 20 only in the outermost. It is {kind}."),
+            _ => throw new EncodingException($"A result's kind must be 1 to 25, and 20 only in the outermost. It is {kind}."),
         };
     }
 
@@ -136,6 +135,12 @@ public static class OperationResultCodec
     private static ByteWriter EncodeChanges(ChangesResult result, ByteWriter writer) =>
         writer.SignedVarint(result.Revision).SignedVarint(result.Next).Varint((ulong)result.NextOrder)
             .List(result.Changes, static (writer, change) => writer.KeyValue(change.Current).OptionalKeyValue(change.Previous));
+
+    private static StatisticsResult DecodeStatistics(long apartBytes, ref ByteReader reader) =>
+        new(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint(), reader.Alarms())
+        {
+            ApartBytes = apartBytes,
+        };
 
     private static ChangesResult DecodeChanges(ref ByteReader reader)
     {

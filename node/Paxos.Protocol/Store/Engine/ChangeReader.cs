@@ -7,7 +7,8 @@ namespace Paxos.Protocol.Store.Engine;
 /// Reads the changes to a range from a revision on: as many whole revisions as fit into a result (rule M4). Only a revision that does not
 /// fit into one result is returned in parts.
 /// </summary>
-internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
+/// <param name="until">The last revision that is read. It keeps a watch that has waited for some values from needing newer ones.</param>
+internal sealed class ChangeReader(KeySpace keys, ChangesOperation request, long until)
 {
     private readonly ChangeFilter filter = new(keys.Keys, keys.CompactRevision, request);
     private readonly List<Change> changes = [];
@@ -41,7 +42,7 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request)
                 }
             }
 
-            if (index - first >= StoreLimits.ChangesVisitedMax && index < log.Count)
+            if ((index - first >= StoreLimits.ChangesVisitedMax || revision >= until) && index < log.Count)
             {
                 return ToResult(log.RevisionAt(index), 0);
             }

@@ -48,7 +48,7 @@ internal static class ComparisonEvaluator
     {
         if (comparison.Field == KeyField.Value)
         {
-            return !version.IsTombstone && Holds(comparison.Relation, version.Value.Span.SequenceCompareTo(comparison.Value.Span));
+            return !version.IsTombstone && Holds(comparison.Relation, version.Value.Read().Span.SequenceCompareTo(comparison.Value.Span));
         }
 
         var number = version.IsTombstone ? 0 : comparison.Field switch

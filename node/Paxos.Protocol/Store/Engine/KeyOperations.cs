@@ -168,7 +168,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         keys.Put(
             put.Key,
             history,
-            put.KeepsValue ? before.Value : put.Value,
+            put.KeepsValue ? before.Value.Read() : put.Value,
             put.KeepsLease ? before.Lease : put.Lease);
         var written = new WrittenResult(keys.Revision, put.Key);
         return put.ReturnsPrevious && !before.IsTombstone && HasRoom(history!.Value)

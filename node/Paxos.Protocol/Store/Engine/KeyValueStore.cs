@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// learner.
 /// </summary>
 /// <remarks>One thread writes. Others read <see cref="Snapshot"/>.</remarks>
-public sealed class KeyValueStore
+public sealed partial class KeyValueStore
 {
     /// <summary>The revision of an empty store, as in etcd; the first write gets 2.</summary>
     public const long FirstRevision = 1;
@@ -30,6 +30,7 @@ public sealed class KeyValueStore
     {
         keys = new KeySpace(leases, arena);
         operations = new KeyOperations(keys, leases);
+        Values = new StoreValues(keys, arena);
         access = new AccessCheck(AccessTable.Empty, leases);
     }
 
@@ -126,13 +127,14 @@ public sealed class KeyValueStore
             TimeToLiveOperation query => ReadTimeToLive(query),
             LeasesOperation => new LeasesResult(Revision, leases.Ids),
             AlarmOperation change => new AlarmResult(Revision, alarms.Change(change)),
-            ChangesOperation changes => ReadChanges(changes),
+            ChangesOperation changes => ReadChanges(changes, long.MaxValue),
             AccessOperation change => RunAccess(change),
             SetQuotaOperation(var quota) => keys.Quotas.Set(quota, keys.Keys)
                 ?? (OperationResult)ListQuotas(prefix => prefix.From.Span.SequenceEqual(quota.Prefix.Span)),
             QuotasOperation => ListQuotas(prefix => ReadableBy(caller).Contains(prefix.From, prefix.RangeEnd)),
             HashOperation hash => Current().Hash(hash.Revision),
-            StatisticsOperation { OmitsHistory: true } => ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes },
+            StatisticsOperation { OmitsHistory: true } =>
+                ReadStatistics() with { Bytes = Bytes - keys.Bytes + keys.LiveBytes, ApartBytes = 0 },
             StatisticsOperation => ReadStatistics(),
             ViewOperation => new FailedResult(StoreError.Malformed, "A view is read outside the log."),
             _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
@@ -179,7 +181,7 @@ public sealed class KeyValueStore
     public StoreView Snapshot()
     {
         var (tree, changes, mark) = keys.Freeze();
-        return new StoreView(tree, changes, ToMetadata(), leases.Leases) { Mark = mark };
+        return new StoreView(tree, changes, ToMetadata(), leases.Leases) { Mark = mark, Generation = Values.Log?.Generation ?? 0 };
     }
 
     /// <summary>The present state, for the writer's own reads; invalid after the next change.</summary>
@@ -245,9 +247,9 @@ public sealed class KeyValueStore
         return result;
     }
 
-    private OperationResult ReadChanges(ChangesOperation operation)
+    private OperationResult ReadChanges(ChangesOperation operation, long until)
     {
-        var result = new ChangeReader(keys, operation).Read();
+        var result = new ChangeReader(keys, operation, until).Read();
         return result is ChangesResult changes && AccessVersion > 0 ? changes with { AccessVersion = AccessVersion } : result;
     }
 
@@ -318,7 +320,8 @@ public sealed class KeyValueStore
         return ReadStatistics();
     }
 
-    private StatisticsResult ReadStatistics() => new(Revision, CompactRevision, KeyCount, Bytes, alarms.Active);
+    private StatisticsResult ReadStatistics() =>
+        new(Revision, CompactRevision, KeyCount, Bytes, alarms.Active) { ApartBytes = Bytes - IndexBytes };
 
     private OperationResult Grant(GrantLeaseOperation grant)
     {

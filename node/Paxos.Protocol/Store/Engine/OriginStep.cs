@@ -31,6 +31,9 @@ public static class OriginStep
         {
             store.Sweep();
         }
+
+        // By the content alone, because learners may have come to it from different backups.
+        store.KeepsValuesApart = store.Values.Bytes > ValueLimits.ApartBytesDefault;
     }
 
     /// <summary>The part that depends on the batch which names the origin.</summary>

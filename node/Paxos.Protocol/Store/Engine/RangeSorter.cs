@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
 
@@ -32,6 +33,7 @@ internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int 
             KeyField.Version => version.Version,
             KeyField.CreateRevision => version.CreateRevision,
             KeyField.ModRevision => version.ModRevision,
+            KeyField.Value => StartOf(version.Value.Read().Span),
             _ => 0,
         };
         var item = new Item(number, history.FindAt(at), added++);
@@ -52,10 +54,18 @@ internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int 
     /// <summary>The reverse of the range's order, because a heap gives its least item first.</summary>
     public int Compare(Item x, Item y)
     {
-        var order = range.SortBy == KeyField.Value
-            ? pages.Read(x.Id).Value.Span.SequenceCompareTo(pages.Read(y.Id).Value.Span)
+        var order = range.SortBy == KeyField.Value && x.Number == y.Number
+            ? pages.Read(x.Id).Value.Read().Span.SequenceCompareTo(pages.Read(y.Id).Value.Read().Span)
             : x.Number.CompareTo(y.Number);
         return order == 0 ? y.Position.CompareTo(x.Position) : range.IsDescending ? order : -order;
+    }
+
+    // A number in the order of the first eight bytes, so that most comparisons read no value again.
+    private static long StartOf(ReadOnlySpan<byte> value)
+    {
+        Span<byte> start = stackalloc byte[sizeof(long)];
+        value[..Math.Min(value.Length, start.Length)].CopyTo(start);
+        return BinaryPrimitives.ReadInt64BigEndian(start) ^ long.MinValue;
     }
 
     [System.Runtime.InteropServices.StructLayout(System.Runtime.InteropServices.LayoutKind.Sequential, Pack = 4)]

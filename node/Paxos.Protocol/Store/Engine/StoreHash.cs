@@ -1,5 +1,5 @@
 using System.Numerics;
-using System.Runtime.InteropServices;
+using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
@@ -15,29 +15,18 @@ internal struct StoreHash
     /// <summary>Adds one version of a key.</summary>
     public void Add(ReadOnlySpan<byte> key, in KeyVersion version)
     {
-        Add(key);
+        // A length comes first, so that the boundary between two strings is part of the hash.
+        Add((ulong)key.Length);
+        Value = ValueChecksum.Append(Value, key);
         Add((ulong)version.CreateRevision);
         Add((ulong)version.ModRevision);
         Add((ulong)version.Version);
         Add((ulong)version.Lease);
-        Add(version.Value.Span);
+        Add((ulong)version.Value.Length);
+        Value = version.Value.Cold is { } cold
+            ? ValueChecksum.Append(Value, cold.Place)
+            : ValueChecksum.Append(Value, version.Value.Read().Span);
     }
 
     private void Add(ulong number) => Value = BitOperations.Crc32C(Value, number);
-
-    // The length comes first, so that the boundary between two strings is part of the hash.
-    private void Add(ReadOnlySpan<byte> bytes)
-    {
-        Add((ulong)bytes.Length);
-        var numbers = MemoryMarshal.Cast<byte, ulong>(bytes);
-        foreach (var number in numbers)
-        {
-            Add(number);
-        }
-
-        foreach (var rest in bytes[(numbers.Length * sizeof(ulong))..])
-        {
-            Value = BitOperations.Crc32C(Value, rest);
-        }
-    }
 }

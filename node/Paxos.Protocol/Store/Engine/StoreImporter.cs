@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
@@ -12,12 +13,15 @@ public sealed class StoreImporter
     private readonly ImportRules rules;
     private readonly KeyValueStore store = new();
     private readonly List<(long Revision, int Order, long Id)> changes = [];
+    private readonly ValueSpill? spill;
     private KeyHistory? history;
 
     /// <summary>Starts with an empty store.</summary>
+    /// <param name="spill">Takes large values out of memory; null to keep all there.</param>
     /// <exception cref="Encoding.EncodingException">No store has such metadata.</exception>
-    public StoreImporter(StoreMetadata metadata)
+    public StoreImporter(StoreMetadata metadata, ValueSpill? spill = null)
     {
+        this.spill = spill;
         rules = new ImportRules(metadata);
         store.Restore(metadata);
     }
@@ -77,8 +81,24 @@ public sealed class StoreImporter
     /// <exception cref="Encoding.EncodingException">It is invalid, or out of order.</exception>
     public void Add(KeyValue entry)
     {
+        Add(entry, entry.Value);
+        spill?.Settle(store);
+    }
+
+    /// <summary>The same for a version that lacks its large value.</summary>
+    internal void Add(KeyValue entry, ValuePlace place, bool isMissing)
+    {
+        ImportRules.Require(
+            entry is { IsTombstone: false, Value.IsEmpty: true }
+                && place.Length is > ValuePlace.SmallBytesMax and <= StoreLimits.EntryBytesMax,
+            $"Version {entry.Version} at revision {entry.ModRevision} cannot have a value of {place.Length} bytes in a file.");
+        Add(entry, new StoredValue(new ColdValue(ValueReader.None, default, place, isMissing)));
+    }
+
+    private void Add(KeyValue entry, StoredValue value)
+    {
         var isSameKey = rules.Check(entry);
-        var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, entry.Value)
+        var version = new KeyVersion(entry.CreateRevision, entry.ModRevision, entry.Version, value)
         {
             Lease = entry.Lease,
             Order = entry.Order,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
@@ -42,6 +43,9 @@ public sealed class StoreView
 
     internal FreezeMark Mark { get; init; }
 
+    /// <summary>The <see cref="ValueLog.Generation"/> in which it was frozen.</summary>
+    internal long Generation { get; init; }
+
     /// <summary>A view of what another store has answered at one revision: the keys of a range, or the changes of the revision.</summary>
     /// <param name="changes">In the order of the answer, each key once.</param>
     public static StoreView Of(long revision, IEnumerable<Change> changes)
@@ -82,17 +86,17 @@ public sealed class StoreView
     /// <summary>
     /// Every version that is not compacted, including deletions, by key and then by revision, oldest first.
     /// </summary>
-    public IEnumerable<KeyValue> Export() => ReadVersions(withCompacted: false);
+    public IEnumerable<KeyValue> Export() => ListVersions(withCompacted: false).Select(version => version.Read());
 
     /// <summary>
     /// The same as <see cref="Export"/>, but with compacted versions that the sweep has not freed yet, so that a learner that starts from
     /// it holds the same versions as the others.
     /// </summary>
-    public IEnumerable<KeyValue> ExportAll() => ReadVersions(withCompacted: true);
+    public IEnumerable<KeyValue> ExportAll() => ListVersions(withCompacted: true).Select(version => version.Read());
 
     /// <summary>The newest version of each key, which may be a deletion, by key.</summary>
-    public IEnumerable<KeyValue> ExportNewest() =>
-        keys.From(ReadOnlyMemory<byte>.Empty).Select(held => ToKeyValue(held.Key, held.Newest, held.Newest.Order));
+    public IEnumerable<ViewedVersion> ListNewest() =>
+        keys.From(ReadOnlyMemory<byte>.Empty).Select(held => new ViewedVersion(keys.Pages, held.Ids.Newest));
 
     /// <summary>
     /// A hash of all versions up to a revision. It is equal on all learners with the same compacted revision.
@@ -120,21 +124,24 @@ public sealed class StoreView
     }
 
     internal static KeyValue ToKeyValue(ReadOnlyMemory<byte> key, in KeyVersion version, int order = 0) =>
-        new(key, version.Value, version.CreateRevision, version.ModRevision, version.Version) { Lease = version.Lease, Order = order };
+        new(key, version.Value.Read(), version.CreateRevision, version.ModRevision, version.Version)
+        {
+            Lease = version.Lease,
+            Order = order,
+        };
 
     internal FailedResult? CheckRevision(long revision) =>
         revision > Revision ? StoreFailures.Future(revision, Revision)
         : revision > 0 && revision < CompactRevision ? StoreFailures.Compacted(revision, CompactRevision)
         : null;
 
-    private IEnumerable<KeyValue> ReadVersions(bool withCompacted)
+    internal IEnumerable<ViewedVersion> ListVersions(bool withCompacted)
     {
         foreach (var held in keys.From(ReadOnlyMemory<byte>.Empty))
         {
             for (var index = withCompacted ? 0 : held.CountCompacted(CompactRevision); index < held.VersionCount; index++)
             {
-                var version = held.Pages.Read(held.Ids[index], out var key);
-                yield return ToKeyValue(key, version, version.Order);
+                yield return new ViewedVersion(held.Pages, held.Ids[index]);
             }
         }
     }

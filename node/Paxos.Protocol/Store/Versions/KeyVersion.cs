@@ -1,3 +1,5 @@
+using Paxos.Protocol.Store.Values;
+
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>One version of a key; <see cref="KeyValue"/> without the key.</summary>
@@ -9,7 +11,7 @@ internal readonly record struct KeyVersion(
     long CreateRevision,
     long ModRevision,
     long Version,
-    ReadOnlyMemory<byte> Value)
+    StoredValue Value)
 {
     /// <summary>The lease that the key is attached to; 0 for none.</summary>
     public long Lease { get; init; }

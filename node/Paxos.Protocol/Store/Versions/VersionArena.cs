@@ -1,4 +1,5 @@
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Versions;
 
@@ -19,17 +20,26 @@ internal sealed class VersionArena
     private int open = 1;
     private int lastVisited;
     private int unvisitedCount;
+    private int lastEvicted;
 
     // Shared by all views that are taken while no page is added or replaced.
     private VersionPages? frozen;
 
     public VersionArena()
     {
-        Pages = new VersionPages(pages);
+        Pages = new VersionPages(pages, OwnReader);
     }
 
     /// <summary>The present versions, for the writer's own reads.</summary>
     public VersionPages Pages { get; }
+
+    /// <summary>Reads large values for <see cref="Pages"/>.</summary>
+    public ValueReader OwnReader { get; } = new();
+
+    /// <summary>Reads large values for views, on their threads.</summary>
+    public ValueReader ViewReader { get; } = new();
+
+    public ValueTable Values { get; } = new();
 
     /// <summary>How many pages were dropped or replaced so far.</summary>
     public long DroppedPages { get; private set; }
@@ -38,7 +48,7 @@ internal sealed class VersionArena
     public long HeldBytes => pages.Sum(page => page?.HeldBytes ?? 0);
 
     /// <summary>The present versions, in a form that never changes.</summary>
-    public VersionPages Freeze() => frozen ??= new([.. pages]);
+    public VersionPages Freeze() => frozen ??= new([.. pages], ViewReader);
 
     /// <summary>The approximate memory of the pages that only <paramref name="older"/> has, unless they are counted already.</summary>
     public long MeasureDropped(VersionPages older, HashSet<VersionPage> counted)
@@ -68,6 +78,11 @@ internal sealed class VersionArena
 
         var page = pages[open]!;
         page.Add(key, version, scratch);
+        if (version.Value.IsLarge)
+        {
+            Values.Add(page.Slots!, ref page.Slots![page.Slots.Count - 1]);
+        }
+
         return new VersionId(open, page.Count - 1, version.IsTombstone);
     }
 
@@ -76,6 +91,11 @@ internal sealed class VersionArena
     {
         var page = pages[id.Page]!;
         var version = page.Release(id.Index);
+        if (version.Value.IsLarge)
+        {
+            Values.Release(page.Slots!, ref Pages.SlotOf(id));
+        }
+
         if (page.IsUnused)
         {
             Shrink(id.Page);
@@ -96,6 +116,53 @@ internal sealed class VersionArena
             lastVisited = (lastVisited == 0 ? pages.Count : lastVisited) - 1;
             bytes += Shrink(lastVisited);
         }
+    }
+
+    /// <summary>Changes what is known of a large value of the present store.</summary>
+    /// <param name="array">The slot's own, or the value alone; null for none.</param>
+    public void Set(VersionId id, byte[]? array, long address, bool isMissing = false)
+    {
+        var page = pages[id.Page]!;
+        ref var slot = ref Pages.SlotOf(id);
+        page.CountCached(array is not null && array != slot.Array ? array.Length : 0);
+        Values.Set(page.Slots!, ref slot, array, address, isMissing);
+    }
+
+    /// <summary>Drops cached values a page at a time, in a circle. A page that was added to since the last round stays (CLOCK).</summary>
+    /// <param name="writtenTo">Values from this address on are not in their files yet.</param>
+    public void Evict(long cachedBytesMax, long writtenTo)
+    {
+        var visitsMax = Math.Min(2 * pages.Count, VisitedPagesMax);
+        for (var visited = 0; Values.CachedBytes > cachedBytesMax && visited < visitsMax; visited++)
+        {
+            lastEvicted = (lastEvicted + 1) % pages.Count;
+            if (pages[lastEvicted] is { Slots: { CachedBytes: > 0 } slots } page)
+            {
+                if (!slots.IsRecent && Evict(slots, writtenTo))
+                {
+                    page.RecountCached();
+                    Shrink(lastEvicted);
+                }
+
+                slots.IsRecent = false;
+            }
+        }
+    }
+
+    private bool Evict(ValueSlots slots, long writtenTo)
+    {
+        var hasEvicted = false;
+        for (var position = 0; position < slots.Count; position++)
+        {
+            ref var slot = ref slots[position];
+            if (slot is { Array: not null, Address: not 0 } && slot.Address < writtenTo)
+            {
+                Values.Evict(slots, ref slot);
+                hasEvicted = true;
+            }
+        }
+
+        return hasEvicted;
     }
 
     private void OpenPage()

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Versions;
 
@@ -10,7 +11,7 @@ namespace Paxos.Protocol.Store.Versions;
 /// </summary>
 /// <remarks>
 /// A record is the key, the five numbers of <see cref="KeyVersion"/>, and the value. Key and value each begin with the number of their
-/// source, followed by offset and length; or with 0, followed by the bytes themselves.
+/// source, followed by offset and length; or with 0, followed by the bytes themselves. A large value is 1 and the position of its slot.
 /// </remarks>
 internal sealed class VersionPage
 {
@@ -23,65 +24,86 @@ internal sealed class VersionPage
     // Small enough that repacking one page delays nothing.
     private const int BytesTarget = 128 << 10;
 
+    // A page of large values may be larger. They are copied quickly, and a view copies the list of all pages.
+    private const int LargeTargetTimes = 8;
+
+    private const int InSlot = 1;
+
     // The approximate memory of a record without key and value, and of an empty array.
     private const int OverheadBytes = 24;
 
     private byte[] records = [];
     private int[] offsets = [];
-    private byte[][] sources = [[]];
+    private byte[][] sources = [[], []];
 
     // The index that each record had before the page was repacked, ascending; null if none is missing.
     private ushort[]? indexes;
 
     // Only the writer uses the rest.
     private int length;
-    private int sourceCount = 1;
+    private int sourceCount = InSlot + 1;
     private int lastShared;
     private long heldBytes;
     private long usedBytes;
+
+    // The arrays that only slots hold, and the last of them.
+    private long slotArrayBytes;
+    private byte[]? lastSlotArray;
     private bool[]? released;
 
     /// <summary>The number of records, including released ones.</summary>
     public int Count { get; private set; }
 
+    /// <summary>Its large values; null if it has none.</summary>
+    public ValueSlots? Slots { get; private set; }
+
     /// <summary>Whether every version was released.</summary>
     public bool IsUnused => usedBytes == 0;
 
     /// <summary>The approximate memory that it keeps alive, without long keys.</summary>
-    public long HeldBytes => heldBytes;
+    public long HeldBytes => heldBytes + slotArrayBytes;
 
     /// <summary>Whether a third of that is not needed. So repacking copies at most twice the bytes that it frees.</summary>
-    public bool IsSparse => 2 * heldBytes > 3 * usedBytes;
+    public bool IsSparse => 2 * HeldBytes > 3 * (usedBytes + (Slots?.CachedBytes ?? 0));
 
     public ReadOnlyMemory<byte> ReadKey(int index)
     {
         var reader = Seek(index);
-        return ReadBytes(ref reader);
+        return ReadBytes(ref reader, reader.Varint());
     }
 
-    public KeyVersion Read(int index, out ReadOnlyMemory<byte> key)
+    /// <param name="values">Reads the value if it is asked for and not cached.</param>
+    public KeyVersion Read(int index, ValueReader values, out ReadOnlyMemory<byte> key)
     {
         var reader = Seek(index);
-        key = ReadBytes(ref reader);
+        key = ReadBytes(ref reader, reader.Varint());
         var (created, modified, version) = (reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint());
-        var (lease, order) = (reader.SignedVarint(), (int)reader.SignedVarint());
-        return new KeyVersion(modified - created, modified, version, ReadBytes(ref reader)) { Lease = lease, Order = order };
+        var (lease, order, source) = (reader.SignedVarint(), (int)reader.SignedVarint(), reader.Varint());
+        var value = source == InSlot ? ReadSlot((int)reader.Varint(), values, new(key, modified)) : ReadBytes(ref reader, source);
+        return new KeyVersion(modified - created, modified, version, value) { Lease = lease, Order = order };
     }
 
     /// <summary>Whether a version belongs into this page. Where it can, a page ends with a source, so that no other holds that.</summary>
-    public bool HasRoomFor(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> value) =>
+    public bool HasRoomFor(ReadOnlyMemory<byte> key, in StoredValue value) =>
         Count < VersionId.IndexesMax && length < BytesTarget
-        && (heldBytes < BytesTarget || FindSource(key, value) is not { } source || source == sources[lastShared]);
+        && (heldBytes + (slotArrayBytes / LargeTargetTimes) < BytesTarget
+            || (FindSource(key, value) is { } source ? source == sources[lastShared] || source == lastSlotArray : !value.IsLarge));
 
     /// <summary>Adds a version at the index <see cref="Count"/>.</summary>
     /// <param name="scratch">Is overwritten.</param>
     public void Add(ReadOnlyMemory<byte> key, in KeyVersion version, ByteWriter scratch)
     {
         var source = FindSource(key, version.Value);
-        if (source is not null && source != sources[lastShared])
+        if (version.Value.IsLarge)
+        {
+            AddSlot(CreateSlot(version.Value, source));
+            source = null;
+        }
+        else if (source is not null && source != sources[lastShared])
         {
             lastShared = AddSource(source);
             heldBytes += source.Length + OverheadBytes;
+            slotArrayBytes -= source == lastSlotArray ? source.Length : 0;
         }
 
         Write(key, version, source is null ? 0 : lastShared, scratch);
@@ -90,7 +112,7 @@ internal sealed class VersionPage
     /// <summary>Notes that the present store no longer has a version. Older views can still read it.</summary>
     public KeyVersion Release(int index)
     {
-        var (version, position) = (Read(index, out var key), PositionOf(index));
+        var (version, position) = (Read(index, ValueReader.None, out var key), PositionOf(index));
         if (released is null || released.Length <= position)
         {
             Array.Resize(ref released, offsets.Length);
@@ -102,12 +124,26 @@ internal sealed class VersionPage
         return version;
     }
 
+    /// <summary>Notes that a slot has got an array of its own.</summary>
+    public void CountCached(int bytes) => slotArrayBytes += bytes;
+
+    /// <summary>Notes that slots have lost their arrays.</summary>
+    public void RecountCached()
+    {
+        (slotArrayBytes, lastSlotArray) = (0, null);
+        for (var position = 0; position < Slots!.Count; position++)
+        {
+            CountArray(Slots[position].Array);
+        }
+    }
+
     /// <summary>Frees the room for further versions.</summary>
     public void Close()
     {
         Array.Resize(ref records, length);
         Array.Resize(ref offsets, Count);
         Array.Resize(ref sources, sourceCount);
+        Slots?.Close();
     }
 
     /// <summary>A page with copies of the versions that are not released, at the same indexes.</summary>
@@ -120,25 +156,33 @@ internal sealed class VersionPage
             if (released is null || released.Length <= position || !released[position])
             {
                 kept.Add(indexes?[position] ?? (ushort)position);
-                var version = Read(kept[^1], out var key);
+                var version = Read(kept[^1], ValueReader.None, out var key);
+                if (version.Value.IsLarge)
+                {
+                    var slot = Slots![Slots.Find(kept[^1])];
+                    packed.AddSlot(slot with { Array = slot.Array?.Length > slot.Length ? slot.Cached.ToArray() : slot.Array });
+                }
+
                 packed.Write(key, version, source: 0, scratch);
             }
         }
 
         packed.indexes = kept[^1] == kept.Count - 1 ? null : [.. kept];
+        packed.Slots?.CachedBytes = Slots!.CachedBytes;
         packed.Close();
         return packed;
     }
 
     // Only a decoded message has key and value in one array, and nobody changes that.
-    private static byte[]? FindSource(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> value) =>
-        value.Length >= SharedValueBytesMin && MemoryMarshal.TryGetArray(key, out var ofKey)
-        && MemoryMarshal.TryGetArray(value, out var ofValue) && ofKey.Array == ofValue.Array
+    private static byte[]? FindSource(ReadOnlyMemory<byte> key, in StoredValue value) =>
+        value is { Cold: null, Length: >= SharedValueBytesMin } && MemoryMarshal.TryGetArray(key, out var ofKey)
+        && MemoryMarshal.TryGetArray(value.Read(), out var ofValue) && ofKey.Array == ofValue.Array
             ? ofValue.Array
             : null;
 
     private static int BytesOf(ReadOnlyMemory<byte> key, in KeyVersion version) =>
-        OverheadBytes + (key.Length > RepeatedKeyBytesMax ? 0 : key.Length) + version.Value.Length;
+        OverheadBytes + (key.Length > RepeatedKeyBytesMax ? 0 : key.Length)
+        + (version.Value.IsLarge ? ValueSlots.SlotBytes : version.Value.Length);
 
     private static ArraySegment<byte> ToSegment(ReadOnlyMemory<byte> bytes) =>
         MemoryMarshal.TryGetArray(bytes, out var segment) ? segment : throw new System.Diagnostics.UnreachableException("No array.");
@@ -161,7 +205,15 @@ internal sealed class VersionPage
         WriteBytes(scratch, key, key.Length > RepeatedKeyBytesMax ? AddSource(ToSegment(key).Array!) : source)
             .SignedVarint(version.ModRevision - version.CreateRevision).SignedVarint(version.ModRevision).SignedVarint(version.Version)
             .SignedVarint(version.Lease).SignedVarint(version.Order);
-        WriteBytes(scratch, version.Value, source);
+        if (version.Value.IsLarge)
+        {
+            scratch.Byte(InSlot).Varint((ulong)Slots!.Count - 1);
+        }
+        else
+        {
+            WriteBytes(scratch, version.Value.Read(), source);
+        }
+
         Reserve(ref records, length + scratch.Length);
         Reserve(ref offsets, Count + 1);
         scratch.Written.CopyTo(records.AsSpan(length));
@@ -169,6 +221,40 @@ internal sealed class VersionPage
         length += scratch.Length;
         usedBytes += BytesOf(key, version);
         heldBytes += source == 0 ? BytesOf(key, version) : OverheadBytes;
+    }
+
+    private ValueSlot CreateSlot(in StoredValue value, byte[]? source)
+    {
+        var slot = new ValueSlot { Index = (ushort)Count, Length = value.Length };
+        if (value.Cold is { } cold)
+        {
+            return slot with { Address = cold.Place.Address, Checksum = cold.Place.Checksum, IsMissing = cold.IsMissing };
+        }
+
+        var bytes = value.Read();
+        var offset = source is null ? 0 : ToSegment(bytes).Offset;
+        return slot with { Array = source ?? bytes.ToArray(), Offset = offset, Checksum = ValueChecksum.Append(0, bytes.Span) };
+    }
+
+    private void AddSlot(in ValueSlot slot)
+    {
+        (Slots ??= new()).Add(slot);
+        CountArray(slot.Array);
+    }
+
+    private void CountArray(byte[]? array)
+    {
+        if (array is not null && array != lastSlotArray && array != sources[lastShared])
+        {
+            (slotArrayBytes, lastSlotArray) = (slotArrayBytes + array.Length, array);
+        }
+    }
+
+    private StoredValue ReadSlot(int position, ValueReader values, ValueName name)
+    {
+        ref var slot = ref Slots![position];
+        var place = slot.Place;
+        return slot.Cached is { IsEmpty: false } cached ? cached : new StoredValue(new ColdValue(values, name, place, slot.IsMissing));
     }
 
     private int AddSource(byte[] source)
@@ -182,7 +268,7 @@ internal sealed class VersionPage
 
     private ByteReader Seek(int index) => new(records.AsMemory(offsets[PositionOf(index)]));
 
-    private ReadOnlyMemory<byte> ReadBytes(ref ByteReader reader) => reader.Varint() is > 0 and var source
+    private ReadOnlyMemory<byte> ReadBytes(ref ByteReader reader, ulong source) => source > 0
         ? new ReadOnlyMemory<byte>(sources[source], (int)reader.Varint(), (int)reader.Varint())
         : reader.Bytes();
 }

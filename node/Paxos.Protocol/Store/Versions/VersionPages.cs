@@ -1,7 +1,9 @@
+using Paxos.Protocol.Store.Values;
+
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>The versions of all keys by their ids, for readers.</summary>
-internal sealed class VersionPages(List<VersionPage?> pages)
+internal sealed class VersionPages(List<VersionPage?> pages, ValueReader values)
 {
     public int Count => pages.Count;
 
@@ -11,7 +13,14 @@ internal sealed class VersionPages(List<VersionPage?> pages)
 
     public KeyVersion Read(VersionId id) => Read(id, out _);
 
-    public KeyVersion Read(VersionId id, out ReadOnlyMemory<byte> key) => pages[id.Page]!.Read(id.Index, out key);
+    public KeyVersion Read(VersionId id, out ReadOnlyMemory<byte> key) => pages[id.Page]!.Read(id.Index, values, out key);
+
+    /// <summary>The slot of a version with a large value.</summary>
+    public ref ValueSlot SlotOf(VersionId id)
+    {
+        var slots = pages[id.Page]!.Slots!;
+        return ref slots[slots.Find(id.Index)];
+    }
 }
 
 /// <summary>

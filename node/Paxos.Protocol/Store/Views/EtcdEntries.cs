@@ -1,4 +1,5 @@
 using System.Numerics;
+using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Views;
@@ -48,7 +49,7 @@ internal static class EtcdEntries
         writer.WriteField(3 << 3, version.ModRevision);
         writer.WriteField(4 << 3, version.Version);
         writer.WriteField((5 << 3) | LengthDelimited, version.Value.Length);
-        writer.Write(version.Value.Span);
+        writer.Write(version.Value);
         writer.WriteField(6 << 3, version.Lease);
     }
 
@@ -84,6 +85,19 @@ internal ref struct SliceWriter(Span<byte> slice, int position)
         }
 
         Position += bytes.Length;
+    }
+
+    /// <summary>The same, but a value is not read if none of it falls into the slice.</summary>
+    public void Write(scoped in StoredValue value)
+    {
+        if (Position >= slice.Length || Position + value.Length <= 0)
+        {
+            Position += value.Length;
+        }
+        else
+        {
+            Write(value.Read().Span);
+        }
     }
 
     /// <summary>Writes a tag and a variable-length number, unless the number is 0.</summary>

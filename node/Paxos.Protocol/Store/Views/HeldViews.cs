@@ -27,11 +27,16 @@ internal sealed class HeldViews(ViewLimits limits)
 
     public int Count => views.Count;
 
+    public IEnumerable<StoreView> Views => views.Select(held => held.View);
+
+    /// <summary>The least <see cref="StoreView.Generation"/> of the views.</summary>
+    public long OldestGeneration => views.Count == 0 ? long.MaxValue : views.Min(held => held.View.Generation);
+
     /// <summary>The memory that is left for sorting.</summary>
     public long SortRoom => Room + SortSlack - sortBytes;
 
     // What the store does not use of its share is free, as after the deletion whose keys a view still has.
-    private long Room => limits.ViewBytes + Math.Max(0, limits.StoreBytes - store!.Bytes);
+    private long Room => limits.ViewBytes + Math.Max(0, limits.StoreBytes - store!.Bytes + store.Values.Bytes - store.Values.CachedBytes);
 
     // The store counts much more for each key and version than they take, so one sort of everything always fits, as a backup needs it.
     private long SortSlack => RangeSorter.KeyBytes * ((long)store!.KeyCount + store.KeySpace.Changes.Count);
@@ -90,6 +95,13 @@ internal sealed class HeldViews(ViewLimits limits)
         var costly = views.Select(held => held.View).Distinct().OrderByDescending(view => view.Mark.Number)
             .SkipWhile(view => (bytes += store!.MeasureKeptAlive(view, counted)) <= Room).ToHashSet();
         RemoveAll(held => costly.Contains(held.View));
+    }
+
+    /// <summary>Closes the views that keep the most value files.</summary>
+    public void CloseOldest()
+    {
+        var oldest = OldestGeneration;
+        RemoveAll(held => held.View.Generation == oldest);
     }
 
     private void RemoveAll(Predicate<HeldView> match) => views.FindAll(match).ForEach(Remove);

@@ -30,7 +30,7 @@ internal static class VersionReader
                 yield break;
             }
 
-            var shown = version with { Value = version.Value[..Math.Min(version.Value.Length, VersionsOperation.ValueBytesMax)] };
+            var shown = version with { Value = version.Value.Read()[..Math.Min(version.Value.Length, VersionsOperation.ValueBytesMax)] };
             yield return new(StoreView.ToKeyValue(default, shown), version.Value.Length);
         }
     }

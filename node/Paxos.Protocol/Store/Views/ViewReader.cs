@@ -1,5 +1,6 @@
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Views;
 
@@ -89,6 +90,18 @@ public sealed class ViewReader
         Invariant.Check(false, $"a view's scan ends {until - writer.Position} bytes before what was measured");
     }
 
+    // An answer that has begun can only be cut off. So a value that is known to be missing, or the first one, fail it before that.
+    private static void CheckReadable(in ScanEntry entry, bool isFirst)
+    {
+        foreach (var value in (ReadOnlySpan<StoredValue>)[entry.Version.Value, entry.Previous.Value])
+        {
+            if (value.Cold is { } cold && (cold.IsMissing || isFirst))
+            {
+                value.Read();
+            }
+        }
+    }
+
     private IEnumerable<bool> WalkAll()
     {
         var offset = 0L;
@@ -99,6 +112,7 @@ public sealed class ViewReader
             {
                 if (!entry.IsEmpty)
                 {
+                    CheckReadable(entry, isFirst: offset == 0);
                     first = offset == begin ? entry.Cursor : first;
                     var end = offset + EtcdEntries.SizeOf(entry, isEvent);
                     while ((long)starts.Count * sliceBytes < end)

@@ -19,6 +19,8 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     /// <summary>How many views are open.</summary>
     public int Count => views.Count;
 
+    internal HeldViews Held => views;
+
     /// <summary>Closes the views that are beyond the bounds. From the first tick on, a write whose answer is cut leaves a view.</summary>
     public void Tick(KeyValueStore store, Instant now)
     {
@@ -84,6 +86,11 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     /// <summary>Notes that work has ended.</summary>
     public void OnDone(ViewWorkDone done)
     {
+        if (views.Find(done.Query.Client, done.View) is { } broken)
+        {
+            views.Remove(broken);
+        }
+
         working.Remove(done.Query);
         hashing = hashing == done.Query ? null : hashing;
     }
@@ -177,7 +184,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         switch (step)
         {
             case ReadSliceOperation slice:
-                return (null, ViewWork.ReadSlice(query, held.Reader!, slice.Index));
+                return (null, ViewWork.ReadSlice(query, held.Reader!, slice.Index) with { View = held.Id });
             case MeasureViewOperation:
                 return (null, ViewWork.Measure(query, held.Reader!, new(held.Id, held.View.Revision, []), ViewLimits.MeasuringSteps));
             default:

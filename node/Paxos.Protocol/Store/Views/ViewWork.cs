@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Views;
 
@@ -18,12 +19,25 @@ public sealed record ViewWork : Message
     /// <summary>The query that it answers.</summary>
     public ViewQuery Query { get; }
 
+    /// <summary>The id of its view, if the learner holds that.</summary>
+    internal ulong View { get; init; }
+
     /// <summary>Does the work.</summary>
     /// <param name="allocate">As for <see cref="ViewReader.ReadSlice"/>.</param>
-    public ViewWorkDone Run(Func<int, Memory<byte>>? allocate = null) => new(Query, run(allocate));
+    public ViewWorkDone Run(Func<int, Memory<byte>>? allocate = null)
+    {
+        try
+        {
+            return new(Query, run(allocate));
+        }
+        catch (ValueUnreadableException failure)
+        {
+            return new(Query, default) { Unreadable = failure.Value.Name, View = View };
+        }
+    }
 
     internal static ViewWork Measure(ViewQuery query, ViewReader reader, ViewResult head, int steps) =>
-        new(query, _ => OperationResultCodec.Encode(head with { Sizes = reader.Measure(steps) }));
+        new(query, _ => OperationResultCodec.Encode(head with { Sizes = reader.Measure(steps) })) { View = head.View };
 
     internal static ViewWork ReadSlice(ViewQuery query, ViewReader reader, int index) =>
         new(query, allocate => reader.ReadSlice(index, allocate));
@@ -33,7 +47,14 @@ public sealed record ViewWork : Message
 
 /// <summary>The outcome of <see cref="ViewWork"/>, from the host to the learner.</summary>
 /// <param name="Result">The encoded result of the query.</param>
-public sealed record ViewWorkDone(ViewQuery Query, ReadOnlyMemory<byte> Result) : Message;
+public sealed record ViewWorkDone(ViewQuery Query, ReadOnlyMemory<byte> Result) : Message
+{
+    /// <summary>The value that could not be read, so that there is no result; null if there is one.</summary>
+    public ValueName? Unreadable { get; init; }
+
+    /// <summary>The view that is of no use after that.</summary>
+    internal ulong View { get; init; }
+}
 
 /// <summary>A query by its client node and its id there.</summary>
 public readonly record struct ViewQuery(NodeId Client, ulong RequestId);

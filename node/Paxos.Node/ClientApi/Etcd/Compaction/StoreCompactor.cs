@@ -42,6 +42,7 @@ internal sealed partial class StoreCompactor(
     private readonly RetentionRule retention = new(options.RetainedTime, options.RetainedRevisions);
     private readonly QuotaRule quota = new(options.QuotaBytes);
     private StoreLimit limit = new(options.QuotaBytes, Room: null);
+    private StoreRooms rooms = StoreRooms.Unknown;
     private int clientNodes = 1;
     private bool hasLimit;
     private long checkedTotal;
@@ -118,22 +119,30 @@ internal sealed partial class StoreCompactor(
         finally
         {
             checkedTotal = requests.Total;
-            space.Renew(ended, statistics?.Bytes, limit, clientNodes);
+            var (room, bytes) = rooms.FindTightest(statistics?.Bytes ?? 0, statistics?.ApartBytes ?? 0);
+            space.Renew(ended, statistics is null ? null : bytes, limit with { Room = room }, clientNodes);
         }
     }
 
     private void ReadLimit()
     {
         var current = status.Current;
-        var found = new StoreLimit(options.QuotaBytes, current.StoreRoom);
-        if (found.Bytes != limit.Bytes && found.Warning is { } warning)
+        var isNew = current.StoreRooms.Memory?.Bytes != rooms.Memory?.Bytes;
+        rooms = current.StoreRooms;
+        Project();
+        if (isNew && limit.Warning is { } warning)
         {
             LogLimit(warning);
         }
 
-        (limit, quota.Quota) = (found, found.Bytes);
-        hasLimit = found.Room is not null || Now > ClientRequests.StartTime;
+        hasLimit = limit.Room is not null || Now > ClientRequests.StartTime;
         clientNodes = Math.Max(1, current.Members.Count(member => member.Roles.Contains("client") && member.AwayMilliseconds == 0));
+    }
+
+    private void Project()
+    {
+        limit = new StoreLimit(options.QuotaBytes, rooms.Project(requests.Checked?.Bytes ?? 0, requests.Checked?.ApartBytes ?? 0));
+        quota.Quota = limit.Bytes;
     }
 
     private async Task<StatisticsResult> KeepBelowQuotaAsync(StatisticsResult statistics, CancellationToken cancellationToken)
@@ -192,8 +201,13 @@ internal sealed partial class StoreCompactor(
         return cluster.Leader == cluster.Self;
     }
 
-    private Task<StatisticsResult> ReadStatisticsAsync(CancellationToken cancellationToken) =>
-        store.RunAsync<StatisticsResult>(Credentials.Node, new StatisticsOperation(), RequestKind.SerializableRead, cancellationToken);
+    private async Task<StatisticsResult> ReadStatisticsAsync(CancellationToken cancellationToken)
+    {
+        requests.Checked = await store.RunAsync<StatisticsResult>(
+            Credentials.Node, new StatisticsOperation(), RequestKind.SerializableRead, cancellationToken);
+        Project();
+        return requests.Checked;
+    }
 
     private async Task<StatisticsResult?> ReadLiveStatisticsAsync(CancellationToken cancellationToken) => await store.TryRunAsync(
         Credentials.Node,

@@ -1,0 +1,70 @@
+using Microsoft.Win32.SafeHandles;
+using Paxos.Backup.Storage;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Backup.Reading;
+
+/// <summary>
+/// Value files for a replay outside any node, in the folder for temporary files. They have no names, so they go with the process, however
+/// that ends. For one thread at a time.
+/// </summary>
+public sealed class ScratchValues : IValueFiles
+{
+    private const long CacheBytes = 64 << 20;
+
+    private readonly Dictionary<long, SafeFileHandle> files = [];
+
+    public IReadOnlyList<(long File, long Bytes)> Found => [];
+
+    public static ValueSpill CreateSpill() => new(new ValueLog(new ScratchValues(), new ValueLimits().FileBytes), CacheBytes);
+
+    public bool TryRead(long address, Span<byte> value) => Guard(
+        value, span => RandomAccess.Read(files[ValuePlace.FileOf(address)], span, ValuePlace.OffsetOf(address)) == span.Length);
+
+    public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values) => Guard(values, all =>
+    {
+        RandomAccess.Write(Open(ValuePlace.FileOf(address)), all, ValuePlace.OffsetOf(address));
+        return string.Empty;
+    });
+
+    public void Sync()
+    {
+    }
+
+    public void Delete(long file)
+    {
+        files.Remove(file, out var handle);
+        handle?.Dispose();
+    }
+
+    private static TResult Guard<TArgument, TResult>(TArgument argument, Func<TArgument, TResult> call)
+        where TArgument : allows ref struct
+    {
+        try
+        {
+            return call(argument);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new BackupException(
+                $"Large values wait in {Path.GetTempPath()} while the backup is read, and that fails: {failure.Message.TrimEnd('.')}. Set "
+                + "TMPDIR to a folder with room for twice the store.",
+                failure);
+        }
+    }
+
+    private SafeFileHandle Open(long file)
+    {
+        if (!files.TryGetValue(file, out var handle))
+        {
+            // Only the owner may read such a file.
+            var path = Path.GetTempFileName();
+            files[file] = handle = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete);
+            File.Delete(path);
+        }
+
+        return handle;
+    }
+}

@@ -1,0 +1,139 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Node.Disk.Storage;
+
+/// <summary>
+/// The value files in a learner's data folder. Each stays open, so that a read is one system call, and a failed write is reported to the
+/// sync. A call throws <see cref="DiskException"/> when the disk fails, but a read only says no.
+/// </summary>
+internal sealed class ValueFolder : IValueFiles, IDisposable
+{
+    private const string Prefix = "values-";
+    private const int BufferBytes = 1 << 20;
+
+    private readonly IDisk disk;
+    private readonly ConcurrentDictionary<long, IDiskFile> files = new();
+    private readonly Lock writing = new();
+    private readonly HashSet<long> unsynced = [];
+    private byte[]? buffer;
+
+    /// <param name="disk">Several threads must be able to read its files at once.</param>
+    /// <param name="wanted">The files to open; null for all. They can be read even after another object has deleted them.</param>
+    public ValueFolder(IDisk disk, IReadOnlySet<long>? wanted = null)
+    {
+        this.disk = disk;
+        try
+        {
+            foreach (var name in disk.List().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)))
+            {
+                if (long.TryParse(name.AsSpan(Prefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                    && name == NameOf(number) && number is > 0 and < 1L << 34 && wanted?.Contains(number) != false)
+                {
+                    files[number] = disk.Open(name);
+                }
+            }
+
+            Found = [.. files.Select(file => (file.Key, file.Value.Length)).Order()];
+        }
+        catch (DiskException)
+        {
+            Dispose();
+            throw;
+        }
+    }
+
+    public IReadOnlyList<(long File, long Bytes)> Found { get; }
+
+    public static string NameOf(long file) => $"{Prefix}{file.ToString("D20", CultureInfo.InvariantCulture)}";
+
+    public bool TryRead(long address, Span<byte> value)
+    {
+        try
+        {
+            return files.TryGetValue(ValuePlace.FileOf(address), out var file) && file.TryRead(ValuePlace.OffsetOf(address), value);
+        }
+        catch (Exception failure) when (failure is DiskException or ObjectDisposedException)
+        {
+            // The second means that the file was deleted meanwhile.
+            return false;
+        }
+    }
+
+    public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values)
+    {
+        lock (writing)
+        {
+            try
+            {
+                var number = ValuePlace.FileOf(address);
+                var file = files.GetOrAdd(number, _ => disk.Create(NameOf(number)));
+                unsynced.Add(number);
+                Write(file, ValuePlace.OffsetOf(address), values);
+                return string.Empty;
+            }
+            catch (DiskException failure) when (failure.IsRetryable)
+            {
+                return failure.Message;
+            }
+        }
+    }
+
+    public void Sync()
+    {
+        lock (writing)
+        {
+            foreach (var number in unsynced)
+            {
+                files[number].Sync();
+            }
+
+            unsynced.Clear();
+            disk.SyncFolder();
+        }
+    }
+
+    public void Delete(long file)
+    {
+        lock (writing)
+        {
+            unsynced.Remove(file);
+            if (files.TryRemove(file, out var open))
+            {
+                open.Dispose();
+                disk.DeleteIfPossible(NameOf(file), isGradual: true);
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        foreach (var file in files.Values)
+        {
+            file.Dispose();
+        }
+    }
+
+    private void Write(IDiskFile file, long offset, IReadOnlyList<ReadOnlyMemory<byte>> values)
+    {
+        buffer ??= new byte[BufferBytes];
+        var filled = 0;
+        foreach (var value in values)
+        {
+            for (var rest = value; !rest.IsEmpty;)
+            {
+                var count = Math.Min(rest.Length, BufferBytes - filled);
+                rest[..count].CopyTo(buffer.AsMemory(filled));
+                (rest, filled) = (rest[count..], filled + count);
+                if (filled == BufferBytes)
+                {
+                    file.Write(offset, buffer);
+                    (offset, filled) = (offset + BufferBytes, 0);
+                }
+            }
+        }
+
+        file.Write(offset, buffer.AsSpan(0, filled));
+    }
+}

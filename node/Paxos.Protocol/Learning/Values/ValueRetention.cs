@@ -1,0 +1,73 @@
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Protocol.Learning.Values;
+
+/// <summary>Deletes a value file once neither the store, nor a snapshot on this disk, nor an open view needs it (rule W2).</summary>
+internal sealed class ValueRetention(BaseNode node, ValueLog log)
+{
+    // The files of each snapshot that is or may soon be on this disk, oldest first.
+    private readonly List<(ulong Attempt, IReadOnlySet<long> Files)> snapshots = [];
+
+    // The generation in which each file that the store does not use was first seen to be so.
+    private readonly Dictionary<long, long> unusedSince = [];
+
+    /// <summary>The bytes of the files that only snapshots need.</summary>
+    public long SnapshotBytes { get; private set; }
+
+    /// <summary>The bytes of the files that only views need.</summary>
+    public long ViewBytes { get; private set; }
+
+    /// <summary>The learner has started from a snapshot. Of an older one it only knows that its files are older too.</summary>
+    public void Recover(SnapshotAddresses addresses)
+    {
+        snapshots.Add((0, log.Files.Found.Select(found => found.File).Where(file => file < addresses.NextFile).ToHashSet()));
+        snapshots.Add((0, addresses.FindFiles()));
+    }
+
+    public void OnSealing(ulong attempt, SnapshotAddresses? addresses) =>
+        snapshots.Add((attempt, addresses?.FindFiles() ?? new HashSet<long>()));
+
+    public void OnFailed(ulong attempt) => snapshots.RemoveAll(snapshot => snapshot.Attempt == attempt);
+
+    /// <summary>A snapshot is durable, and the host has deleted those that it does not keep.</summary>
+    public void OnWritten(ulong attempt)
+    {
+        var kept = node.Options.SnapshotsKept;
+        snapshots.RemoveRange(0, Math.Max(0, snapshots.Count(snapshot => snapshot.Attempt <= attempt) - kept));
+    }
+
+    /// <param name="oldestView">The least <see cref="ValueLog.Generation"/> of the open views.</param>
+    public void DeleteUnused(IReadOnlyList<(long File, long Bytes, long Live)> files, long oldestView)
+    {
+        (SnapshotBytes, ViewBytes, oldestView) = (0, 0, Math.Min(oldestView, log.OldestPin));
+        foreach (var (file, bytes, live) in files)
+        {
+            if (live > 0)
+            {
+                unusedSince.Remove(file);
+                continue;
+            }
+
+            unusedSince.TryAdd(file, log.Generation);
+            if (snapshots.Exists(snapshot => snapshot.Files.Contains(file)))
+            {
+                SnapshotBytes += bytes;
+            }
+            else if (unusedSince[file] >= oldestView)
+            {
+                ViewBytes += bytes;
+            }
+            else
+            {
+                unusedSince.Remove(file);
+                log.Remove(file);
+                node.SendToHost(new DeleteValueFile(file));
+            }
+        }
+
+        log.Generation++;
+    }
+}

@@ -1,0 +1,12 @@
+namespace Paxos.Protocol.Learning.Values;
+
+/// <summary>A learner's value files and cache, for reports.</summary>
+/// <param name="FileBytes">The size of all value files.</param>
+/// <param name="CacheBytes">The memory that cached values may take.</param>
+/// <param name="Reads">Values that were read for the event loop, for packing, scrubbing or another learner.</param>
+/// <param name="PackedBytes">Bytes that were written anew.</param>
+/// <param name="Damaged">Values that were found damaged.</param>
+/// <param name="AreMissingLost">Whether no running learner has the values that are missing.</param>
+/// <param name="DiskFailure">Why values cannot be written; empty if they can.</param>
+public sealed record ValueStatus(
+    long FileBytes, long CacheBytes, long Reads, long PackedBytes, long Damaged, bool AreMissingLost, string DiskFailure);

@@ -1,0 +1,88 @@
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Protocol.Messages;
+
+/// <summary>A learner asks another one for values that it lacks.</summary>
+/// <param name="Nonce">Comes back with the response.</param>
+public sealed record ValuesRequest(ulong Nonce, IReadOnlyList<ValueName> Names) : Message;
+
+/// <summary>The values of a <see cref="ValuesRequest"/>, in its order.</summary>
+/// <param name="Values">Each is empty if the sender does not have it either.</param>
+public sealed record ValuesResponse(ulong Nonce, IReadOnlyList<ReadOnlyMemory<byte>> Values) : Message;
+
+/// <summary>
+/// Work on the value files, from a learner to its host. The host does it outside the event loop, reads in any order and the rest in the
+/// order of its arrival, and gives the learner what it returns.
+/// </summary>
+public abstract record ValueWork : Message
+{
+    /// <summary>Does the work.</summary>
+    public abstract Message? Run(IValueFiles files);
+}
+
+/// <summary>Reads and checks values.</summary>
+public sealed record ReadValues(ulong Number, IReadOnlyList<ValuePlace> Places) : ValueWork
+{
+    /// <inheritdoc/>
+    public override Message Run(IValueFiles files) => new ValuesRead(Number, [.. Places.Select(place => place.ReadFrom(files))]);
+}
+
+/// <summary>The outcome of <see cref="ReadValues"/>.</summary>
+/// <param name="Values">Each is null if it is damaged or missing.</param>
+public sealed record ValuesRead(ulong Number, IReadOnlyList<byte[]?> Values) : Message;
+
+/// <summary>Writes values one after the other.</summary>
+public sealed record WriteValues(long Address, IReadOnlyList<ReadOnlyMemory<byte>> Values) : ValueWork
+{
+    /// <inheritdoc/>
+    public override Message Run(IValueFiles files) => new ValuesWritten(Values.Count, files.Write(Address, Values));
+}
+
+/// <summary>The outcome of <see cref="WriteValues"/>.</summary>
+/// <param name="Failure">Why they are not written; empty if they are.</param>
+public sealed record ValuesWritten(int Count, string Failure) : Message;
+
+/// <summary>Makes the values below an address durable.</summary>
+public sealed record SyncValues(long Until) : ValueWork
+{
+    /// <inheritdoc/>
+    public override Message Run(IValueFiles files)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        files.Sync();
+        return new ValuesSynced(Until);
+    }
+}
+
+/// <summary>The outcome of <see cref="SyncValues"/>.</summary>
+public sealed record ValuesSynced(long Until) : Message;
+
+/// <summary>Deletes a value file.</summary>
+public sealed record DeleteValueFile(long File) : ValueWork
+{
+    /// <inheritdoc/>
+    public override Message? Run(IValueFiles files)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        files.Delete(File);
+        return null;
+    }
+}
+
+/// <summary>A learner begins to move the large values of its store into value files.</summary>
+public sealed record ValuesGoApart(long Count, long Bytes) : Event;
+
+/// <summary>A learner has found values damaged or missing in a file. It is reported once a second at most.</summary>
+public sealed record ValuesDamaged(long File, long Count) : Event;
+
+/// <summary>A learner has all its values again.</summary>
+/// <param name="Count">How many have come from other learners.</param>
+public sealed record ValuesComplete(long Count) : Event;
+
+/// <summary>No running learner has values that this one lacks.</summary>
+/// <param name="Names">Those of the first few.</param>
+public sealed record ValuesLost(long Count, IReadOnlyList<ValueName> Names) : Event;
+
+/// <summary>A learner cannot write values to its disk, or can again.</summary>
+/// <param name="Failure">Empty if it can again.</param>
+public sealed record ValueDiskChanged(string Failure) : Event;

@@ -1,0 +1,103 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Protocol.Snapshots;
+
+/// <summary>
+/// Turns a snapshot that leaves its values apart into the one that has them, as a backup must be. It holds a few chunks at a time. A first
+/// pass finds the manifest; after it chunks can be read, best in ascending order. Every call may throw <see cref="EncodingException"/>.
+/// </summary>
+/// <param name="index">The manifest of the snapshot without values.</param>
+/// <param name="readChunk">Reads a chunk of that.</param>
+public sealed class SnapshotExpander(
+    SnapshotManifest index, Func<int, SnapshotChunk> readChunk, SnapshotAddresses addresses, IValueFiles files)
+{
+    private readonly List<SnapshotHash> hashes = [];
+    private readonly HashSet<SnapshotItemKind> kinds = [];
+    private ReconfigurationState reconfiguration = ReconfigurationState.Initial;
+    private IEnumerator<SnapshotChunk>? chunks;
+    private int nextChunk = -1;
+    private long length;
+
+    /// <summary>The manifest of the snapshot with values; null until the first pass is over.</summary>
+    public SnapshotManifest? Manifest { get; private set; }
+
+    /// <summary>Hashes one more chunk in the first pass.</summary>
+    public void HashNext()
+    {
+        chunks ??= ListChunks(first: 0).GetEnumerator();
+        if (chunks.MoveNext())
+        {
+            hashes.Add(chunks.Current.Hash);
+            length += chunks.Current.Bytes.Length;
+            return;
+        }
+
+        var format = SnapshotManifest.FormatOf(
+            kinds.Contains(SnapshotItemKind.Quota), kinds.Contains(SnapshotItemKind.Access), reconfiguration);
+        Manifest = new(index.ClusterId, index.Epoch, index.Slot, index.ChainHash, length, index.ChunkBytes, hashes, format);
+    }
+
+    /// <summary>A chunk of <see cref="Manifest"/>.</summary>
+    public SnapshotChunk ReadChunk(int number)
+    {
+        chunks = number == nextChunk ? chunks! : ListChunks(number).GetEnumerator();
+        nextChunk = -1;
+        var chunk = chunks.MoveNext() ? chunks.Current : new SnapshotChunk(default);
+        Manifest!.Check(number, chunk);
+        nextChunk = number + 1;
+        return chunk;
+    }
+
+    private IEnumerable<SnapshotChunk> ListChunks(int first)
+    {
+        var (items, writer, size) = (new SnapshotItems(), new ByteWriter(), index.ChunkBytes);
+        var (chunk, filled, values, skipped) = (new byte[size], 0, 0, (long)first * size);
+        foreach (var item in Enumerable.Range(0, index.Chunks.Count).SelectMany(number => items.Split(readChunk(number).Bytes)))
+        {
+            Expand(item, writer, ref values, skipped);
+            var rest = writer.Memory[(int)Math.Min(skipped, writer.Length)..];
+            skipped -= writer.Length - rest.Length;
+            while (!rest.IsEmpty)
+            {
+                var count = Math.Min(rest.Length, size - filled);
+                rest[..count].CopyTo(chunk.AsMemory(filled));
+                (rest, filled) = (rest[count..], filled + count);
+                if (filled == size)
+                {
+                    yield return new SnapshotChunk(chunk);
+                    (chunk, filled) = (new byte[size], 0);
+                }
+            }
+        }
+
+        if (filled > 0)
+        {
+            yield return new SnapshotChunk(chunk.AsMemory(0, filled));
+        }
+    }
+
+    // Zeroes stand for a value that lies within the bytes which are skipped.
+    private void Expand(ReadOnlyMemory<byte> item, ByteWriter writer, ref int values, long skipped)
+    {
+        var reader = new ByteReader(item);
+        var kind = (SnapshotItemKind)reader.Byte();
+        kinds.Add(kind);
+        reconfiguration = kind == SnapshotItemKind.Header ? SnapshotHeader.Read(ref reader).Reconfiguration : reconfiguration;
+        writer.Clear();
+        if (kind != SnapshotItemKind.LargeVersion)
+        {
+            writer.Fixed32((uint)item.Length).Raw(item.Span);
+            return;
+        }
+
+        var (version, order) = (reader.KeyValue(), reader.SignedVarint());
+        var place = new ValuePlace(addresses.Addresses.ElementAtOrDefault(values++), (int)reader.Fixed32(), reader.Fixed32());
+        var value = skipped > item.Length + place.Length + sizeof(uint) ? new byte[place.Length]
+            : place.ReadFrom(files) ?? throw new EncodingException($"The value of revision {version.ModRevision} is damaged or missing.");
+        var start = SnapshotItems.Begin(writer, SnapshotItemKind.KeyVersion);
+        SnapshotItems.End(writer.KeyValue(version with { Value = value }).SignedVarint(order), start);
+    }
+}

@@ -1,0 +1,96 @@
+using System.Buffers.Binary;
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Sessions;
+using static Paxos.Protocol.Store.Engine.ImportRules;
+
+namespace Paxos.Protocol.Snapshots;
+
+/// <summary>Finds the items in the chunks of a snapshot. An item consists of its length, its kind, and its fields.</summary>
+internal sealed class SnapshotItems
+{
+    // The largest item is a response that a session keeps. It may be larger than a value with its key.
+    private const int ItemBytesMax = SessionTable.ResponseBytesMax + 1024;
+
+    private ReadOnlyMemory<byte> pending;
+
+    /// <summary>The bytes of an item that has begun and not ended.</summary>
+    public int PendingBytes => pending.Length;
+
+    /// <summary>Writes the beginning of an item.</summary>
+    /// <returns>What <see cref="End"/> needs.</returns>
+    public static int Begin(ByteWriter writer, SnapshotItemKind kind)
+    {
+        var start = writer.Length;
+        writer.Fixed32(0).Byte((byte)kind);
+        return start;
+    }
+
+    public static void End(ByteWriter writer, int start) => writer.Fixed32At(start, (uint)(writer.Length - start - sizeof(uint)));
+
+    /// <summary>The items that end in the next chunk, each from its kind on.</summary>
+    /// <exception cref="EncodingException">One is too long.</exception>
+    public IEnumerable<ReadOnlyMemory<byte>> Split(ReadOnlyMemory<byte> chunk)
+    {
+        while (!chunk.IsEmpty)
+        {
+            // Only an item that lies in several chunks is copied.
+            var taken = Math.Min(chunk.Length, CountMissing(pending.IsEmpty ? chunk.Span : pending.Span, pending.Length));
+            pending = pending.IsEmpty ? chunk[..taken] : (byte[])[.. pending.Span, .. chunk.Span[..taken]];
+            chunk = chunk[taken..];
+            if (CountMissing(pending.Span, pending.Length) == 0)
+            {
+                (var item, pending) = (pending[sizeof(uint)..], default);
+                yield return item;
+            }
+        }
+    }
+
+    // The bytes that an item lacks; those that its length lacks, as long as that is incomplete.
+    private static int CountMissing(ReadOnlySpan<byte> start, int present)
+    {
+        var size = BinaryPrimitives.TryReadUInt32LittleEndian(start, out var stated) ? stated : 0;
+        Require(size <= ItemBytesMax, $"An item of a snapshot has at most {ItemBytesMax} bytes. One says {size}.");
+        return sizeof(uint) + (int)size - present;
+    }
+}
+
+/// <summary>
+/// The kinds of items in a snapshot, in this order: the header; the sessions by id, each followed by its responses; the leases by id; in
+/// formats 4 to 6 the state of authentication, the roles and the users by name; from 5 on the quotas by prefix; the versions of all
+/// keys, by key and revision; the end. Each item begins with its length in 4 bytes.
+/// </summary>
+internal enum SnapshotItemKind : byte
+{
+    /// <summary>Configuration, slot and store metadata; in format 3 also the state of reconfiguration.</summary>
+    Header = 1,
+
+    /// <summary>A session.</summary>
+    Session = 2,
+
+    /// <summary>A response that the preceding session keeps.</summary>
+    Response = 3,
+
+    /// <summary>A version of a key.</summary>
+    KeyVersion = 4,
+
+    /// <summary>The number of sessions, leases and versions.</summary>
+    End = 5,
+
+    /// <summary>A lease.</summary>
+    Lease = 6,
+
+    /// <summary>The auth revision and the key of tokens.</summary>
+    Access = 7,
+
+    /// <summary>A role.</summary>
+    UserRole = 8,
+
+    /// <summary>A user.</summary>
+    User = 9,
+
+    /// <summary>The quota of a prefix.</summary>
+    Quota = 10,
+
+    /// <summary>In format 6, a version of a key with the length and checksum of its large value in place of the value.</summary>
+    LargeVersion = 11,
+}

@@ -1,0 +1,24 @@
+namespace Paxos.Protocol.Store.Values;
+
+/// <summary>
+/// Numbered files that hold values one after the other, and nothing else. Every call waits for the disk. Any thread may read, while one at
+/// a time does the rest.
+/// </summary>
+public interface IValueFiles
+{
+    /// <summary>The files that an earlier process has left.</summary>
+    public IReadOnlyList<(long File, long Bytes)> Found { get; }
+
+    /// <summary>Fills <paramref name="value"/>; false if the file is gone, too short or unreadable.</summary>
+    public bool TryRead(long address, Span<byte> value);
+
+    /// <summary>Writes values one after the other, and creates the file if it is new.</summary>
+    /// <returns>Why that is not possible now, as on a full disk; empty if it is done.</returns>
+    public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values);
+
+    /// <summary>Makes everything that was written durable.</summary>
+    public void Sync();
+
+    /// <summary>Deletes a file, if it exists.</summary>
+    public void Delete(long file);
+}

@@ -1,0 +1,39 @@
+namespace Paxos.Protocol.Store.Values;
+
+/// <summary>The value of a version: its bytes, or where they are. Its length is always known.</summary>
+internal readonly struct StoredValue
+{
+    private readonly ReadOnlyMemory<byte> bytes;
+
+    public StoredValue(ReadOnlyMemory<byte> bytes) => this.bytes = bytes;
+
+    public StoredValue(ColdValue cold) => Cold = cold;
+
+    /// <summary>Null if the bytes are in memory.</summary>
+    public ColdValue? Cold { get; }
+
+    public int Length => Cold is null ? bytes.Length : Cold.Place.Length;
+
+    public bool IsLarge => Length > ValuePlace.SmallBytesMax;
+
+    public static implicit operator StoredValue(ReadOnlyMemory<byte> bytes) => new(bytes);
+
+    /// <summary>The bytes; see <see cref="ValueReader.Read"/>.</summary>
+    public ReadOnlyMemory<byte> Read() => Cold is null ? bytes : Cold.Reader.Read(Cold);
+}
+
+/// <summary>What all learners call a value. A key changes at most once in a revision (rule M1), so no two have the same name.</summary>
+public readonly record struct ValueName(ReadOnlyMemory<byte> Key, long Revision);
+
+/// <summary>A large value that is not in memory.</summary>
+/// <param name="IsMissing">Whether it is known not to be at its place: it is damaged, or has not come from another learner yet.</param>
+internal sealed record ColdValue(ValueReader Reader, ValueName Name, ValuePlace Place, bool IsMissing);
+
+/// <summary>A value is needed, and the value files do not have it.</summary>
+public sealed class ValueUnreadableException : Exception
+{
+    internal ValueUnreadableException(ColdValue value)
+        : base($"The value of revision {value.Name.Revision} in the value file {value.Place.File} is damaged or missing.") => Value = value;
+
+    internal ColdValue Value { get; }
+}

@@ -1,0 +1,70 @@
+using System.Numerics;
+using System.Runtime.InteropServices;
+
+namespace Paxos.Protocol.Store.Values;
+
+/// <summary>
+/// CRC-32C without its inversions. That is linear, so the checksum of joined bytes follows from those of the parts, and the hash of a store
+/// needs no value from the disk.
+/// </summary>
+internal static class ValueChecksum
+{
+    // The polynomial, and the number 1, with the lowest power in the highest bit.
+    private const uint Polynomial = 0x82F6_3B78;
+    private const uint One = 1u << 31;
+
+    // What 1, 2, 4 and so on bytes of zeroes multiply a checksum by.
+    private static readonly uint[] Shifts = CreateShifts();
+
+    /// <summary>The checksum after some more bytes.</summary>
+    public static uint Append(uint checksum, ReadOnlySpan<byte> bytes)
+    {
+        var numbers = MemoryMarshal.Cast<byte, ulong>(bytes);
+        foreach (var number in numbers)
+        {
+            checksum = BitOperations.Crc32C(checksum, number);
+        }
+
+        foreach (var rest in bytes[(numbers.Length * sizeof(ulong))..])
+        {
+            checksum = BitOperations.Crc32C(checksum, rest);
+        }
+
+        return checksum;
+    }
+
+    /// <summary>The same, for bytes of which only length and checksum are known.</summary>
+    public static uint Append(uint checksum, ValuePlace value)
+    {
+        for (var bits = value.Length; bits != 0; bits &= bits - 1)
+        {
+            checksum = Multiply(checksum, Shifts[BitOperations.TrailingZeroCount(bits)]);
+        }
+
+        return checksum ^ value.Checksum;
+    }
+
+    private static uint Multiply(uint left, uint right)
+    {
+        var product = 0u;
+        for (; left != 0; left <<= 1)
+        {
+            product ^= right * (left >> 31);
+            right = (right >> 1) ^ (Polynomial * (right & 1));
+        }
+
+        return product;
+    }
+
+    private static uint[] CreateShifts()
+    {
+        var shifts = new uint[31];
+        shifts[0] = One >> 8;
+        for (var index = 1; index < shifts.Length; index++)
+        {
+            shifts[index] = Multiply(shifts[index - 1], shifts[index - 1]);
+        }
+
+        return shifts;
+    }
+}

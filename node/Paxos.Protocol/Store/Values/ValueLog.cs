@@ -1,0 +1,161 @@
+namespace Paxos.Protocol.Store.Values;
+
+/// <summary>
+/// The value files of one owner, and the values that wait to be written. A value gets its address at once, behind the one before. Files
+/// are only appended to, and no number is given twice. For one thread.
+/// </summary>
+public sealed class ValueLog
+{
+    // The numbers that a branch may use: a terabyte, with files of the usual size.
+    private const int BranchFiles = 1 << 14;
+
+    // One write is a few milliseconds.
+    private const int RunBytesMax = 4 << 20;
+
+    private readonly int fileBytes;
+    private readonly Queue<(long Address, ReadOnlyMemory<byte> Bytes)> waiting = new();
+    private readonly SortedList<long, long> sizes = [];
+    private readonly List<ValuePin> pins = [];
+
+    /// <summary>A log that knows no file yet.</summary>
+    /// <param name="fileBytes">A file ends with the value that reaches this size.</param>
+    public ValueLog(IValueFiles files, int fileBytes)
+    {
+        Invariant.Check(fileBytes <= ValuePlace.FileBytesMax / 2, $"a value file cannot have {fileBytes} bytes");
+        (Files, this.fileBytes) = (files, fileBytes);
+    }
+
+    /// <summary>Where its values are.</summary>
+    public IValueFiles Files { get; }
+
+    /// <summary>The bytes of all its files, with what waits to be written.</summary>
+    public long Bytes { get; private set; }
+
+    /// <summary>The bytes that wait to be written.</summary>
+    public long WaitingBytes { get; private set; }
+
+    /// <summary>The bytes that were ever appended.</summary>
+    public long AppendedBytes { get; private set; }
+
+    /// <summary>The address of the next value.</summary>
+    internal long End { get; private set; } = ValuePlace.StartOf(1);
+
+    /// <summary>All values below this address can be read from their files.</summary>
+    internal long WrittenTo => waiting.TryPeek(out var first) ? first.Address : End;
+
+    /// <summary>Grows whenever files fall out of use. A view needs no file that did so before its own generation.</summary>
+    internal long Generation { get; set; }
+
+    /// <summary>The generation of the oldest pin.</summary>
+    internal long OldestPin
+    {
+        get
+        {
+            pins.RemoveAll(pin => pin.IsReleased);
+            return pins.Count == 0 ? long.MaxValue : pins[0].Generation;
+        }
+    }
+
+    /// <summary>The files that nothing more is written to, with their sizes.</summary>
+    internal IEnumerable<KeyValuePair<long, long>> Closed => sizes.TakeWhile(file => file.Key < ValuePlace.FileOf(WrittenTo));
+
+    /// <summary>Takes over files that were written elsewhere or earlier.</summary>
+    internal void Adopt(IEnumerable<(long File, long Bytes)> files)
+    {
+        foreach (var (file, bytes) in files)
+        {
+            Bytes += sizes.TryAdd(file, bytes) ? bytes : 0;
+            SkipTo(file + 1);
+        }
+    }
+
+    /// <summary>Takes over the files of a branch that is no longer written to.</summary>
+    internal void Adopt(ValueLog branch) => Adopt(branch.sizes.Select(file => (file.Key, file.Value)));
+
+    /// <summary>A log for another thread, with numbers of its own.</summary>
+    internal ValueLog Branch()
+    {
+        var branch = new ValueLog(Files, fileBytes);
+        branch.SkipTo(ValuePlace.FileOf(End) + 1);
+        SkipTo(ValuePlace.FileOf(branch.End) + BranchFiles);
+        return branch;
+    }
+
+    /// <summary>Uses no number below this one any more.</summary>
+    internal void SkipTo(long file) => End = Math.Max(End, ValuePlace.StartOf(file));
+
+    /// <summary>Whether a value lies within a file.</summary>
+    internal bool Covers(ValuePlace place) => ValuePlace.OffsetOf(place.Address) + place.Length <= sizes.GetValueOrDefault(place.File);
+
+    /// <summary>Gives a value its address. Its bytes must not change.</summary>
+    internal long Append(ReadOnlyMemory<byte> value)
+    {
+        var (address, file) = (End, ValuePlace.FileOf(End));
+        waiting.Enqueue((address, value));
+        (End, WaitingBytes, Bytes) = (End + value.Length, WaitingBytes + value.Length, Bytes + value.Length);
+        AppendedBytes += value.Length;
+        sizes[file] = ValuePlace.OffsetOf(End);
+        SkipTo(ValuePlace.OffsetOf(End) >= fileBytes ? file + 1 : file);
+        return address;
+    }
+
+    /// <summary>The first values that wait, as far as they follow each other in one file. They begin at <see cref="WrittenTo"/>.</summary>
+    internal IReadOnlyList<ReadOnlyMemory<byte>> PeekRun()
+    {
+        var (run, first) = (new List<ReadOnlyMemory<byte>>(), WrittenTo);
+        foreach (var (_, bytes) in waiting.TakeWhile(value => value.Address - first < RunBytesMax))
+        {
+            run.Add(bytes);
+        }
+
+        return run;
+    }
+
+    /// <summary>So many of the values that waited are in their file.</summary>
+    internal void OnWritten(int count)
+    {
+        for (; count > 0; count--)
+        {
+            WaitingBytes -= waiting.Dequeue().Bytes.Length;
+        }
+    }
+
+    /// <summary>Writes all that waits, and waits for the disk.</summary>
+    /// <returns>Why that is not possible now; empty if it is done.</returns>
+    internal string Flush()
+    {
+        while (PeekRun() is { Count: > 0 } run)
+        {
+            if (Files.Write(WrittenTo, run) is { Length: > 0 } failure)
+            {
+                return failure;
+            }
+
+            OnWritten(run.Count);
+        }
+
+        return string.Empty;
+    }
+
+    /// <summary>Forgets a closed file, which its owner deletes.</summary>
+    internal void Remove(long file) => Bytes -= sizes.Remove(file, out var bytes) ? bytes : 0;
+
+    /// <summary>Keeps every file that is in use now or later, until the pin is disposed.</summary>
+    internal ValuePin Pin()
+    {
+        pins.Add(new ValuePin(Generation));
+        return pins[^1];
+    }
+}
+
+/// <summary>Keeps value files for a reader. Any thread may dispose it.</summary>
+internal sealed class ValuePin(long generation) : IDisposable
+{
+    private volatile bool isReleased;
+
+    public long Generation => generation;
+
+    public bool IsReleased => isReleased;
+
+    public void Dispose() => isReleased = true;
+}

@@ -1,0 +1,87 @@
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Protocol.Store.Versions;
+
+/// <summary>
+/// The large values of one page: where each is on disk, and its bytes while they are cached. Unlike the rest of a page this changes, but a
+/// slot always stands for the same bytes, so views on other threads may read it at any time.
+/// </summary>
+internal sealed class ValueSlots
+{
+    /// <summary>The memory of a slot.</summary>
+    public const int SlotBytes = 32;
+
+    private ValueSlot[] slots = [];
+
+    public int Count { get; private set; }
+
+    /// <summary>Whether a value was cached since the cache last looked at this page.</summary>
+    public bool IsRecent { get; set; }
+
+    /// <summary>The bytes of the cached values that the present store has.</summary>
+    public long CachedBytes { get; set; }
+
+    public ref ValueSlot this[int position] => ref slots[position];
+
+    /// <returns>Its position.</returns>
+    public int Add(in ValueSlot slot)
+    {
+        if (Count == slots.Length)
+        {
+            Array.Resize(ref slots, Math.Max(4, 2 * Count));
+        }
+
+        slots[Count] = slot;
+        return Count++;
+    }
+
+    /// <summary>Frees the room for further slots.</summary>
+    public void Close() => Array.Resize(ref slots, Count);
+
+    /// <summary>The position of the first slot of a version at or above an index.</summary>
+    public int Find(int index)
+    {
+        var (low, high) = (0, Count);
+        while (low < high)
+        {
+            var middle = (low + high) >>> 1;
+            (low, high) = slots[middle].Index < index ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
+}
+
+/// <summary>One large value. It is cached, or in a file, or both, unless it is missing.</summary>
+internal struct ValueSlot
+{
+    /// <summary>The value alone, or the batch or chunk in which it arrived; null if it is not cached.</summary>
+    public volatile byte[]? Array;
+
+    /// <summary>Its address; 0 while it has none.</summary>
+    public long Address;
+
+    /// <summary>Where it begins in its batch or chunk.</summary>
+    public int Offset;
+
+    public int Length;
+    public uint Checksum;
+
+    /// <summary>The index of its version in the page.</summary>
+    public ushort Index;
+
+    /// <summary>Whether only older views have its version.</summary>
+    public bool IsReleased;
+
+    /// <inheritdoc cref="ColdValue.IsMissing"/>
+    public bool IsMissing;
+
+    public readonly ValuePlace Place => new(Address, Length, Checksum);
+
+    /// <summary>Whether it is only in memory, as all values are until the store keeps them apart.</summary>
+    public readonly bool IsUnplaced => Address == 0 && !IsMissing;
+
+    /// <summary>Its bytes; none if it is not cached.</summary>
+    public readonly ReadOnlyMemory<byte> Cached =>
+        Array is { } array ? array.AsMemory(array.Length == Length ? 0 : Offset, Length) : default;
+}

@@ -1,0 +1,120 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store;
+using Paxos.Simulator.Checkers;
+
+namespace Paxos.Simulator.Tests.Scenarios;
+
+/// <summary>Learners that keep large values in files. The simulated files check rules W1 and W2 at each step.</summary>
+public sealed class ValueScenarios : IDisposable
+{
+    private const int Keys = 40;
+
+    private readonly ScenarioCluster cluster = ScenarioCluster.Running(
+        Topology.Apart(proposers: 1, acceptors: 3, learners: 2, clients: 1),
+        options: new ProtocolOptions
+        {
+            SnapshotSlots = 10,
+            LogSlotsMax = 4,
+            ChunkBytesMax = 2_000,
+            SweepMilliseconds = 100,
+            Values = new() { ApartBytes = 0, FileBytes = 3_000, ReleaseMilliseconds = 200 },
+        });
+
+    public ValueScenarios()
+    {
+        WriteAll();
+        cluster.RunUntil(() => cluster.Node<Acceptor>("acceptor1").TrimmedTo > new Slot(20), "the acceptors trim");
+    }
+
+    private Learner Source => cluster.Node<Learner>("learner1");
+
+    private Learner Emptied => cluster.Node<Learner>("learner2");
+
+    public void Dispose() => cluster.Dispose();
+
+    [Fact]
+    [Trait("Rule", "W1")]
+    public void W1_A_learner_with_the_index_alone_counts_for_nothing_and_goes_on_after_a_restart()
+    {
+        var responses = 0;
+        cluster.Lose(envelope => envelope.Message is ValuesResponse && ++responses > 3);
+        EmptyLearner();
+        var trimmed = cluster.Node<Acceptor>("acceptor1").TrimmedTo;
+        WriteAll(first: Keys);
+        cluster.Run(3_000);
+        var missing = Emptied.Store.Values.MissingCount;
+
+        Assert.InRange(missing, 1, Keys - 5);
+        Assert.Contains($"fetches {missing} of", Emptied.NotReadyReason, StringComparison.Ordinal);
+        Assert.Equal((trimmed, Slot.None), (cluster.Node<Acceptor>("acceptor1").TrimmedTo, Emptied.WholeSnapshotAt));
+        cluster.World.Find("learner2")!.Crash();
+        cluster.World.StartAll();
+        Assert.Equal(missing, Emptied.Store.Values.MissingCount);
+
+        cluster.Heal();
+        cluster.RunUntil(() => cluster.Node<Acceptor>("acceptor1").TrimmedTo > trimmed, "they trim with two copies again");
+        AssertEqualLearners();
+    }
+
+    [Fact]
+    public void A_batch_that_needs_a_value_which_the_others_have_compacted_is_passed_by_a_newer_snapshot()
+    {
+        cluster.Lose(envelope => envelope.Message is ValuesRequest);
+        EmptyLearner();
+        cluster.Do(new PutOperation(Key(0), new byte[700]) { ReturnsPrevious = true });
+        cluster.Do(new CompactOperation(Source.Store.Revision));
+        Assert.True(Emptied.AppliedTo < Source.AppliedTo);
+
+        cluster.Heal();
+
+        cluster.RunUntil(() => Emptied.NotReadyReason.Length == 0 && Emptied.AppliedTo == Source.AppliedTo, "it has caught up");
+        AssertEqualLearners();
+    }
+
+    [Fact]
+    [Trait("Rule", "W2")]
+    public void W2_A_quiet_store_frees_the_files_of_compacted_values_once_no_reader_needs_them()
+    {
+        var files = cluster.World.Find("learner1")!.Values;
+        var before = files.Bytes;
+        using var salvaged = Source.Salvage()!;
+        cluster.Do(new DeleteRangeOperation(Key(0), Key(Keys - 1)));
+        cluster.Do(new CompactOperation(Source.Store.Revision));
+        cluster.Run(5_000);
+
+        Assert.Equal(Keys, salvaged.ReadStore().Export().Count(version => version.Value.Length == 700));
+        salvaged.Dispose();
+        cluster.RunUntil(() => files.Bytes < before / 4, "the files are deleted");
+    }
+
+    private static byte[] Key(int number) => [(byte)'k', (byte)number];
+
+    private void WriteAll(int first = 0)
+    {
+        foreach (var number in Enumerable.Range(first, Keys))
+        {
+            cluster.Do(new PutOperation(Key(number), Enumerable.Repeat((byte)number, 700).ToArray()));
+        }
+    }
+
+    private void EmptyLearner()
+    {
+        var victim = cluster.World.Find("learner2")!;
+        victim.Crash();
+        victim.DiskOf(Role.Learner).Wipe();
+        victim.Snapshots.Wipe();
+        victim.Values.Wipe();
+        cluster.World.Checkers.Wiped(new NodeId("learner2", Role.Learner));
+        victim.Start();
+        cluster.RunUntil(() => Emptied.Snapshot is not null && Emptied.AppliedTo == Source.AppliedTo, "it has the index");
+    }
+
+    private void AssertEqualLearners()
+    {
+        cluster.RunUntil(() => Emptied.AppliedTo == Source.AppliedTo, "both have applied the same");
+        Assert.Equal(Source.Store.Digest(), Emptied.Store.Digest());
+    }
+}

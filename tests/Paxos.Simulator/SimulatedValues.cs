@@ -1,0 +1,180 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
+using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Simulator;
+
+/// <summary>
+/// A learner's value files. Reads come late and in any order, the disk is full now and then, and a power loss leaves anything of what was
+/// not synced. It also checks rules W1 and W2, and that nothing is read before it is written.
+/// </summary>
+internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
+{
+    private const string Checker = "values";
+
+    private readonly SortedDictionary<long, File> files = [];
+    private readonly HashSet<long> damaged = [];
+    private long busyUntil;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<(long File, long Bytes)> Found { get; private set; } = [];
+
+    /// <summary>The bytes of all files.</summary>
+    public long Bytes => files.Values.Sum(file => (long)file.Bytes.Count);
+
+    /// <summary>Until when there is no space.</summary>
+    public long FullUntil { get; set; }
+
+    private SimulatedProcess Process => world.Find(owner.Name)!;
+
+    /// <summary>A process starts.</summary>
+    public void Open() => (Found, busyUntil) = ([.. files.Select(file => (file.Key, (long)file.Value.Bytes.Count))], 0);
+
+    /// <summary>Takes what the learner asks of its process.</summary>
+    public void Take(ValueWork work)
+    {
+        var delay = world.Random.Chance(0.01) ? world.Random.Next(100, 600) : world.Random.Next(0, 5);
+        if (work is not ReadValues)
+        {
+            busyUntil = Math.Max(busyUntil + 1, world.Agenda.Now + delay);
+            delay = busyUntil - world.Agenda.Now;
+        }
+
+        var incarnation = Process.Incarnation;
+        world.Agenda.After(delay, () =>
+        {
+            if (Process.Incarnation == incarnation && work.Run(this) is { } result)
+            {
+                Process.Tell(Role.Learner, result);
+            }
+        });
+    }
+
+    /// <inheritdoc/>
+    public bool TryRead(long address, Span<byte> value)
+    {
+        var (number, offset) = (ValuePlace.FileOf(address), ValuePlace.OffsetOf(address));
+        if (files.TryGetValue(number, out var file) && offset + value.Length <= file.Bytes.Count)
+        {
+            world.Counters.ValuesRead++;
+            file.Bytes.Slice(offset, value.Length).CopyTo(value);
+            return true;
+        }
+
+        if (file is not null && !damaged.Contains(number))
+        {
+            throw new ViolationException(Checker, $"{owner} reads at {offset} in value file {number}, which it has not written so far");
+        }
+
+        return false;
+    }
+
+    /// <inheritdoc/>
+    public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values)
+    {
+        if (world.Agenda.Now < FullUntil)
+        {
+            return "the disk is full";
+        }
+
+        var (number, offset) = (ValuePlace.FileOf(address), ValuePlace.OffsetOf(address));
+        var file = files.TryGetValue(number, out var known) ? known : files[number] = new File();
+        if (file.Bytes.Count != offset && !damaged.Contains(number))
+        {
+            throw new ViolationException(
+                Checker, $"{owner} writes at {offset} into value file {number}, which has {file.Bytes.Count} bytes");
+        }
+
+        file.Bytes.AddRange(new byte[Math.Max(0, offset - file.Bytes.Count)]);
+        file.Bytes.AddRange(values.SelectMany(value => value.ToArray()));
+        return string.Empty;
+    }
+
+    /// <inheritdoc/>
+    public void Sync()
+    {
+        foreach (var file in files.Values)
+        {
+            file.Durable = file.Bytes.Count;
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Delete(long file)
+    {
+        var views = (Process.NodeOf(Role.Learner) as Learner)?.Views ?? [];
+        if (Process.Snapshots.Addresses.Any(kept => kept.FindFiles().Contains(file))
+            || views.Any(view => view.ListVersions(withCompacted: true).Any(version => version.Place?.File == file)))
+        {
+            throw new ViolationException(Checker, $"W2: {owner} deletes value file {file}, which a snapshot or an open view names");
+        }
+
+        world.Counters.ValueFilesDeleted += files.Remove(file) ? 1 : 0;
+    }
+
+    /// <summary>A snapshot becomes durable.</summary>
+    public void RequireDurable(SnapshotAddresses? snapshot)
+    {
+        foreach (var address in snapshot?.Addresses.Where(it => it != 0 && !damaged.Contains(ValuePlace.FileOf(it))) ?? [])
+        {
+            if (!(ValuePlace.OffsetOf(address) < files.GetValueOrDefault(ValuePlace.FileOf(address))?.Durable))
+            {
+                throw new ViolationException(Checker, $"W1: a snapshot of {owner} is durable, and its value at {address:x} is not");
+            }
+        }
+    }
+
+    /// <summary>The power fails: what was not synced is cut anywhere, and may be zeroes.</summary>
+    public void LosePower()
+    {
+        foreach (var (number, file) in files.Where(file => file.Value.Durable < file.Value.Bytes.Count).ToList())
+        {
+            var length = (int)world.Random.Next(file.Durable, file.Bytes.Count);
+            file.Bytes.RemoveRange(file.Durable, file.Bytes.Count - file.Durable);
+            file.Bytes.AddRange(new byte[length - file.Durable]);
+            if (file.Durable == 0 && world.Random.Chance(0.5))
+            {
+                files.Remove(number);
+            }
+        }
+    }
+
+    /// <summary>The disk is replaced by an empty one.</summary>
+    public void Wipe() => files.Clear();
+
+    /// <summary>A byte of a file rots, or the file is cut short or disappears.</summary>
+    public void Damage()
+    {
+        if (files.Where(file => file.Value.Bytes.Count > 0).ToList() is not { Count: > 0 } written)
+        {
+            return;
+        }
+
+        var (number, file) = written[(int)world.Random.Next(0, written.Count - 1)];
+        var at = (int)world.Random.Next(0, file.Bytes.Count - 1);
+        damaged.Add(number);
+        world.Note(TraceKind.Disk, owner, default, [], $"value file {number} is damaged at {at}");
+        switch (world.Random.Next(1, 4))
+        {
+            case 1:
+                files.Remove(number);
+                break;
+            case 2:
+                file.Bytes.RemoveRange(at, file.Bytes.Count - at);
+                file.Durable = Math.Min(file.Durable, at);
+                break;
+            default:
+                file.Bytes[at] ^= 1;
+                break;
+        }
+    }
+
+    private sealed class File
+    {
+        public List<byte> Bytes { get; } = [];
+
+        public int Durable { get; set; }
+    }
+}
