@@ -195,11 +195,29 @@ DEFINITION
     && kube delete reports --all && create_reports 3
 }
 
+# 20,000 reports have 400 MB. The list of resource version 0 comes from the API server's cache.
+caches_fill_from_large_store() {
+  local -x PAXOS_MEMORY_MEBIBYTES=256
+  local writers=()
+  paxos quota remove /registry/example.com/ && restart_members '' && eventually kube delete reports --all || return
+  for _ in 1 2 3 4; do
+    create_reports 5000 > /dev/null &
+    writers+=($!)
+  done
+  wait "${writers[@]}"
+  end server && restart_members '' && start_server && eventually has_cached_reports 20000
+}
+
+has_cached_reports() {
+  [[ $(kube get --request-timeout 60s --raw '/apis/example.com/v1/reports?resourceVersion=0' | grep -o '"kind":"Report"' | wc -l) == "$1" ]]
+}
+
 check "kubeadm makes three machines" make_machines
 check "the control plane runs on etcd" begin_on_etcd
 check "it moves in with all its objects and versions" move_to node
 check "the first member does not serve an empty folder, and joins again" first_member_joins_again
 check "a deleted namespace is back after a restore to the second before, and controllers go on" deleted_namespace_comes_back
 check "a custom resource fills its quota, while Leases and Pods are written on" custom_resource_fills_only_its_quota
+[[ ${PAXOS_LONG_TESTS:-} != 1 ]] || check "its caches fill from a store larger than the members' memory" caches_fill_from_large_store
 check "it moves back to etcd" move_to etcd
 end_checks

@@ -90,6 +90,25 @@ public sealed class ValueScenarios : IDisposable
         cluster.RunUntil(() => files.Bytes < before / 4, "the files are deleted");
     }
 
+    [Fact]
+    public void A_whole_snapshot_that_is_under_way_is_given_up_when_values_begin_to_leave_the_memory()
+    {
+        using var slow = ScenarioCluster.Running(
+            Topology.Apart(proposers: 1, acceptors: 1, learners: 1, clients: 1),
+            options: new() { SnapshotSlots = 30, SnapshotItemsPerTickMax = 1, TrimCopies = 1, Values = new() { ApartBytes = 0 } });
+        var learner = slow.Node<Learner>("learner1");
+        learner.SetSurroundings(mayKeepValuesApart: false, isDiskShort: false);
+        for (var number = 0; learner.SnapshotState != "Writing"; number++)
+        {
+            slow.Do(new PutOperation(Key(number), new byte[700]));
+        }
+
+        learner.SetSurroundings(mayKeepValuesApart: true, isDiskShort: false);
+
+        slow.RunUntil(() => learner.Snapshot is not null, "it has a snapshot");
+        Assert.Single(slow.World.Find("learner1")!.Snapshots.Addresses);
+    }
+
     private static byte[] Key(int number) => [(byte)'k', (byte)number];
 
     private void WriteAll(int first = 0)

@@ -8,6 +8,7 @@ namespace Paxos.Protocol.Learning.Values;
 internal sealed class ValueReads(BaseNode node, AppliedState state)
 {
     // The host reads several parts at once, because a disk answers several requests in the time of one.
+    private const int Parts = 8;
     private const int PartValuesMax = 16;
 
     private const int ReportMilliseconds = 1_000;
@@ -29,9 +30,10 @@ internal sealed class ValueReads(BaseNode node, AppliedState state)
     {
         var reading = new Reading(values, new byte[values.Count][], then) { Left = values.Count };
         Count += values.Count;
-        foreach (var (index, part) in values.Select(value => value.Place).Chunk(PartValuesMax).Index())
+        var length = Math.Min(PartValuesMax, (values.Count + Parts - 1) / Parts);
+        foreach (var (index, part) in values.Select(value => value.Place).Chunk(length).Index())
         {
-            parts.Add(++lastNumber, (reading, index * PartValuesMax));
+            parts.Add(++lastNumber, (reading, index * length));
             node.SendToHost(new ReadValues(lastNumber, part));
         }
     }

@@ -14,6 +14,9 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request, long
     private readonly List<Change> changes = [];
     private long bytes;
 
+    /// <summary>The size of a result, unless its first change is larger.</summary>
+    public int BytesMax { get; init; } = StoreLimits.ChangesBytesMax;
+
     /// <returns>A <see cref="ChangesResult"/>, or a <see cref="FailedResult"/> if the revision is compacted.</returns>
     public OperationResult Read()
     {
@@ -73,7 +76,7 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request, long
         var before = filter.FindPrevious(key, now);
         var hasPrevious = !before.IsTombstone;
         var size = StoreLimits.ChangeOverheadBytes + key.Length + now.Value.Length + (hasPrevious ? key.Length + before.Value.Length : 0);
-        if (changes.Count > 0 && bytes + size > StoreLimits.ChangesBytesMax)
+        if (changes.Count > 0 && bytes + size > BytesMax)
         {
             return false;
         }

@@ -9,6 +9,9 @@ namespace Paxos.Protocol.Store.Engine;
 /// <param name="wanted">The values that were touched and are not cached.</param>
 internal sealed class ValueNeeds(KeySpace keys, List<ColdValue> wanted)
 {
+    // A watch that must wait for the disk loads the values of its next answers too, so that many reads are under way at once.
+    private const int AheadBytes = 16 * StoreLimits.ChangesBytesMax;
+
     private long bytesLeft;
 
     /// <summary>Adds an operation that is well-formed and allowed.</summary>
@@ -24,7 +27,13 @@ internal sealed class ValueNeeds(KeySpace keys, List<ColdValue> wanted)
         switch (operation)
         {
             case ChangesOperation changes:
+                var before = wanted.Count;
                 new ChangeReader(keys, changes, changesUntil).Read();
+                if (wanted.Count > before)
+                {
+                    new ChangeReader(keys, changes, changesUntil) { BytesMax = AheadBytes }.Read();
+                }
+
                 break;
             case CompareAndSetOperation compare when keys.Keys.Find(compare.Key.Span)?.Newest is { } newest:
                 _ = newest.ModRevision == compare.ExpectedModRevision ? default : newest.Value.Read();
