@@ -1,6 +1,7 @@
 using Paxos.Node.Monitoring.Health;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Gossip;
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Reporting;
@@ -19,14 +20,37 @@ internal sealed class LearnerSpace(string folder)
 
     private static readonly Version ApartSince = new(0, 5, 0);
 
+    // Gossip has told of every running node long before.
+    private static readonly TimeSpan GossipTime = TimeSpan.FromSeconds(10);
+
     private readonly FreeSpace space = new(folder);
     private long storeBytesBefore;
+    private bool isDiskShort;
+    private Instant? ledSince;
 
     /// <summary>How large the store may be; 0 if the reserve is reached, null if it is not known or the store is all in memory.</summary>
     public long? RoomBytes { get; private set; }
 
-    /// <summary>Called once a second by the owner of the event loop.</summary>
-    public void Update(Learner learner, IEnumerable<Member> members)
+    /// <summary>Whether every node can read that values are kept apart. After a start, gossip may not know the older ones yet.</summary>
+    /// <param name="versions">Those of the members that gossip knows, by name.</param>
+    /// <param name="expected">The nodes that the learner knows by other means.</param>
+    public static bool KnowsNoOlderNode(IReadOnlyDictionary<string, string> versions, IEnumerable<string> expected, TimeSpan ledFor) =>
+        !versions.Values.Any(version => ProgramVersion.IsOlder(version, ApartSince))
+        && (ledFor >= GossipTime || expected.All(name => versions.GetValueOrDefault(name, "").Length > 0));
+
+    /// <summary>Called after each tick by the owner of the event loop.</summary>
+    public void AfterTick(Learner learner, Membership membership, Instant now)
+    {
+        ledSince = learner.Leader.Length > 0 ? ledSince ?? now : null;
+        var mayKeepApart = learner.WantsValuesApart && ledSince is { } since && KnowsNoOlderNode(
+            membership.Members.ToDictionary(member => member.Name, member => member.Version),
+            learner.Configuration!.Acceptors.Select(acceptor => acceptor.Name).Append(learner.Leader),
+            TimeSpan.FromMilliseconds(now.Since(since)));
+        learner.SetSurroundings(mayKeepApart, isDiskShort);
+    }
+
+    /// <summary>Called once a second, likewise.</summary>
+    public void MeasureDisk(Learner learner)
     {
         var reserve = ReserveBytes + (2 * learner.SnapshotBytes);
         var free = learner.Store.KeepsValuesApart ? space.Poll() : null;
@@ -38,8 +62,6 @@ internal sealed class LearnerSpace(string folder)
         var isNear = RoomBytes - storeBytesBefore is var told && told > left / 2 && told <= left;
         RoomBytes = left <= 0 ? 0 : isNear ? RoomBytes : storeBytesBefore + (left * 3 / 4);
         storeBytesBefore = learner.Store.Bytes;
-        learner.SetSurroundings(
-            mayKeepValuesApart: !members.Any(member => ProgramVersion.IsOlder(member.Version, ApartSince)),
-            isDiskShort: free < 2 * reserve);
+        isDiskShort = free < 2 * reserve;
     }
 }

@@ -43,6 +43,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private readonly MemoryShares memory;
     private readonly JournalGrowth journalGrowth = new();
     private readonly DateTimeOffset startedAt;
+    private readonly Learner? ownLearner;
     private readonly LearnerSpace? learnerSpace;
     private FreeSpace? freeSpace;
     private TimeSpan? diskFullIn;
@@ -81,6 +82,7 @@ internal sealed class StatusReporter : INodeStatusSource
         this.requests = requests;
         this.meters = meters;
         client = Find<Client>()?.Role as Client;
+        ownLearner = Find<Learner>()?.Role as Learner;
         learnerSpace = Find<Learner>()?.Disk is { } disk ? new LearnerSpace(disk.Files.Path) : null;
         this.eventLog = eventLog;
         this.complete = complete;
@@ -115,6 +117,7 @@ internal sealed class StatusReporter : INodeStatusSource
     /// <summary>Called after each tick by the owner of the event loop.</summary>
     public void AfterTick(Instant now)
     {
+        learnerSpace?.AfterTick(ownLearner!, membership, now);
         var lastRequest = Volatile.Read(ref requestedAt);
         var isRequested = lastRequest != long.MinValue
             && timeProvider.GetElapsedTime(lastRequest).TotalMilliseconds < RequestMemoryMilliseconds;
@@ -137,7 +140,7 @@ internal sealed class StatusReporter : INodeStatusSource
             publishedAt = now;
             progress.Add(now.Milliseconds, current.ChosenSlot);
             diskFullIn = ForecastDisk(now);
-            learnerSpace?.Update((Learner)Find<Learner>()!.Role, membership.Members);
+            learnerSpace?.MeasureDisk(ownLearner!);
             PublishByGossip(current);
             LogClusterHealth(current.Service);
             if (current.Learner is { } learner)
@@ -253,8 +256,7 @@ internal sealed class StatusReporter : INodeStatusSource
         var service = former.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
         requests.Health = service;
         var rooms = new StoreRooms(ReportedRooms.FindLeast(cluster.Members), ReportedRooms.FindOnDisks(cluster.Members));
-        var learner = Find<Learner>()?.Role as Learner;
-        var (stored, apart) = learner?.Store is { } store ? (store.Bytes, store.Bytes - store.IndexBytes)
+        var (stored, apart) = ownLearner?.Store is { } store ? (store.Bytes, store.Bytes - store.IndexBytes)
             : (requests.Checked?.Bytes ?? 0, requests.Checked?.ApartBytes ?? 0);
         var room = rooms.Project(stored, apart);
         return new NodeStatus
@@ -289,7 +291,7 @@ internal sealed class StatusReporter : INodeStatusSource
             Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
             Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
             Acceptor = Find<Acceptor>() is { } it ? RoleStatusMapping.ToStatus((Acceptor)it.Role, it.Disk, diskFullIn) : null,
-            Learner = RoleStatusMapping.ToStatus(learner),
+            Learner = RoleStatusMapping.ToStatus(ownLearner),
             Client = RoleStatusMapping.ToStatus(client, requests),
         };
     }

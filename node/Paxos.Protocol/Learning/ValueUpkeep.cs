@@ -19,11 +19,13 @@ internal sealed class ValueUpkeep(BaseNode node, AppliedState state, ValueKeeper
     /// <summary>Whether every node that is known can read the command.</summary>
     public bool MayPropose { get; set; }
 
+    /// <summary>Whether the store has so many large values that they should be kept apart, and they are not.</summary>
+    public bool IsWanted => state.Machine.Store is { KeepsValuesApart: false } store && store.Values.Bytes > node.Options.Values.ApartBytes;
+
     public void Tick(NodeId? leader)
     {
         var (store, limits) = (state.Machine.Store, node.Options.Values);
-        if (!store.KeepsValuesApart && MayPropose && store.Values.Bytes > limits.ApartBytes && leader is { } known
-            && node.Now.HasReached(nextProposal))
+        if (IsWanted && MayPropose && leader is { } known && node.Now.HasReached(nextProposal))
         {
             nextProposal = node.Now.Plus(5L * node.Options.ResendMilliseconds);
             node.SendAtOnce(known, new Submit([new KeepValuesApart()]));

@@ -99,6 +99,9 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>The slot of that snapshot; none if this learner lacks some of its values.</summary>
     public Slot WholeSnapshotAt => snapshots.Whole?.Slot ?? Slot.None;
 
+    /// <summary>Whether it would propose to keep large values apart, if <see cref="SetSurroundings"/> allowed it.</summary>
+    public bool WantsValuesApart => upkeep.IsWanted;
+
     /// <summary>Its value files and its cache.</summary>
     public ValueStatus Values => values.Status;
 

@@ -1,5 +1,6 @@
 using Paxos.Node.Memory;
 using Paxos.Node.Monitoring.Health;
+using Paxos.Node.Reporting;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 
@@ -51,6 +52,41 @@ public sealed class StoreRoomTests
         var limit = new StoreLimit(quota << 20, Small);
 
         Assert.Equal((expected << 20, text, warns), (limit.Bytes, limit.Describe(), limit.Warning is not null));
+    }
+
+    [Fact]
+    public void Values_that_are_kept_apart_do_not_count_against_the_memory_but_against_the_disk()
+    {
+        var disk = new StoreRoom("disk", 1_000 << 20, default) { IsDisk = true };
+        var rooms = new StoreRooms(Small, disk);
+
+        Assert.Equal(10 * Small.Bytes, rooms.Project(storeBytes: 500 << 20, apartBytes: 450 << 20)!.Bytes);
+        Assert.Equal((Small, 50L << 20), rooms.FindTightest(storeBytes: 500 << 20, apartBytes: 450 << 20));
+        Assert.Equal((disk, 990L << 20), rooms.FindTightest(storeBytes: 990 << 20, apartBytes: 980 << 20));
+    }
+
+    [Theory]
+    [InlineData(new[] { 0 }, 0)]
+    [InlineData(new[] { 0, 700 }, 700)]
+    [InlineData(new[] { 0, 900, 700 }, 700)]
+    [InlineData(new[] { 0, 900, 0 }, 0)]
+    public void Only_the_disks_of_most_learners_stop_writes(int[] rooms, int expected)
+    {
+        var members = rooms.Select((room, index) => Learner($"learner{index}", $"Alive, {ReportedCondition.DiskRoom} {room} MiB"));
+
+        Assert.Equal((long)expected << 20, ReportedRooms.FindOnDisks(members)!.Bytes);
+    }
+
+    [Theory]
+    [InlineData("0.5.0", 0, true)]
+    [InlineData("0.4.0", 60, false)]
+    [InlineData("", 1, false)]
+    [InlineData("", 10, true)]
+    public void Values_are_not_kept_apart_while_an_older_node_runs_or_may_not_have_been_heard_yet(string other, int seconds, bool expected)
+    {
+        var versions = new Dictionary<string, string> { ["own"] = "0.5.0", ["other"] = other };
+
+        Assert.Equal(expected, LearnerSpace.KnowsNoOlderNode(versions, ["own", "other"], TimeSpan.FromSeconds(seconds)));
     }
 
     private static Member Learner(StoreRoom room) => Learner(room.Learner, ReportedCondition.Format([], [room.ToCondition()]));
