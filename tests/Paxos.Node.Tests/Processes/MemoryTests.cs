@@ -24,16 +24,20 @@ public sealed class MemoryTests : IDisposable
         cluster["learner1"].Program = await WithHeapAsync(mebibytes: 192);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
-        await cluster.UntilLoggedAsync(cluster["client1"], "refused before the quota of 2048 MiB is reached: the memory of learner1");
+        await cluster.UntilLoggedAsync(cluster["client1"], "before the quota of 2048 MiB is reached: the memory of learner1");
+        await cluster.Clients[0].PutAsync("last", "");
         var kv = new KV.KVClient(cluster.Clients[0].Channel);
         var maintenance = new Maintenance.MaintenanceClient(cluster.Clients[0].Channel);
 
-        var refusals = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => FillAsync(cluster.Clients[0])));
+        var refusals = await Task.WhenAll(Enumerable.Range(0, 4).Select(writer => FillAsync(cluster.Clients[0], writer)));
 
         Assert.All(refusals, refusal => Assert.Equal(StatusCode.ResourceExhausted, refusal.StatusCode));
         await cluster.UntilLoggedAsync(cluster["client1"], "is refused: the memory of learner1 holds a store of");
         await cluster.UntilLoggedAsync(cluster["acceptor1"], "for more, raise DOTNET_GCHeapHardLimit");
-        var deleted = await kv.DeleteRangeAsync(new() { Key = EtcdPort.Bytes("values/"), RangeEnd = EtcdPort.Bytes("values0") });
+        await kv.DeleteRangeAsync(new() { Key = EtcdPort.Bytes("keys/"), RangeEnd = EtcdPort.Bytes("keys0") });
+
+        // As in etcd, the keys that the compacted revision itself deleted are kept for watches.
+        var deleted = await kv.DeleteRangeAsync(new() { Key = EtcdPort.Bytes("last") });
         await cluster.Clients[0].CompactAsync(deleted.Header.Revision);
         await cluster.UntilAsync("memory is free", async () => (await maintenance.StatusAsync(new StatusRequest())).DbSize < 1 << 20);
         await maintenance.AlarmAsync(new AlarmRequest { Action = AlarmRequest.Types.AlarmAction.Deactivate, Alarm = AlarmType.Nospace });
@@ -50,10 +54,7 @@ public sealed class MemoryTests : IDisposable
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 2, 1));
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
-        for (var put = 0; put < 60; put++)
-        {
-            await cluster.Clients[0].AppendAsync(Value);
-        }
+        await PutLongKeysAsync(cluster.Clients[0], writer: 0, megabytes: 60);
 
         var learner = cluster["learner2"];
         await learner.StopAsync();
@@ -87,13 +88,19 @@ public sealed class MemoryTests : IDisposable
         });
     }
 
-    private static async Task<RpcException> FillAsync(StoreClient client) => await Assert.ThrowsAsync<RpcException>(async () =>
+    private static Task<RpcException> FillAsync(StoreClient client, int writer) =>
+        Assert.ThrowsAsync<RpcException>(() => PutLongKeysAsync(client, writer, megabytes: 200));
+
+    // Large values leave the memory, and keys stay.
+    private static async Task PutLongKeysAsync(StoreClient client, int writer, int megabytes)
     {
-        for (var put = 0; put < 200; put++)
+        var kv = new KV.KVClient(client.Channel);
+        foreach (var numbers in Enumerable.Range(0, megabytes * 250).Chunk(125))
         {
-            await client.AppendAsync(Value);
+            var puts = numbers.Select(number => new PutRequest { Key = EtcdPort.Bytes($"keys/{writer}/{number}/".PadRight(4_000, 'k')) });
+            await kv.TxnAsync(new TxnRequest { Success = { puts.Select(put => new RequestOp { RequestPut = put }) } });
         }
-    });
+    }
 
     private async Task<string> WithHeapAsync(int mebibytes)
     {
