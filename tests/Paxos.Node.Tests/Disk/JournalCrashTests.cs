@@ -75,6 +75,23 @@ public sealed class JournalCrashTests
     }
 
     [Fact]
+    public void A_power_loss_at_any_change_of_a_start_leaves_only_zeroes_in_prepared_segments()
+    {
+        var written = Written(Lengths[..7]);
+        var changes = CountChanges((disk, _) => Open(disk).Journal.Dispose(), written.AfterKill());
+
+        for (var crashAt = 0; crashAt < changes; crashAt++)
+        {
+            var (disk, _) = CrashDuring(written.AfterKill(), 7, crashAt, (start, _) => Open(start).Journal.Dispose());
+            foreach (var survivor in Survivors(disk, seed: (ulong)crashAt))
+            {
+                var prepared = survivor.List().Where(name => name.StartsWith("prepared-", StringComparison.Ordinal));
+                Assert.All(prepared, name => Assert.Equal(-1, survivor.ContentOf(name).AsSpan().IndexOfAnyExcept((byte)0)));
+            }
+        }
+    }
+
+    [Fact]
     public void Groups_after_a_start_are_not_lost_with_the_file_that_the_start_replaced()
     {
         // Segments are prepared beyond what the next start uses, so that it has no other reason to sync the folder.

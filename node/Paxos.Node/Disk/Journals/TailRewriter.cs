@@ -98,7 +98,9 @@ internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
 
         if (preparer.TakeOfLength(length) is { } spare)
         {
+            // If a power loss gave it its old name back, the next start would take what is written now for zeroes.
             disk.Rename(spare, TargetName);
+            disk.SyncFolder();
             return (disk.Open(TargetName), true);
         }
 
