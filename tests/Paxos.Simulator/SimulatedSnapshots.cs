@@ -14,8 +14,7 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
     private readonly List<File> durable = [];
     private File? begun;
     private ulong begunAs;
-    private ulong sealsBegun;
-    private ulong newestSealDone;
+    private long sealedAt;
 
     /// <summary>The slot of the newest durable snapshot that is whole.</summary>
     public Slot Newest => durable.FindLast(file => file.IsWhole() && file.HasValues)?.Manifest!.Slot ?? Slot.None;
@@ -63,7 +62,7 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
             MakeDurable(sealing);
         }
 
-        begun = null;
+        (begun, sealedAt) = (null, 0);
     }
 
     /// <summary>The disk is replaced by an empty one.</summary>
@@ -123,20 +122,16 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
     {
         (sealing.Manifest, sealing.Addresses) = (seal.Manifest, seal.Addresses);
         world.Find(owner.Name)!.Values.RequireDurable(seal.Addresses);
-        var number = ++sealsBegun;
         var incarnation = world.Find(owner.Name)!.Incarnation;
         var slow = world.Random.Chance(world.Faults.SlowSnapshotDisk) ? world.Random.Next(100, 2_000) : 0;
-        world.Agenda.After(world.Faults.DrawSyncMilliseconds(world.Random) + slow, () =>
+
+        // A node writes its files in order, so a slow one holds up the next.
+        sealedAt = Math.Max(sealedAt + 1, world.Agenda.Now + world.Faults.DrawSyncMilliseconds(world.Random) + slow);
+        world.Agenda.After(sealedAt - world.Agenda.Now, () =>
         {
             if (world.Find(owner.Name)!.Incarnation == incarnation)
             {
-                // A node writes its files in order, so a slow one never becomes the newest after a later one.
-                if (number > newestSealDone)
-                {
-                    newestSealDone = number;
-                    MakeDurable(sealing);
-                }
-
+                MakeDurable(sealing);
                 begun = begun == sealing ? null : begun;
                 TellAfter(0, new SnapshotWritten(seal.Attempt));
             }

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Snapshots;
@@ -7,7 +8,7 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>Reads a snapshot back from the learner's own disk at its start.</summary>
-internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueLog log)
+internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueKeeper values)
 {
     private SnapshotDecoder? decoder;
     private int located;
@@ -27,6 +28,11 @@ internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueL
             {
                 case SnapshotRecord { Manifest: var manifest } begun:
                     (Addresses, located) = (begun.Addresses, 0);
+                    if (Addresses is not null)
+                    {
+                        values.Retention.Recover(Addresses);
+                    }
+
                     decoder = node.Configuration is { } configuration && manifest.Slot > state.AppliedTo
                         ? new SnapshotDecoder(manifest, configuration.ClusterId, node.Options.SessionTimeToLiveMilliseconds)
                         {
@@ -56,7 +62,7 @@ internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueL
     private (long Address, bool IsMissing) Locate(ValueName name, ValuePlace place)
     {
         var address = Addresses?.Addresses.ElementAtOrDefault(located++) ?? 0;
-        return (address, !log.Covers(place with { Address = address }));
+        return (address, !values.Log.Covers(place with { Address = address }));
     }
 
     private void Reject(string reason)

@@ -86,12 +86,6 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         (Durable, durableValues) = (manifest, new SnapshotValues(state, values));
         durableValues.Recover(addresses);
         durableValues.Dispose();
-        if (addresses is not null)
-        {
-            values.Log.SkipTo(addresses.NextFile);
-            values.Retention.Recover(addresses);
-        }
-
         divergence.AddSnapshot(manifest.Id);
     }
 

@@ -48,7 +48,7 @@ public sealed partial class Learner : AdoptingNode
         values = new ValueKeeper(this, state);
         gate = new BatchGate(this, state, values) { Advance = Advance };
         var readGate = new ReadGate(state, values, () => MayAnswer);
-        recovery = new SnapshotRecovery(this, state, values.Log);
+        recovery = new SnapshotRecovery(this, state, values);
         snapshots = new SnapshotWriter(this, state, divergence, values);
         upkeep = new ValueUpkeep(this, state, values, snapshots);
         origin = new OriginLoad(this, state, snapshots, values);

@@ -91,6 +91,24 @@ public sealed class ValueScenarios : IDisposable
     }
 
     [Fact]
+    [Trait("Rule", "W2")]
+    public void W2_A_snapshot_keeps_its_files_although_a_start_cannot_use_it()
+    {
+        var victim = cluster.World.Find("learner2")!;
+        var before = victim.Values.Bytes;
+        victim.Crash();
+        victim.DiskOf(Role.Learner).Wipe();
+        cluster.World.Checkers.Wiped(new NodeId("learner2", Role.Learner));
+        cluster.Lose(envelope => envelope.Message is OfferRequest);
+
+        victim.Start();
+        cluster.Run(2_000);
+
+        Assert.Null(Emptied.Snapshot);
+        Assert.InRange(victim.Values.Bytes, before - 3_700, before);
+    }
+
+    [Fact]
     public void A_whole_snapshot_that_is_under_way_is_given_up_when_values_begin_to_leave_the_memory()
     {
         using var slow = ScenarioCluster.Running(

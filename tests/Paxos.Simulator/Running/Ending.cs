@@ -125,8 +125,9 @@ internal sealed class Ending(World world, Nemesis nemesis)
         world.Counters.LeadersWithoutLearners++;
         var learners = world.Processes.Where(process => process.Plan.Has(Role.Learner)).ToArray();
 
-        // A client node beside a learner would be cut off with it, and writes go to the leader itself.
-        var mayBeSome = learners.All(process => !process.Plan.Has(Role.Client));
+        // A client node beside a learner would be cut off with it, and writes go to the leader itself. A learner with a
+        // damaged value needs another one that follows the log.
+        var mayBeSome = !world.DamagesValues && learners.All(process => !process.Plan.Has(Role.Client));
         var spared = mayBeSome && Random.Chance(0.5) ? learners[Random.Next(0, learners.Length - 1)] : null;
         foreach (var learner in learners.Where(learner => learner != spared))
         {

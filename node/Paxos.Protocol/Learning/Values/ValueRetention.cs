@@ -20,9 +20,10 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
     /// <summary>The bytes of the files that only views need.</summary>
     public long ViewBytes { get; private set; }
 
-    /// <summary>The learner has started from a snapshot. Of an older one it only knows that its files are older too.</summary>
+    /// <summary>A start has found a snapshot, whether it can use it or not. An older one can only have older files.</summary>
     public void Recover(SnapshotAddresses addresses)
     {
+        log.SkipTo(addresses.NextFile);
         snapshots.Add((0, log.Files.Found.Select(found => found.File).Where(file => file < addresses.NextFile).ToHashSet()));
         snapshots.Add((0, addresses.FindFiles()));
     }
