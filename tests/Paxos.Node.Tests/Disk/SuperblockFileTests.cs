@@ -182,6 +182,29 @@ public sealed class SuperblockFileTests
         }
     }
 
+    /// <summary>What a killed process wrote can be read by the next one, although it is not durable.</summary>
+    [Fact]
+    public void A_power_loss_during_a_write_that_follows_a_killed_one_leaves_a_good_pair()
+    {
+        for (var attempt = 0; attempt < 6 * 6 * 16; attempt++)
+        {
+            var (disk, subset) = (new CrashableDisk(), attempt / 36);
+            new SuperblockFile(disk).Create(Sample(1));
+            WriteUntil(disk, Sample(2), changes: attempt % 6);
+            WriteUntil(disk, Sample(3), changes: attempt / 6 % 6);
+
+            var left = disk.AfterPowerLoss(block => ((subset >> block) & 1) == 0 ? 20 : Blocks.Size, folderChangesKept: 0);
+
+            Assert.InRange(Read(left).Superblock.OpenCount, 1UL, 3UL);
+        }
+
+        static void WriteUntil(CrashableDisk disk, Superblock superblock, int changes)
+        {
+            disk.BeforeChange = (_, _) => _ = changes-- > 0 ? 0 : throw new PowerLossException();
+            Assert.Throws<PowerLossException>(() => ReadAndWrite(disk, superblock));
+        }
+    }
+
     [Fact]
     public void A_newer_format_is_not_taken_for_damage()
     {

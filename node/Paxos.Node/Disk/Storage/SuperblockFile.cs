@@ -41,6 +41,7 @@ internal sealed class SuperblockFile(IDisk disk)
     // The order in which the copies are written: those that do not hold the newest state come first.
     private int[] order = [0, 1, 2, 3];
     private ulong lastWrite;
+    private bool isSynced;
 
     /// <summary>Reads the newest state that at least two copies agree on.</summary>
     /// <exception cref="DiskException">The disk fails, other than by single blocks that cannot be read.</exception>
@@ -100,6 +101,7 @@ internal sealed class SuperblockFile(IDisk disk)
         }
 
         disk.SyncFolder();
+        isSynced = true;
     }
 
     /// <summary>
@@ -109,6 +111,8 @@ internal sealed class SuperblockFile(IDisk disk)
     /// <exception cref="DiskException">The disk fails: the process must end, unless the call can be tried again.</exception>
     public void Write(Superblock superblock)
     {
+        SyncWhatWasRead();
+
         // The number is above every one that was read, even in a single copy, so that two different states never have the same number.
         lastWrite++;
         var body = Encode(superblock);
@@ -217,6 +221,17 @@ internal sealed class SuperblockFile(IDisk disk)
         hash.Append(copy[..HashOffset]);
         hash.Append(copy.Slice(PrefixBytes, bodyLength));
         return hash.GetCurrentHashAsUInt128();
+    }
+
+    // The good pair may be what a killed process has left in the page cache, and is about to be the only one.
+    private void SyncWhatWasRead()
+    {
+        if (!isSynced)
+        {
+            using var file = disk.Open(Name);
+            file.Sync();
+            isSynced = true;
+        }
     }
 
     private void WriteCopy(IDiskFile file, int number, ReadOnlySpan<byte> body, bool isReconfigured)
