@@ -72,7 +72,9 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
     {
         if (diverged is null)
         {
+            // Under load its slot may be forgotten by the next round.
             reports[from] = report;
+            CompareReports();
         }
         else if (string.Equals(from.Name, diverged.Learner, StringComparison.Ordinal) && report.Learner != diverged.Disk)
         {
@@ -85,8 +87,7 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
         }
     }
 
-    // Whom this learner contradicts, so that it must stop; null while it may continue.
-    private DivergedRecord? FindContradiction(IReadOnlyCollection<NodeId> others)
+    private void CompareReports()
     {
         foreach (var (learner, report) in reports.ToArray())
         {
@@ -96,6 +97,12 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
                 reports.Remove(learner);
             }
         }
+    }
+
+    // Whom this learner contradicts, so that it must stop; null while it may continue.
+    private DivergedRecord? FindContradiction(IReadOnlyCollection<NodeId> others)
+    {
+        CompareReports();
 
         var differing = results.Where(result => result.Value.Difference.Length > 0).ToArray();
         if (differing.Length <= results.Count - differing.Length)

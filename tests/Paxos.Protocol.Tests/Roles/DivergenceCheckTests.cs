@@ -101,6 +101,24 @@ public sealed class DivergenceCheckTests : LearnerSnapshotFixture
         Assert.Empty(learner.DivergedReason);
     }
 
+    // Under load a learner keeps the hashes of less than a second.
+    [Fact]
+    public void Agreement_counts_although_its_slot_is_forgotten_by_the_next_round()
+    {
+        var learner = Ready(Peer, Third);
+        Apply(learner, 3);
+        for (var round = 0; round < 5; round++)
+        {
+            learner.Receive(Third, new StateReport(Disks[2], learner.AppliedTo, learner.Hash, 1, default));
+            Apply(learner, learner.AppliedTo.Number + (ulong)new ProtocolOptions().LogSlotsMax + 1);
+            learner.Receive(Peer, new StateReport(Disks[1], learner.AppliedTo, new ChainHash(666), 1, default));
+            Now += 1_000;
+            Tick(learner);
+        }
+
+        Assert.Empty(learner.DivergedReason);
+    }
+
     // During an upgrade snapshots of two formats differ in every byte.
     [Fact]
     public void Snapshots_of_another_format_are_not_compared()
