@@ -5,6 +5,7 @@ using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Values;
+using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Protocol.Tests.Store;
 
@@ -94,6 +95,31 @@ public sealed class ValueFileTests
                 Assert.Throws<ValueUnreadableException>(() => cold.Snapshot().ExportAll().ToList());
                 file[at] ^= (byte)(1 << (at % 8));
             }
+        }
+    }
+
+    // No other learner has a compacted value, so a call that went on in the other view would meet it again and again.
+    [Fact]
+    public void A_damaged_value_closes_all_views_of_its_state_so_that_a_compacted_list_ends()
+    {
+        var (views, client) = (new ViewTable(ViewLimits.Default, random), new NodeId("client1", Role.Client));
+        var all = Get(0) with { RangeEnd = Key(Keys), Revision = cold.Revision };
+        var open = new OpenViewOperation([new Scan(all, Scan.KeysField)], SliceBytes: 1_000);
+        var first = (ViewResult)OperationResultCodec.Decode(Work(open).Result);
+        Apply(new DeleteRangeOperation(Key(0), Key(Keys)));
+        Apply(new CompactOperation(cold.Revision));
+        Work(open);
+        files.Files.Clear();
+
+        Assert.NotNull(Work(new ReadSliceOperation(first.View, 0)).Unreadable);
+
+        Assert.Equal(StoreError.Compacted, Assert.IsType<FailedResult>(views.Serve(cold, new(client, 1), null, open, default).Result).Error);
+
+        ViewWorkDone Work(ViewOperation operation)
+        {
+            var done = views.Serve(cold, new(client, 1), null, operation, default).Work!.Run();
+            views.OnDone(done);
+            return done;
         }
     }
 

@@ -104,5 +104,8 @@ internal sealed class HeldViews(ViewLimits limits)
         RemoveAll(held => held.View.Generation == oldest);
     }
 
+    /// <summary>Closes all views of a state that cannot be read, so that no call goes on in another of them.</summary>
+    public void CloseAllOf(StoreView view) => RemoveAll(held => ReferenceEquals(held.View, view));
+
     private void RemoveAll(Predicate<HeldView> match) => views.FindAll(match).ForEach(Remove);
 }

@@ -88,7 +88,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     {
         if (views.Find(done.Query.Client, done.View) is { } broken)
         {
-            views.Remove(broken);
+            views.CloseAllOf(broken.View);
         }
 
         working.Remove(done.Query);
