@@ -20,13 +20,13 @@ public sealed partial class MutationTests
         Assert.Equal(0, exitCode);
     }
 
-    // One seed is not enough for this one: no leadership is transferred in it.
+    // Among the rarest of them, so that a change of the schedules hardly lets the first seed find it.
     [Fact]
     public void A_planted_bug_that_survives_fails_the_gate()
     {
-        var (exitCode, output) = SimulatorProgram.Run("--mutations", "--mutation", "LeadershipTransferNeverEnds", "--mutation-seeds", "1");
+        var (exitCode, output) = SimulatorProgram.Run("--mutations", "--mutation", "AnyPromiseConfirmsRead", "--mutation-seeds", "1");
 
-        Assert.StartsWith("survived LeadershipTransferNeverEnds seeds=1", output, StringComparison.Ordinal);
+        Assert.StartsWith("survived AnyPromiseConfirmsRead seeds=1", output, StringComparison.Ordinal);
         Assert.EndsWith("0 passed, 1 failed", output, StringComparison.Ordinal);
         Assert.Equal(1, exitCode);
     }

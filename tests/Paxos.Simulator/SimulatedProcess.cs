@@ -223,7 +223,7 @@ internal sealed class SimulatedProcess
         });
     }
 
-    private ProtocolOptions DrawCache() => world.HasValueFiles
+    private ProtocolOptions DrawCache() => world.HasValueFiles && world.DrawsCaches
         ? world.Options with { Values = world.Options.Values with { CacheBytes = Faults.ValueFaults.DrawCacheBytes(world.Random) } }
         : world.Options;
 

@@ -92,6 +92,9 @@ internal sealed class World
     /// <summary>Whether learners keep large values apart.</summary>
     public bool HasValueFiles { get; init; }
 
+    /// <summary>Whether each start of a learner with value files draws the size of its cache.</summary>
+    public bool DrawsCaches { get; set; } = true;
+
     /// <summary>Whether the value files of one learner are damaged, so that no other learner can be done without.</summary>
     public bool DamagesValues { get; set; }
 

@@ -41,6 +41,9 @@ internal interface IDiskFile : IDisposable
 
     public long Length { get; }
 
+    /// <summary>Whether <see cref="Allocate"/> has reserved its space. Some file systems take space only when it is written.</summary>
+    public bool IsReserved => false;
+
     /// <summary>Reads from <paramref name="offset"/>; fewer bytes than asked for only where the file ends.</summary>
     /// <returns>Bytes read.</returns>
     public int Read(long offset, Span<byte> buffer);

@@ -24,11 +24,15 @@ internal sealed record MemoryShares
     private const long ShareBytesMax = 256 << 20;
     private const long TailBytesMax = 32 << 20;
     private const long QueueBytesMax = 64 << 20;
+    private const long BlockBytesMax = 16 << 20;
 
     public required MemoryLimit Limit { get; init; }
 
     /// <summary>The memory of the whole process.</summary>
     public long LimitBytes => Limit.Bytes;
+
+    /// <summary>The web server's large blocks. They are few enough to be a part of <see cref="IdleBytes"/> where memory is short.</summary>
+    public long BlockBytes => Math.Min(LimitBytes / 128, BlockBytesMax);
 
     /// <summary>How large the store's index may be, as the quota counts it; cached values take the rest. 0 without a learner.</summary>
     public required long StoreBytes { get; init; }

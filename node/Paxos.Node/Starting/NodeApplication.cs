@@ -213,6 +213,7 @@ internal static partial class NodeApplication
         // saves two wake-ups a frame; on an idle node they are most of the cost of a heartbeat. The client ports have a transport of their
         // own, because many responses come at the same time there.
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.UnsafePreferInlineScheduling = true);
+        LargeBlocks.Register(builder.Services, services => services.GetRequiredService<MemoryShares>().BlockBytes);
         builder.Services.AddSingleton<ClientPortTransport>();
         builder.Services.AddSingleton<IConnectionListenerFactory>(CreateTransport);
         builder.Services.AddClientPortHttp();

@@ -24,7 +24,12 @@ public sealed class ByteWriter(int capacity = 256)
     public ReadOnlyMemory<byte> Memory => buffer.AsMemory(0, length);
 
     /// <summary>A copy of the bytes written so far.</summary>
-    public byte[] ToArray() => Written.ToArray();
+    public byte[] ToArray()
+    {
+        var copy = GC.AllocateUninitializedArray<byte>(length);
+        Written.CopyTo(copy);
+        return copy;
+    }
 
     /// <summary>A copy of the bytes written so far; the writer's own memory is released.</summary>
     public byte[] Finish()

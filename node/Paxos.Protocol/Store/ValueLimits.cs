@@ -26,4 +26,7 @@ public sealed record ValueLimits
 
     /// <summary>The time in which all values are read once, to find damage before a caller does: a day.</summary>
     public int ScrubMilliseconds { get; init; } = 86_400_000;
+
+    /// <summary>The bytes of replaced values that stay cached: more than a watch is behind while its caller reads.</summary>
+    public long ReplacedBytes { get; init; } = 16 << 20;
 }

@@ -37,7 +37,10 @@ internal sealed class DecidedOrder
 
         var reads = calls.Where(call => call is { IsAnswered: true, IsWrite: false });
         var replay = new Replay(reads.Select(ReportedRevisions.Place).OfType<Placed>()
-            .ToLookup(place => place.Revision, place => place.Call));
+            .ToLookup(place => place.Revision, place => place.Call))
+        {
+            Compactions = decided.Select(call => call.Operation).OfType<CompactOperation>().Select(it => it.Revision).ToHashSet(),
+        };
         var wrong = replay.CheckObservers();
         foreach (var call in decided)
         {

@@ -14,6 +14,9 @@ internal sealed class Replay(ILookup<long, StoreCall> observers)
     /// <summary>The store so far.</summary>
     public ModelStore Store { get; } = new();
 
+    /// <summary>The revisions that the log compacts to; none if the log is not known.</summary>
+    public IReadOnlySet<long> Compactions { get; init; } = new HashSet<long>();
+
     /// <summary>Cluster time moves on, in milliseconds, and leases end by it.</summary>
     /// <param name="to">How far.</param>
     /// <param name="ended">Takes each lease whose end made a revision.</param>
@@ -52,7 +55,7 @@ internal sealed class Replay(ILookup<long, StoreCall> observers)
             case RangeOperation range:
                 return Compare(call, Store.ReadUncompacted(range));
             case ChangesOperation changes when call.Result is ChangesResult reported:
-                return Store.Complaint(changes, reported) is { } wrong ? $"{call}: {wrong}" : null;
+                return Store.Complaint(changes, reported, Compactions) is { } wrong ? $"{call}: {wrong}" : null;
             case CompactOperation compact:
                 return compact.Revision <= Store.Revision
                     ? null

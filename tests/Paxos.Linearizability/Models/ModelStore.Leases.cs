@@ -30,8 +30,11 @@ internal sealed partial class ModelStore
     /// What is wrong with an answer to a watch, given while the store stood at its revision: it must have everything that happened in the
     /// range from the revision asked for up to the one it names as next, in that order, and nothing else.
     /// </summary>
+    /// <param name="asked">The watch's question.</param>
+    /// <param name="reported">The answer.</param>
+    /// <param name="compactions">The revisions that are known to be compacted to, at some time.</param>
     /// <returns>Null when nothing is.</returns>
-    public string? Complaint(ChangesOperation asked, ChangesResult reported)
+    public string? Complaint(ChangesOperation asked, ChangesResult reported, IReadOnlySet<long> compactions)
     {
         if (reported.Next < asked.From || reported.Next > Math.Max(asked.From, reported.Revision + 1) || reported.NextOrder != 0)
         {
@@ -39,6 +42,9 @@ internal sealed partial class ModelStore
         }
 
         var expected = Happened(asked, reported.Next).ToArray();
+
+        // While an answer waits for values from the disk, the store may be compacted up to its first change.
+        asked = expected is [{ Current.ModRevision: var first }, ..] && compactions.Contains(first) ? asked with { From = first } : asked;
         for (var index = 0; index < Math.Max(expected.Length, reported.Changes.Count); index++)
         {
             if (index == expected.Length || index == reported.Changes.Count || !Matches(expected[index], reported.Changes[index], asked))

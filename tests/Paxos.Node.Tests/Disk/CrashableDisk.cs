@@ -24,6 +24,9 @@ internal sealed class CrashableDisk : IDisk
     /// <summary>Bytes that all files together may take.</summary>
     public long Capacity { get; set; } = long.MaxValue;
 
+    /// <summary>Whether its files say that allocating has reserved their space.</summary>
+    public bool Reserves { get; init; }
+
     public string Path => "disk";
 
     /// <summary>Bytes that all files take.</summary>
@@ -184,6 +187,8 @@ internal sealed class CrashableDisk : IDisk
         public string Path => $"disk/{name}";
 
         public long Length => inode.Cached.Length;
+
+        public bool IsReserved => disk.Reserves;
 
         public int Read(long offset, Span<byte> buffer)
         {

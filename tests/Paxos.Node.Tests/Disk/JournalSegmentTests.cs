@@ -11,6 +11,28 @@ public sealed class JournalSegmentTests
     // Three such groups fill a segment.
     private const int Large = (16 * 1024) - GroupHeader.Size - GroupBody.RecordOverhead;
 
+    [Theory]
+    [InlineData(400_000, true, false)]
+    [InlineData(400_000, false, true)]
+    [InlineData(40_000, true, true)]
+    public void Segments_for_large_groups_are_not_filled_with_zeroes_if_allocating_reserves_them(int length, bool reserves, bool isFilled)
+    {
+        var disk = new CrashableDisk { Reserves = reserves };
+        var options = Options() with { SegmentBytes = 2 << 20, GroupBytesMax = 1 << 19 };
+        var (groups, writes) = (8_000_000 / length, 0);
+        using (var journal = Open(disk, options).Journal)
+        {
+            for (var number = 1; number <= groups; number++)
+            {
+                disk.BeforeChange = (call, name) => writes += number > groups / 2 && (call, name) == ("write", "preparing") ? 1 : 0;
+                Append(journal, number, length);
+            }
+        }
+
+        Assert.Equal(isFilled, writes > 0);
+        Open(disk.AfterPowerLoss(_ => 0, 0), options).AssertRecords([.. Enumerable.Range(1, groups).Select(number => (number, length))]);
+    }
+
     [Fact]
     public void Groups_go_on_in_the_next_segment_and_are_found_through_all_of_them()
     {

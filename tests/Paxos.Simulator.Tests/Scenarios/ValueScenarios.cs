@@ -109,6 +109,31 @@ public sealed class ValueScenarios : IDisposable
     }
 
     [Fact]
+    public void Replaced_values_leave_a_cache_that_has_room_for_them_and_a_start_loads_only_the_present_ones()
+    {
+        using var roomy = ScenarioCluster.Running(
+            Topology.Apart(proposers: 1, acceptors: 1, learners: 1, clients: 1),
+            options: new() { SnapshotSlots = 10, TrimCopies = 1, Values = new() { ApartBytes = 0, ReplacedBytes = 7_000 } });
+        roomy.World.DrawsCaches = false;
+        roomy.World.Find("learner1")!.Crash();
+        roomy.World.StartAll();
+        for (var number = 0; number < 100; number++)
+        {
+            roomy.Do(new PutOperation(Key(number % 5), Enumerable.Repeat((byte)number, 700).ToArray()));
+        }
+
+        roomy.Run(2_000);
+        Assert.InRange(roomy.Node<Learner>("learner1").Store.Values.CachedBytes, 5 * 700, (5 * 700) + 7_000);
+        var first = (RangeResult)roomy.Node<Learner>("learner1").Store.Read(new RangeOperation(Key(1), default, 0, Revision: 6, 0));
+        Assert.Equal(Enumerable.Repeat((byte)1, 700), first.KeyValues[0].Value.ToArray());
+
+        roomy.World.Find("learner1")!.Crash();
+        roomy.World.StartAll();
+        roomy.Run(2_000);
+        Assert.InRange(roomy.Node<Learner>("learner1").Store.Values.CachedBytes, 5 * 700, (5 * 700) + 7_000);
+    }
+
+    [Fact]
     public void A_whole_snapshot_that_is_under_way_is_given_up_when_values_begin_to_leave_the_memory()
     {
         using var slow = ScenarioCluster.Running(

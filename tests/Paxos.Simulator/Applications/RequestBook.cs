@@ -32,6 +32,9 @@ internal sealed class RequestBook
     /// <summary>Whether ranges are read from views, in small slices.</summary>
     public bool ReadsViews { get; init; }
 
+    /// <summary>Makes the slices larger. Otherwise one list of large values could take longer than a run waits for it.</summary>
+    public int SliceTimes { get; init; } = 1;
+
     /// <summary>Whether renewals, revocations, compactions and deletions have a session of their own.</summary>
     public bool HasUrgentWrites { get; init; }
 
@@ -73,7 +76,9 @@ internal sealed class RequestBook
             InvokedAt = ++lastPlace,
         };
         entries.Add(entry);
-        var call = ReadsViews && operation is RangeOperation range ? new ViewCall(range, (int)world.Random.Next(16, 400)) : null;
+        var call = ReadsViews && operation is RangeOperation range
+            ? new ViewCall(range, SliceTimes * (int)world.Random.Next(16, 400))
+            : null;
         var waiting = new Waiting(entry, whenOver, deadlineMilliseconds, call);
         Send(client, waiting, call is null ? entry.Bytes : OperationCodec.Encode(call.First), kind);
     }

@@ -38,6 +38,9 @@ internal sealed class Watchers
     /// <summary>Whether the applications have stopped sending new requests.</summary>
     public bool IsOver { get; set; }
 
+    /// <summary>The longest deadline. With clocks that drift apart, the empty answer at the end of a long wait can come too late.</summary>
+    public long DeadlineMax { get; set; } = long.MaxValue;
+
     /// <summary>Whether every watch has received all changes.</summary>
     public bool HaveEverything => watchers.TrueForAll(watcher =>
         world.Find(watcher.Client)!.IsLeftDead || watcher.Question.From > Stores().Max(store => store.Revision));
@@ -89,7 +92,8 @@ internal sealed class Watchers
 
         // A stream outlasts its token.
         var caller = Users?.DrawCaller() is { } drawn ? drawn with { EndsAt = 0 } : null;
-        book.Send(process, caller, watcher.Question, RequestKind.Watch, world.Random.Next(200, 4_000), entry => OnOver(watcher, entry));
+        var deadline = Math.Min(DeadlineMax, world.Random.Next(200, 4_000));
+        book.Send(process, caller, watcher.Question, RequestKind.Watch, deadline, entry => OnOver(watcher, entry));
     }
 
     private void OnOver(Watcher watcher, HistoryEntry entry)

@@ -24,6 +24,7 @@ internal sealed class ValueFaults(World world)
         FileBytes = (int)random.Next(500, 6_000),
         ReleaseMilliseconds = (int)random.Next(100, 1_000),
         ScrubMilliseconds = (int)random.Next(1_000, 6_000),
+        ReplacedBytes = 2_000,
     };
 
     /// <summary>Each start draws its cache: none, a small one, or one that holds all. States must be equal all the same.</summary>

@@ -46,7 +46,7 @@ internal sealed class SeedRun
         world = new World(random, topology, drawn, trace) { Faults = rates, HasValueFiles = hasValues };
         values = hasValues ? new ValueFaults(world) : null;
         var hasViews = KindOf(seed) == RunKind.Views || (hasValues && random.Chance(0.5));
-        book = new RequestBook(world) { ReadsViews = hasViews, HasUrgentWrites = hasViews };
+        book = new RequestBook(world) { ReadsViews = hasViews, HasUrgentWrites = hasViews, SliceTimes = hasValues ? 4 : 1 };
         var hasQuotas = KindOf(seed) == RunKind.Quotas;
         var workloadRates = isChanging ? WorkloadRates.DrawLight(random)
             : hasUsers || hasQuotas ? WorkloadRates.DrawForUsers(random)
@@ -200,6 +200,7 @@ internal sealed class SeedRun
         ending.HealRest();
         RunUntil(() => world.Topology.Spares == 0 || nemesis.Administrator.IsDone, nemesis.Administrator.Describe);
         RunUntil(() => world.Learners().All(learner => learner.Store.FirstLeaseEnd is null), () => "some lease does not end");
+        watchers.DeadlineMax = 800;
         RunUntil(() => watchers.HaveEverything, watchers.Describe);
         watchers.IsOver = true;
         RunUntil(() => book.Outstanding == 0, () => $"these watches get no reply: {book.DescribeOutstanding()}");

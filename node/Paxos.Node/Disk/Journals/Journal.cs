@@ -116,6 +116,7 @@ internal sealed class Journal : IDisposable
         if (isWritten)
         {
             JournalPosition = LastSequence;
+            preparer.CountGroup(tail.LastGroupBytes);
         }
 
         isUnusable = false;

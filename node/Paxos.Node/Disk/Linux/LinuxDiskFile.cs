@@ -20,6 +20,8 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
 
     public string Path => path;
 
+    public bool IsReserved { get; private set; }
+
     public long Length
     {
         get
@@ -111,6 +113,8 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
                 throw failure;
             }
         }
+
+        IsReserved = true;
     }
 
     /// <summary>Takes the exclusive lock on the file, for as long as it stays open.</summary>

@@ -94,7 +94,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
     public bool TryAppend(IReadOnlyList<ReadOnlyMemory<byte>> records, GroupSummary summary)
     {
         var bodyLength = (int)GroupBody.Length(records);
-        var block = GetBuffer(Blocks.RoundUp(GroupHeader.Size + bodyLength));
+        var block = GetBuffer(GroupHeader.Size + bodyLength);
         var body = block.Slice(GroupHeader.Size, bodyLength);
         GroupBody.Join(records, body);
         var header = new GroupHeader(
@@ -111,7 +111,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
     }
 
     /// <summary>Writes a seal, which must fit, if the disk has room for it.</summary>
-    public void AppendSeal() => TryWrite(GroupHeader.Seal(salt, Chain), GetBuffer(Blocks.Size));
+    public void AppendSeal() => TryWrite(GroupHeader.Seal(salt, Chain), GetBuffer(GroupHeader.Size));
 
     /// <summary>Does what the disk had no room for the last time, or what must come before it.</summary>
     public void Retry()
@@ -208,15 +208,16 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
         end = partialWriteEnd;
     }
 
-    private Span<byte> GetBuffer(int bytes)
+    // Whole blocks, with zeroes behind the bytes that the caller fills.
+    private Span<byte> GetBuffer(int filled)
     {
+        var bytes = Blocks.RoundUp(filled);
         if (buffer.Length < bytes)
         {
-            buffer = new byte[bytes];
+            buffer = GC.AllocateUninitializedArray<byte>(bytes);
         }
 
-        var block = buffer.AsSpan(0, bytes);
-        block.Clear();
-        return block;
+        buffer.AsSpan(filled..bytes).Clear();
+        return buffer.AsSpan(0, bytes);
     }
 }

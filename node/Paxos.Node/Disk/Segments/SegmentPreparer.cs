@@ -9,6 +9,10 @@ internal sealed class SegmentPreparer : IDisposable
     private const string ReadyPrefix = "prepared-";
     private const string UnfinishedName = "preparing";
     private const int WriteBytes = 1024 * 1024;
+
+    // With groups of this size, writing every block twice costs more than a sync that also writes the file's extents.
+    private const int LargeGroupBytes = 128 << 10;
+
     private static readonly byte[] Zeroes = new byte[WriteBytes];
 
     private readonly IDisk disk;
@@ -16,6 +20,7 @@ internal sealed class SegmentPreparer : IDisposable
     private readonly SortedSet<string> ready = new(StringComparer.Ordinal);
     private IDiskFile? unfinished;
     private long written;
+    private long usualGroupBytes;
 
     /// <summary>Takes over the prepared segments in the folder, and deletes what a crash has left unfinished.</summary>
     public SegmentPreparer(IDisk disk, JournalOptions options)
@@ -55,6 +60,9 @@ internal sealed class SegmentPreparer : IDisposable
         }
     }
 
+    /// <summary>Notes the size of a group. While most are large, segments are only allocated.</summary>
+    public void CountGroup(int bytes) => usualGroupBytes += (bytes - usualGroupBytes) / 8;
+
     /// <summary>
     /// Does one step towards one more segment. A lack of space, inodes, descriptors or memory does not throw: it shows in
     /// <see cref="NoSpace"/>, and the unfinished segment is deleted, so that others can use its space.
@@ -68,8 +76,9 @@ internal sealed class SegmentPreparer : IDisposable
             unfinished ??= Begin();
             if (options.SyncEachGroup)
             {
-                var end = Math.Min(options.SegmentBytes, written + bytes);
-                WriteZeroes(unfinished, written, end);
+                var skipsZeroes = usualGroupBytes >= LargeGroupBytes && unfinished.IsReserved;
+                var end = skipsZeroes ? options.SegmentBytes : Math.Min(options.SegmentBytes, written + bytes);
+                WriteZeroes(unfinished, skipsZeroes ? end : written, end);
                 unfinished.Sync();
                 written = end;
             }

@@ -52,6 +52,8 @@ internal sealed class MonitoredDisk(IDisk disk, DiskStallMonitor monitor) : IDis
     {
         public string Path => file.Path;
 
+        public bool IsReserved => file.IsReserved;
+
         public long Length => file.Length;
 
         public int Read(long offset, Span<byte> buffer)

@@ -152,6 +152,7 @@ internal sealed class ValueKeeper
         Waits.Flush();
         Packer.Step();
         Writer.Flush(isTick);
+        store.Values.EvictReplaced(node.Options.Values.ReplacedBytes);
         // Values that have no file yet cannot leave, and looking at them again after each message would cost much.
         if (isTick || store.Values.UnplacedCount == 0)
         {

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
 /// Reads all values from their files, again and again and slowly, so that damage is mended while another learner still has the value.
-/// Where the cache holds all values, those that it lacks after a start are read at full speed instead, and stay.
+/// Where the cache holds all values, a first pass reads the keys' present ones at full speed instead, and they stay.
 /// </summary>
 internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueReads reads)
 {
@@ -15,6 +15,7 @@ internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueRead
 
     private ValueScan? scan;
     private bool isWarming;
+    private bool isWarm;
     private bool isReading;
     private double credit;
     private Instant? creditedAt;
@@ -22,13 +23,14 @@ internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueRead
     private StoreValues Values => state.Machine.Store.Values;
 
     /// <summary>Gives up the pass, which belongs to another store.</summary>
-    public void Restart() => scan = null;
+    public void Restart() => (scan, isWarm) = (null, false);
 
     public void Tick(long cacheBytes)
     {
         credit += (double)Values.Bytes * node.Now.Since(creditedAt ?? node.Now) / node.Options.Values.ScrubMilliseconds;
         (credit, creditedAt) = (Math.Min(credit, 2 * StepBytes), node.Now);
-        var warms = Values.HasCold && Values.Bytes <= cacheBytes;
+        isWarm |= isWarming && scan is { IsOver: true };
+        var warms = !isWarm && Values.HasCold && Values.Bytes <= cacheBytes;
         if (scan is not { IsOver: false } || warms != isWarming)
         {
             (scan, isWarming) = (Values.Scan((address, isCached, isMissing) => address != 0 && !isMissing && !(warms && isCached)), warms);
@@ -48,7 +50,7 @@ internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueRead
         foreach (var (name, value) in scan.Next(isWarming ? StepBytes : (long)credit))
         {
             credit -= isWarming ? 0 : value.Length;
-            if (Values.FindWritten(name) is { } place)
+            if ((!isWarming || Values.IsNewest(name)) && Values.FindWritten(name) is { } place)
             {
                 wanted.Add((name, place));
             }

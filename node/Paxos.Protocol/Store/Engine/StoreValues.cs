@@ -62,6 +62,9 @@ public sealed class StoreValues
     /// <summary>A large value; null if the store has none of that name.</summary>
     internal StoredValue? Find(ValueName name) => FindId(name) is { } id ? arena.Pages.Read(id).Value : default(StoredValue?);
 
+    /// <summary>Whether no other version has replaced a value.</summary>
+    internal bool IsNewest(ValueName name) => keys.Keys.Find(name.Key.Span)?.Newest.ModRevision == name.Revision;
+
     /// <summary>Where a value can be read from a file now; null if it cannot.</summary>
     internal ValuePlace? FindWritten(ValueName name) =>
         FindId(name) is { } id && arena.Pages.SlotOf(id) is { IsMissing: false, Address: not 0 } slot && slot.Address < Log!.WrittenTo
@@ -127,6 +130,9 @@ public sealed class StoreValues
             arena.Evict(cachedBytesMax, Log!.WrittenTo);
         }
     }
+
+    /// <inheritdoc cref="VersionArena.EvictReplaced"/>
+    internal void EvictReplaced(long keptBytes) => arena.EvictReplaced(keptBytes, Log!.WrittenTo);
 
     private VersionId? FindId(ValueName name) =>
         keys.Keys.Find(name.Key.Span)?.FindAt(name.Revision) is { Bits: not 0 } id

@@ -17,6 +17,10 @@ internal sealed class VersionArena
     private readonly List<VersionPage?> pages = [null, new()];
     private readonly Stack<int> freeNumbers = new();
     private readonly ByteWriter scratch = new();
+
+    // The cached values that newer versions have replaced, oldest first. An id may have been given to another version since.
+    private readonly Queue<(VersionId Id, ValuePlace Place)> replaced = new();
+    private long replacedBytes;
     private int open = 1;
     private int lastVisited;
     private int unvisitedCount;
@@ -69,6 +73,12 @@ internal sealed class VersionArena
         if (key.Length > VersionPage.RepeatedKeyBytesMax)
         {
             key = previous is { } known ? Pages.ReadKey(known) : key.ToArray();
+        }
+
+        if (Values.Placing is not null && previous is { } older && FindCached(older) is { Address: not 0 } place)
+        {
+            replaced.Enqueue((older, place));
+            replacedBytes += place.Length;
         }
 
         if (!pages[open]!.HasRoomFor(key, version.Value))
@@ -148,6 +158,40 @@ internal sealed class VersionArena
             }
         }
     }
+
+    /// <summary>Drops replaced values, but for the latest, which watches may still ask for. So history takes little memory.</summary>
+    /// <param name="writtenTo">Values from this address on are not in their files yet.</param>
+    public void EvictReplaced(long keptBytes, long writtenTo)
+    {
+        if (replacedBytes <= keptBytes)
+        {
+            return;
+        }
+
+        // An eighth at once, because each of their pages must be counted again.
+        var touched = new SortedSet<int>();
+        while (8 * replacedBytes > 7 * keptBytes && replaced.TryPeek(out var first) && first.Place.Address < writtenTo)
+        {
+            replacedBytes -= replaced.Dequeue().Place.Length;
+            if (FindCached(first.Id) == first.Place)
+            {
+                Values.Evict(pages[first.Id.Page]!.Slots!, ref Pages.SlotOf(first.Id));
+                touched.Add(first.Id.Page);
+            }
+        }
+
+        foreach (var number in touched)
+        {
+            pages[number]!.RecountCached();
+            Shrink(number);
+        }
+    }
+
+    private ValuePlace? FindCached(VersionId id) =>
+        pages[id.Page]?.Slots is { } slots && slots.Find(id.Index) is var position && position < slots.Count
+        && slots[position] is { Array: not null } slot && slot.Index == id.Index
+            ? slot.Place
+            : null;
 
     private bool Evict(ValueSlots slots, long writtenTo)
     {
