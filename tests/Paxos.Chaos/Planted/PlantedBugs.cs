@@ -33,7 +33,7 @@ internal static class PlantedBugs
         ("ChangeFeed.cs", "position = result.Next", """$ + (Planted.Strikes("FeedSkipsRevision") ? 1 : 0)"""),
         ("ChangeFeed.cs", "position = result.Next", """$ - (Planted.Strikes("FeedRepeatsRevision") ? 1 : 0)"""),
         ("ChangeFeed.cs", "watcher.Position < position", """$ && !Planted.Is("WatchJoinsAhead")"""),
-        ("ChangeFeed.cs", ", watcher.PendingEvents)", ", Planted.Cut(watcher.PendingEvents))"),
+        ("ChangeFeed.cs", "events.FindAll(watcher.Matches)", "Planted.Cut($)"),
         ("ChangeFeed.cs", "(id, position - 1", """$ + (Planted.Is("ProgressIsAhead") ? 1 : 0)"""),
         ("ChangeFeed.cs", "watcher.Options.HasPrevious", """($ && !Planted.Strikes("PreviousValueIsLost"))"""),
     ];

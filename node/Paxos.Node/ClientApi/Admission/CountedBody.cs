@@ -5,14 +5,20 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Paxos.Node.ClientApi.Admission;
 
 /// <summary>The requests of a stream, such as a watch. A message that has arrived in part takes its room from the budget.</summary>
-internal sealed class CountedBody(PipeReader body, RequestRoom room, RequestBudget budget, TimeProvider timeProvider)
+/// <param name="isOpenEnded">
+/// Whether callers usually end the stream by cancelling it. That reads as its end then, so that no exception passes through all its layers.
+/// </param>
+internal sealed class CountedBody(HttpContext http, bool isOpenEnded, RequestRoom room, RequestBudget budget, TimeProvider timeProvider)
     : PipeReader, IRequestBodyPipeFeature
 {
+    private readonly PipeReader body = http.Request.BodyReader;
     private ReadOnlySequence<byte> buffer;
     private long partialBytes;
     private ArrivalClock? clock;
 
     public PipeReader Reader => this;
+
+    private bool IsCancelled => isOpenEnded && http.RequestAborted.IsCancellationRequested;
 
     public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
@@ -22,9 +28,22 @@ internal sealed class CountedBody(PipeReader body, RequestRoom room, RequestBudg
             clock ??= new ArrivalClock(room, budget, timeProvider);
         }
 
-        var read = await (clock?.ReadAsync(body, partialBytes, cancellationToken) ?? body.ReadAsync(cancellationToken));
-        buffer = read.Buffer;
-        return read;
+        try
+        {
+            if (!IsCancelled)
+            {
+                var read = await (clock?.ReadAsync(body, partialBytes, cancellationToken) ?? body.ReadAsync(cancellationToken));
+                buffer = read.Buffer;
+                return read;
+            }
+        }
+        catch (Exception end) when (IsCancellation(end))
+        {
+            Cancel();
+        }
+
+        buffer = default;
+        return new ReadResult(ReadOnlySequence<byte>.Empty, isCanceled: false, isCompleted: true);
     }
 
     public override bool TryRead(out ReadResult result)
@@ -38,8 +57,21 @@ internal sealed class CountedBody(PipeReader body, RequestRoom room, RequestBudg
 
     public override void AdvanceTo(SequencePosition consumed, SequencePosition examined)
     {
+        if (IsCancelled)
+        {
+            return;
+        }
+
         (partialBytes, buffer) = (buffer.IsEmpty ? 0 : buffer.Slice(consumed, examined).Length, default);
-        body.AdvanceTo(consumed, examined);
+        try
+        {
+            body.AdvanceTo(consumed, examined);
+        }
+        catch (Exception end) when (IsCancellation(end))
+        {
+            Cancel();
+        }
+
         if (clock is not null && partialBytes < room.SmallBytes)
         {
             clock = null;
@@ -50,4 +82,10 @@ internal sealed class CountedBody(PipeReader body, RequestRoom room, RequestBudg
     public override void CancelPendingRead() => body.CancelPendingRead();
 
     public override void Complete(Exception? exception = null) => body.Complete(exception);
+
+    private bool IsCancellation(Exception end) =>
+        isOpenEnded && (end is IOException and not BadHttpRequestException || (end is OperationCanceledException && IsCancelled));
+
+    // The web server cancels its own token only later.
+    private void Cancel() => http.RequestAborted = new CancellationToken(canceled: true);
 }

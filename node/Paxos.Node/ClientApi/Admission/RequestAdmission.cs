@@ -41,7 +41,8 @@ internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options
         var room = new RequestRoom(budget, CallerConnection.Of(http), ClassOf(method));
         if (method.Type is MethodType.DuplexStreaming or MethodType.ClientStreaming)
         {
-            http.Features.Set<IRequestBodyPipeFeature>(new CountedBody(http.Request.BodyReader, room, budget, timeProvider));
+            var isOpenEnded = method.Name is "Watch" or "LeaseKeepAlive";
+            http.Features.Set<IRequestBodyPipeFeature>(new CountedBody(http, isOpenEnded, room, budget, timeProvider));
             return room;
         }
 

@@ -82,10 +82,16 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
             try
             {
                 await stream(ended);
+
+                // A stream may also just return when it is cancelled. Exceptions would cost more than all else in a short one.
+                if (!HasGone(context))
+                {
+                    ended.ThrowIfCancellationRequested();
+                }
             }
-            catch (OperationCanceledException) when (context.CancellationToken.IsCancellationRequested)
+            catch (Exception end) when (end is OperationCanceledException or InvalidOperationException && HasGone(context))
             {
-                // The caller has gone.
+                // gRPC's streams throw the second kind until the token has followed.
             }
 
             return true;
@@ -125,6 +131,9 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
         lost.Dispose();
         stopping.Dispose();
     }
+
+    private static bool HasGone(ServerCallContext context) =>
+        context.CancellationToken.IsCancellationRequested || HttpCallContext.RequestOf(context).RequestAborted.IsCancellationRequested;
 
     private static bool RequiresLeader(ServerCallContext context) =>
         HttpCallContext.RequestOf(context).Request.Headers["hasleader"] == "true";

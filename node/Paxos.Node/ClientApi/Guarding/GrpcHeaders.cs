@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
 using Grpc.Core;
@@ -10,6 +12,9 @@ namespace Paxos.Node.ClientApi.Guarding;
 internal static class GrpcHeaders
 {
     public const string ContentType = "application/grpc";
+
+    /// <summary>Before each message: whether it is compressed, and its length.</summary>
+    public const int PrefixBytes = 5;
 
     private const int TimeoutDigitsMax = 8;
 
@@ -30,6 +35,15 @@ internal static class GrpcHeaders
             StatusCode.Internal,
             $"malformed grpc-timeout: it must be up to {TimeoutDigitsMax} digits and one of H, M, S, m, u, n. "
             + $"It is \"{AuditLog.Escape(text!)}\".");
+
+    /// <summary>Begins a message that is not compressed.</summary>
+    public static void WritePrefix(IBufferWriter<byte> body, uint length)
+    {
+        var prefix = body.GetSpan(PrefixBytes);
+        prefix[0] = 0;
+        BinaryPrimitives.WriteUInt32BigEndian(prefix[1..], length);
+        body.Advance(PrefixBytes);
+    }
 
     /// <summary>Ends a call: by its headers if it has sent nothing yet, else by trailers.</summary>
     public static void WriteFailure(HttpResponse response, RpcException failure)

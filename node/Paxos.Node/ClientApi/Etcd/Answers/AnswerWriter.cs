@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.IO.Pipelines;
 using System.Text;
 using Google.Protobuf;
@@ -16,9 +15,6 @@ namespace Paxos.Node.ClientApi.Etcd.Answers;
 /// </summary>
 internal sealed class AnswerWriter(ServerCallContext context, SlowCallers callers, CancellationToken cancellationToken)
 {
-    // Whether the message is compressed, and its length.
-    private const int PrefixBytes = 5;
-
     // Field 1, with a length.
     private const byte RangeResponseTag = 0x0A;
 
@@ -32,7 +28,9 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
     /// <summary>The same for events.</summary>
     public static Event EventMarker { get; } = new() { Kv = KeyMarker };
 
-    private bool IsGrpc => http.Response.ContentType?.StartsWith(GrpcHeaders.ContentType, StringComparison.Ordinal) != false;
+    /// <summary>Whether a call is answered in gRPC, and not in JSON.</summary>
+    public static bool IsGrpc(HttpContext http) =>
+        http.Response.ContentType?.StartsWith(GrpcHeaders.ContentType, StringComparison.Ordinal) != false;
 
     /// <summary>Ends a unary call whose response is written.</summary>
     /// <returns>Null, which the node's own handlers understand.</returns>
@@ -58,7 +56,7 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
     /// <exception cref="RpcException">The response is too long, the flow fails, or the caller is too slow.</exception>
     public async Task WriteAsync(IMessage response, IMessage marker, AnswerFlow? flow, IReadOnlyList<long> lengths)
     {
-        var isGrpc = IsGrpc;
+        var isGrpc = IsGrpc(http);
         var pieces = (isGrpc ? AnswerLayout.ForProtobuf(response, marker, lengths) : AnswerLayout.ForJson(response, marker)).Pieces;
         if (isGrpc)
         {
@@ -78,9 +76,9 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
     /// <summary>The same for one response of a watch.</summary>
     public async Task WriteEventsAsync(WatchResponse response, AnswerFlow flow, long length)
     {
-        await WriteAsync(IsGrpc ? default : """{"result":"""u8.ToArray());
+        await WriteAsync(IsGrpc(http) ? default : """{"result":"""u8.ToArray());
         await WriteAsync(response, EventMarker, flow, [length]);
-        await WriteAsync(IsGrpc ? default : "}\n"u8.ToArray());
+        await WriteAsync(IsGrpc(http) ? default : "}\n"u8.ToArray());
         await FlushAsync();
     }
 
@@ -130,9 +128,8 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
             await http.Response.StartAsync();
         }
 
-        var prefix = new byte[PrefixBytes];
-        BinaryPrimitives.WriteUInt32BigEndian(prefix.AsSpan(1), (uint)length);
-        await WriteAsync(prefix);
+        GrpcHeaders.WritePrefix(http.Response.BodyWriter, (uint)length);
+        unflushed += GrpcHeaders.PrefixBytes;
     }
 
     private async Task CopyAsync(AnswerFlow flow, long length)

@@ -1,4 +1,3 @@
-using System.Threading.Channels;
 using Grpc.Core;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Protos.Etcd;
@@ -40,17 +39,10 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         ServerCallContext context)
     {
         // A caller reads only after a renewal. If the stream ends between two, .NET's client takes that for its own cancellation.
-        return leaders.RunAsync(context, RenewAllAsync, endsWithConnection: context is not HttpCallContext);
-
-        // The call ends only with the sender, because the web server gives its pipe to another call afterwards. So the renewals before
-        // the last request, or before an invalid one, are all answered.
-        async Task RenewAllAsync(CancellationToken ended)
-        {
-            var renewals = Channel.CreateBounded<Task<LeaseKeepAliveResponse>>(RenewalsMax);
-            var receiving = ReceiveAsync(Credentials.Of(context), requestStream, renewals, ended);
-            await SendAsync(renewals, responseStream, ended);
-            await receiving;
-        }
+        return leaders.RunAsync(
+            context,
+            ended => RenewAllAsync(Credentials.Of(context), requestStream, responseStream, ended),
+            endsWithConnection: context is not HttpCallContext);
     }
 
     public override async Task<LeaseTimeToLiveResponse> LeaseTimeToLive(LeaseTimeToLiveRequest request, ServerCallContext context)
@@ -76,33 +68,30 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         return response;
     }
 
-    private static async Task SendAsync(
-        ChannelReader<Task<LeaseKeepAliveResponse>> renewals,
-        IServerStreamWriter<LeaseKeepAliveResponse> responseStream,
-        CancellationToken cancellationToken)
-    {
-        await foreach (var renewal in renewals.ReadAllAsync(cancellationToken))
-        {
-            await responseStream.WriteAsync(await renewal, cancellationToken);
-        }
-    }
-
-    private async Task ReceiveAsync(
+    // The renewals before the last request, or before an invalid one, are all answered.
+    private async Task RenewAllAsync(
         Credentials credentials,
-        IAsyncStreamReader<LeaseKeepAliveRequest> requestStream,
-        ChannelWriter<Task<LeaseKeepAliveResponse>> renewals,
-        CancellationToken cancellationToken)
+        IAsyncStreamReader<LeaseKeepAliveRequest> requests,
+        IServerStreamWriter<LeaseKeepAliveResponse> responses,
+        CancellationToken ended)
     {
-        try
+        var renewals = new Queue<Task<LeaseKeepAliveResponse>>();
+        var next = requests.MoveNext(ended);
+        while (!ended.IsCancellationRequested)
         {
-            await foreach (var request in requestStream.ReadAllAsync(cancellationToken))
+            if (renewals.Count > 0 && (renewals.Count == RenewalsMax || !next.IsCompletedSuccessfully || !await next))
             {
-                await renewals.WriteAsync(RenewAsync(credentials, request.ID, cancellationToken), cancellationToken);
+                await responses.WriteAsync(await renewals.Dequeue(), ended);
             }
-        }
-        finally
-        {
-            renewals.Complete();
+            else if (await next)
+            {
+                renewals.Enqueue(RenewAsync(credentials, requests.Current.ID, ended));
+                next = requests.MoveNext(ended);
+            }
+            else
+            {
+                return;
+            }
         }
     }
 

@@ -100,7 +100,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         {
             while (true)
             {
-                var item = await outbox.TakeAsync();
+                var item = await outbox.TakeAsync() ?? throw new OperationCanceledException(cancellationToken);
                 outbox.OnSent(item);
                 item.Large?.WasSent.SetResult(false);
                 if (item.Response.Canceled || item.Large is not null)
@@ -108,7 +108,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
                     yield break;
                 }
 
-                foreach (var change in item.Response.Events)
+                foreach (var change in item.Join().Events)
                 {
                     yield return change;
                 }

@@ -24,12 +24,18 @@ internal sealed class ChangeFeed(
     /// <summary>The delay after a query that no learner answered.</summary>
     public static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
+    // A response costs node and caller much more than one more event in it. So after sending many, the feed lets changes gather.
+    private const int UnpacedResponsesMax = 50;
+    private static readonly TimeSpan PausePerResponse = TimeSpan.FromMicroseconds(60);
+    private static readonly TimeSpan PauseMax = TimeSpan.FromMilliseconds(25);
+
     private readonly Lock gate = new();
     private readonly WatcherIndex watchers = new();
     private CancellationTokenSource? pollCancellation;
     private ChangeQuery currentQuery;
     private long position;
     private bool isRunning;
+    private int sentResponses;
 
     // At most the lowest ConfirmedAt of all watches.
     private long confirmedAt;
@@ -139,7 +145,8 @@ internal sealed class ChangeFeed(
                 try
                 {
                     var query = currentQuery;
-                    OnResult(query, await ReadAsync(query, RequestKind.Watch, PollTimeout, source.Token));
+                    var pause = OnResult(query, await ReadAsync(query, RequestKind.Watch, PollTimeout, source.Token));
+                    await Task.Delay(pause, timeProvider);
                 }
                 catch (OperationCanceledException)
                 {
@@ -199,15 +206,20 @@ internal sealed class ChangeFeed(
         }
     }
 
-    private void OnResult(ChangeQuery query, WholeRevisions read)
+    /// <returns>The pause before the next query; none while more changes wait.</returns>
+    private TimeSpan OnResult(ChangeQuery query, WholeRevisions read)
     {
         List<Watcher> behind;
+        int sent;
         lock (gate)
         {
+            sentResponses = 0;
             behind = read.Result is ChangesResult changes ? Deliver(query, changes, read.Omitted) : RemoveAll();
+            sent = read.Result is ChangesResult last && last.Next > last.Revision ? sentResponses : 0;
         }
 
         behind.ForEach(watcher => OnBehind?.Invoke(watcher));
+        return sent <= UnpacedResponsesMax ? TimeSpan.Zero : TimeSpan.FromTicks(Math.Min(PauseMax.Ticks, sent * PausePerResponse.Ticks));
     }
 
     /// <returns>Watches that had no room for the changes, or must read omitted ones. The feed no longer serves them.</returns>
@@ -220,41 +232,42 @@ internal sealed class ChangeFeed(
             return [];
         }
 
-        var touched = new List<Watcher>();
-        foreach (var change in result.Changes.Where(change => change.Current.ModRevision >= position))
+        var behind = new List<Watcher>();
+        var changes = result.Changes.Where(change => change.Current.ModRevision >= position).Select(WatchResponses.ToEvent);
+        foreach (var (equal, events) in watchers.Distribute(changes))
         {
-            AddToWatchers(WatchResponses.ToEvent(change), touched);
+            Send(equal, events, behind);
+            sentResponses += equal.Count;
         }
 
-        var behind = touched.FindAll(watcher => !watcher.Outbox.TryAdd(watcher, responses.Changed(watcher.Id, watcher.PendingEvents)));
-        touched.ForEach(watcher => watcher.PendingEvents.Clear());
         behind.AddRange(omitted is { } keys ? watchers.All.Where(watcher => watcher.Options.Range.Overlaps(keys)) : []);
         RemoveBehind(behind);
         position = result.Next;
         return behind;
     }
 
-    private void AddToWatchers(Event change, List<Watcher> touched)
+    // The watches of one range. Nearly all get all its events, with or without previous values, and share those.
+    private void Send(HashSet<Watcher> equal, List<Event> events, List<Watcher> behind)
     {
-        Event? withoutPrevious = null;
-        foreach (var watcher in watchers.FindByKey(change.Kv.Key))
+        var shared = new Dictionary<(bool HasPrevious, bool SkipsPuts, bool SkipsDeletions, long From), SharedEvents?>();
+        foreach (var watcher in equal)
         {
-            if (!watcher.Matches(change))
+            var (options, hasPrevious) = (watcher.Options, watcher.Options.HasPrevious);
+            var kind = (hasPrevious, options.SkipsPuts, options.SkipsDeletions, Math.Max(watcher.From, events[0].Kv.ModRevision));
+            if (!shared.TryGetValue(kind, out var own))
             {
-                continue;
+                shared[kind] = own = Select(events.FindAll(watcher.Matches), hasPrevious, equal.Count);
             }
 
-            if (watcher.PendingEvents.Count == 0)
+            if (own is not null && !watcher.Outbox.TryAdd(watcher, own, responses))
             {
-                touched.Add(watcher);
+                behind.Add(watcher);
             }
-
-            // All watchers share one of two objects.
-            watcher.PendingEvents.Add(watcher.Options.HasPrevious || change.PrevKv is null
-                ? change
-                : withoutPrevious ??= new Event { Type = change.Type, Kv = change.Kv });
         }
     }
+
+    private static SharedEvents? Select(List<Event> events, bool hasPrevious, int watches) => events.Count == 0 ? null : new(
+        events.Select(change => hasPrevious || change.PrevKv is null ? change : new Event { Type = change.Type, Kv = change.Kv }), watches);
 
     // The next changes are compacted, or the store is corrupt. Each watch finds out separately and informs its caller.
     private List<Watcher> RemoveAll()

@@ -1,8 +1,6 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Answers;
-using Paxos.Node.Connections;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Users;
 using Paxos.Protocol.Store;
 using Lock = System.Threading.Lock;
 
@@ -16,6 +14,7 @@ namespace Paxos.Node.ClientApi.Etcd.Watching;
 /// <param name="ended">Cancelled when the stream has ended.</param>
 internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : IDisposable
 {
+    /// <summary>Responses without shared events after which nothing more is added.</summary>
     public const int ResponsesMax = 1_000;
 
     /// <summary>
@@ -23,11 +22,27 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
     /// </summary>
     public const int BytesMax = 1 << 20;
 
+    // The same while half of the budget is free, so that a caller that reads does not fall behind by one burst of large values.
+    private const int SpareBytesMax = 4 << 20;
+
+    // A response grows to this size while it waits. That is far below what clients take.
+    private const int JoinedBytesMax = 256 << 10;
+
+    // The memory of a response with shared events, and of each further reference to some.
+    private const int ItemBytes = 256;
+    private const int ReferenceBytes = 16;
+
     private readonly Lock gate = new();
-    private readonly Queue<Item> waiting = [];
+    private readonly Queue<OutboxItem> waiting = [];
+    private readonly Dictionary<SharedEvents, int> held = [];
+
+    // The responses that events may still join: they wait, and no other kind of response waits behind them.
+    private readonly Dictionary<long, OutboxItem> open = [];
     private TaskCompletionSource? filled;
     private TaskCompletionSource? emptied;
+    private int unsharedCount;
     private long bytes;
+    private long sharedBytes;
     private long charged;
     private bool isDisposed;
 
@@ -42,8 +57,61 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
         {
             lock (gate)
             {
-                return waiting.Count < ResponsesMax && bytes < BytesMax;
+                return unsharedCount < ResponsesMax && bytes + sharedBytes < (2 * budget.Used < budget.Capacity ? SpareBytesMax : BytesMax);
             }
+        }
+    }
+
+    public bool IsEmpty
+    {
+        get
+        {
+            lock (gate)
+            {
+                return waiting.Count == 0;
+            }
+        }
+    }
+
+    /// <summary>
+    /// Adds events to the watch's response that waits, or else in a new one. So a caller that is slower than the store gets fewer and
+    /// larger responses, which cost it less.
+    /// </summary>
+    /// <returns>False when there is no room.</returns>
+    public bool TryAdd(Watcher watcher, SharedEvents events, WatchResponses responses)
+    {
+        lock (gate)
+        {
+            if (watcher.IsClosed || isDisposed)
+            {
+                return true;
+            }
+
+            if (held.TryGetValue(events, out var holds) ? bytes >= SpareBytesMax : !Admits(events.Size))
+            {
+                return false;
+            }
+
+            var revision = events.Events[^1].Kv.ModRevision;
+            if (!open.TryGetValue(watcher.Id, out var item) || item.SharedSize + events.Size > JoinedBytesMax)
+            {
+                item = new(responses.Progress(watcher.Id, revision), watcher.Options.AllowsFragments) { OwnBytes = ItemBytes };
+                open[watcher.Id] = item;
+                Append(item);
+            }
+
+            item.Shared.Add(events);
+            (item.Response.Header.Revision, item.SharedSize, watcher.HasSentEvents) = (revision, item.SharedSize + events.Size, true);
+            item.OwnBytes += ReferenceBytes;
+            Charge(ReferenceBytes);
+            held[events] = holds + 1;
+            if (holds == 0)
+            {
+                sharedBytes += events.HeldBytes;
+                events.Hold(budget);
+            }
+
+            return true;
         }
     }
 
@@ -57,9 +125,8 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
                 return true;
             }
 
-            // A caller that has taken everything gets a small response whatever others hold.
-            var item = new Item(response, watcher.Options.AllowsFragments);
-            if (!HasRoom || (budget.IsShort && (charged > 0 || item.Size > AnswerBudget.SmallBytesMax)))
+            var item = new OutboxItem(response, watcher.Options.AllowsFragments);
+            if (!Admits(item.OwnBytes))
             {
                 return false;
             }
@@ -76,7 +143,7 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
         {
             if (!watcher.IsClosed)
             {
-                Add(watcher, new Item(response, watcher.Options.AllowsFragments));
+                Add(watcher, new OutboxItem(response, watcher.Options.AllowsFragments));
             }
         }
     }
@@ -93,7 +160,7 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
                 return Task.FromResult(false);
             }
 
-            Add(watcher, new Item(response, watcher.Options.AllowsFragments) { Large = large });
+            Add(watcher, new OutboxItem(response, watcher.Options.AllowsFragments) { Large = large });
         }
 
         return large.WasSent.Task.WaitAsync(ended);
@@ -104,7 +171,7 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
     {
         lock (gate)
         {
-            Enqueue(new Item(response, MaySplit: false));
+            Enqueue(new OutboxItem(response, maySplit: false));
         }
     }
 
@@ -119,7 +186,7 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
             }
 
             watcher.IsClosed = true;
-            Enqueue(new Item(last, MaySplit: false));
+            Enqueue(new OutboxItem(last, maySplit: false));
             return true;
         }
     }
@@ -132,7 +199,7 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
             if (!watcher.IsClosed)
             {
                 watcher.IsClosed = true;
-                Enqueue(new Item(new WatchResponse(), MaySplit: false) { Failure = status });
+                Enqueue(new OutboxItem(new WatchResponse(), maySplit: false) { Failure = status });
             }
         }
     }
@@ -163,22 +230,23 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
     }
 
     /// <summary>Waits for the next response and removes it. <see cref="OnSent"/> must follow.</summary>
-    public async ValueTask<Item> TakeAsync()
+    /// <returns>Null when the stream has ended.</returns>
+    public async ValueTask<OutboxItem?> TakeAsync()
     {
-        while (true)
+        while (!ended.IsCancellationRequested)
         {
             Task waiter;
             lock (gate)
             {
                 if (waiting.TryDequeue(out var item))
                 {
-                    bytes -= item.Size;
-                    if (HasRoom)
+                    (bytes, unsharedCount) = (bytes - item.OwnBytes, unsharedCount - (item.Shared.Count == 0 ? 1 : 0));
+                    if (open.GetValueOrDefault(item.Response.WatchId) == item)
                     {
-                        emptied?.TrySetResult();
-                        emptied = null;
+                        open.Remove(item.Response.WatchId);
                     }
 
+                    AnnounceRoom();
                     return item;
                 }
 
@@ -186,19 +254,51 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
                 waiter = filled.Task;
             }
 
-            await waiter.WaitAsync(ended);
+            await waiter.WaitAsync(ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+
+        return null;
     }
 
     /// <summary>Gives the memory of a response back that the caller has taken.</summary>
-    public void OnSent(Item item) => Release(item.Size);
+    public void OnSent(OutboxItem item)
+    {
+        lock (gate)
+        {
+            if (isDisposed)
+            {
+                return;
+            }
+
+            charged -= item.OwnBytes;
+            budget.Release(item.OwnBytes);
+            foreach (var events in item.Shared)
+            {
+                if (--held[events] == 0)
+                {
+                    held.Remove(events);
+                    sharedBytes -= events.HeldBytes;
+                    events.Release(budget);
+                }
+            }
+
+            AnnounceRoom();
+        }
+    }
 
     public void Dispose()
     {
         lock (gate)
         {
-            Release(charged);
-            isDisposed = true;
+            budget.Release(charged);
+            (isDisposed, charged) = (true, 0);
+            foreach (var events in held.Keys)
+            {
+                events.Release(budget);
+            }
+
+            held.Clear();
+            open.Clear();
             while (waiting.TryDequeue(out var item))
             {
                 item.Large?.WasSent.SetResult(false);
@@ -206,88 +306,48 @@ internal sealed class WatchOutbox(ByteBudget budget, CancellationToken ended) : 
         }
     }
 
-    private void Release(long size)
+    // A caller that has taken everything gets a small response whatever others hold.
+    private bool Admits(int size) => HasRoom && !(budget.IsShort && (charged > 0 || size > AnswerBudget.SmallBytesMax));
+
+    private void AnnounceRoom()
     {
-        lock (gate)
+        if (emptied is not null && HasRoom)
         {
-            if (!isDisposed)
-            {
-                charged -= size;
-                budget.Release(size);
-            }
+            emptied.SetResult();
+            emptied = null;
         }
     }
 
-    private void Add(Watcher watcher, Item item)
+    private void Add(Watcher watcher, OutboxItem item)
     {
         watcher.HasSentEvents |= item.Response.Events.Count > 0;
         Enqueue(item);
     }
 
-    private void Enqueue(Item item)
+    private void Enqueue(OutboxItem item)
     {
         if (isDisposed)
         {
             return;
         }
 
+        // Later events must not overtake it: it may be a report of progress.
+        open.Clear();
+        unsharedCount++;
+        Append(item);
+    }
+
+    private void Append(OutboxItem item)
+    {
         waiting.Enqueue(item);
-        bytes += item.Size;
-        charged += item.Size;
-        budget.Charge(item.Size);
+        Charge(item.OwnBytes);
         filled?.TrySetResult();
         filled = null;
     }
 
-    /// <param name="MaySplit">Whether a large response may be sent in fragments.</param>
-    internal readonly record struct Item(WatchResponse Response, bool MaySplit)
+    private void Charge(int size)
     {
-        public int Size { get; } = Response.CalculateSize();
-
-        /// <summary>What the marker in the response stands for, if it has one.</summary>
-        public LargeRevision? Large { get; init; }
-
-        /// <summary>The status that ends the stream, in the place of the response.</summary>
-        public Status? Failure { get; init; }
+        (bytes, charged) = (bytes + size, charged + size);
+        budget.Charge(size);
     }
-
-    internal sealed record LargeRevision(ChangesOperation Events, Credentials Credentials, TaskCompletionSource<bool> WasSent);
-}
-
-/// <summary>Splits large responses for callers that cannot receive them as a whole.</summary>
-internal static class WatchFragments
-{
-    /// <summary>Bytes of a part, unless it is a single event. As in etcd, this is the limit for requests.</summary>
-    public const int BytesMax = NodePorts.RequestBytesMax;
-
-    /// <summary>The parts in order; all but the last are marked as fragments.</summary>
-    public static IEnumerable<WatchResponse> Split(WatchResponse response)
-    {
-        if (response.CalculateSize() < BytesMax || response.Events.Count < 2)
-        {
-            yield return response;
-            yield break;
-        }
-
-        var part = Begin(response);
-        var bytes = 0;
-        foreach (var change in response.Events)
-        {
-            var size = change.CalculateSize();
-            if (part.Events.Count > 0 && bytes + size >= BytesMax)
-            {
-                part.Fragment = true;
-                yield return part;
-                part = Begin(response);
-                bytes = 0;
-            }
-
-            part.Events.Add(change);
-            bytes += size;
-        }
-
-        yield return part;
-    }
-
-    private static WatchResponse Begin(WatchResponse whole) => new() { Header = whole.Header, WatchId = whole.WatchId };
 }

@@ -72,7 +72,7 @@ internal sealed class WatchResponses(EtcdStore store)
     };
 
     /// <summary>The events of whole revisions.</summary>
-    /// <param name="revision">Up to here all events are sent, so that a caller may go on after it. By default the last event's.</param>
-    public WatchResponse Changed(long id, IReadOnlyList<Event> events, long? revision = null) =>
-        new() { Header = store.HeaderAt(revision ?? events[^1].Kv.ModRevision), WatchId = id, Events = { events } };
+    /// <param name="revision">Up to here all events are sent, so that a caller may go on after it.</param>
+    public WatchResponse Changed(long id, IReadOnlyList<Event> events, long revision) =>
+        new() { Header = store.HeaderAt(revision), WatchId = id, Events = { events } };
 }

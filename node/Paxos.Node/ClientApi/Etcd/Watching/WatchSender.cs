@@ -1,5 +1,7 @@
+using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Store;
 
@@ -12,44 +14,94 @@ internal sealed class WatchSender(
     /// <summary>How long a caller may take nothing while the memory of watches is short.</summary>
     public static readonly TimeSpan StallTime = TimeSpan.FromSeconds(10);
 
-    /// <summary>Sends until the stream ends.</summary>
+    // As much as the web server takes before it lets a writer wait.
+    private const int FlushBytes = 64 << 10;
+
+    private readonly HttpContext http = context.GetHttpContext();
+    private readonly List<OutboxItem> unflushed = [];
+    private long unflushedBytes;
+
+    /// <summary>Sends until the stream ends. Responses that wait together leave together.</summary>
     public async Task SendAsync()
     {
-        while (true)
+        var isGrpc = AnswerWriter.IsGrpc(http);
+        while (await outbox.TakeAsync() is { } item)
         {
-            var item = await outbox.TakeAsync();
-            if (item.Failure is { } failure)
+            var size = item.Response.CalculateSize() + item.SharedSize;
+            if (!isGrpc || item is not { Failure: null, Large: null } || (item.MaySplit && size >= WatchFragments.BytesMax))
             {
-                throw new RpcException(failure);
+                await FlushAsync();
+                await SendAloneAsync(item);
+                continue;
             }
 
-            if (item.Large is { } large)
+            await (http.Response.HasStarted ? Task.CompletedTask : http.Response.StartAsync());
+            Write(item, size);
+            if (unflushedBytes >= FlushBytes || outbox.IsEmpty)
             {
-                large.WasSent.SetResult(await TrySendAsync(item, large));
+                await FlushAsync();
             }
-            else
-            {
-                foreach (var response in item.MaySplit ? WatchFragments.Split(item.Response) : [item.Response])
-                {
-                    await WriteAsync(response);
-                }
-            }
-
-            outbox.OnSent(item);
         }
     }
 
-    // A caller that does not read loses nothing and may stay, unless others lack the memory that it holds.
-    private async ValueTask WriteAsync(WatchResponse response)
+    // gRPC's own writer would encode the shared events again.
+    private void Write(OutboxItem item, int size)
     {
-        var write = target.WriteAsync(response, outbox.Ended);
+        var body = http.Response.BodyWriter;
+        GrpcHeaders.WritePrefix(body, (uint)size);
+        item.Response.WriteTo(body);
+        foreach (var events in item.Shared)
+        {
+            events.WriteTo(body);
+        }
+
+        unflushed.Add(item);
+        unflushedBytes += size;
+    }
+
+    private async ValueTask FlushAsync()
+    {
+        if (unflushed.Count > 0)
+        {
+            await WaitAsync(http.Response.BodyWriter.FlushAsync(outbox.Ended).AsTask());
+            unflushed.ForEach(outbox.OnSent);
+            unflushed.Clear();
+            unflushedBytes = 0;
+        }
+    }
+
+    private async Task SendAloneAsync(OutboxItem item)
+    {
+        if (item.Failure is { } failure)
+        {
+            throw new RpcException(failure);
+        }
+
+        if (item.Large is { } large)
+        {
+            large.WasSent.SetResult(await TrySendAsync(item, large));
+        }
+        else
+        {
+            foreach (var response in item.MaySplit ? WatchFragments.Split(item.Join()) : [item.Join()])
+            {
+                await WaitAsync(target.WriteAsync(response, outbox.Ended));
+            }
+        }
+
+        outbox.OnSent(item);
+    }
+
+    // A caller that does not read loses nothing and may stay, unless others lack the memory that it holds.
+    private async ValueTask WaitAsync(Task write)
+    {
         while (!write.IsCompleted)
         {
             await write.WaitAsync(StallTime, callers.Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!write.IsCompleted && outbox.IsMemoryShort)
             {
                 var reason = $"its caller took no events for {StallTime.TotalSeconds} s while the memory for watches was used up";
-                throw await callers.EndAsync(context.GetHttpContext(), write, reason);
+                throw await callers.EndAsync(http, write, reason);
             }
         }
 
@@ -57,7 +109,7 @@ internal sealed class WatchSender(
     }
 
     /// <returns>False if nothing was sent, because the revision cannot be read now. The watch finds out why with its next read.</returns>
-    private async Task<bool> TrySendAsync(WatchOutbox.Item item, WatchOutbox.LargeRevision large)
+    private async Task<bool> TrySendAsync(OutboxItem item, LargeRevision large)
     {
         AnswerFlow flow;
         try

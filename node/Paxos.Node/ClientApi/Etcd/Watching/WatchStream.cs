@@ -23,7 +23,9 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
     {
         var arrived = Channel.CreateBounded<WatchRequest>(RequestsMax);
         var reading = ReadAsync(requests, arrived.Writer);
-        while (await arrived.Reader.WaitToReadAsync(outbox.Ended))
+
+        // The channel ends with the stream, without an exception.
+        while (await arrived.Reader.WaitToReadAsync(CancellationToken.None))
         {
             // A caller that never reads its responses gets no further requests handled.
             await outbox.WaitForRoomAsync();
@@ -64,9 +66,9 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
     {
         try
         {
-            await foreach (var request in requests.ReadAllAsync(outbox.Ended))
+            while (!outbox.Ended.IsCancellationRequested && await requests.MoveNext(outbox.Ended))
             {
-                await arrived.WriteAsync(request, outbox.Ended);
+                await arrived.WriteAsync(requests.Current, outbox.Ended);
             }
         }
         finally

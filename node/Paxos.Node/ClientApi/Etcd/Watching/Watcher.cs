@@ -44,11 +44,10 @@ internal sealed class Watcher(long id, WatchOptions options, WatchOutbox outbox,
     /// <summary>Whether events were sent since the last report of progress. Belongs to the outbox.</summary>
     public bool HasSentEvents { get; set; }
 
-    /// <summary>The events that the change feed has found in the current result. Belongs to the change feed.</summary>
-    public List<Event> PendingEvents { get; } = [];
+    /// <summary>The first revision that it may get.</summary>
+    public long From => Math.Max(options.StartRevision, Position);
 
     /// <summary>Whether a change of a key in the range is to be sent.</summary>
     public bool Matches(Event change) =>
-        change.Kv.ModRevision >= Math.Max(options.StartRevision, Position)
-        && !(change.Type == Event.Types.EventType.Put ? options.SkipsPuts : options.SkipsDeletions);
+        change.Kv.ModRevision >= From && !(change.Type == Event.Types.EventType.Put ? options.SkipsPuts : options.SkipsDeletions);
 }

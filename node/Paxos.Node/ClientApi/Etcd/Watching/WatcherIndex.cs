@@ -1,4 +1,6 @@
+using System.Runtime.InteropServices;
 using Google.Protobuf;
+using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
@@ -56,11 +58,30 @@ internal sealed class WatcherIndex
     public bool Contains(Watcher watcher) =>
         IndexOf(watcher.Options.Range).TryGetValue(watcher.Options.Range, out var watchers) && watchers.Contains(watcher);
 
-    /// <summary>The watches whose range contains a key.</summary>
-    public IEnumerable<Watcher> FindByKey(ByteString key)
+    /// <summary>The watches of each range that has some of the events, with those in their order.</summary>
+    public Dictionary<HashSet<Watcher>, List<Event>> Distribute(IEnumerable<Event> events)
     {
-        var found = ranges.Where(entry => entry.Key.Contains(key)).SelectMany(entry => entry.Value);
-        return singleKeys.TryGetValue(new WatchRange(key, ByteString.Empty), out var watchers) ? watchers.Concat(found) : found;
+        var found = new Dictionary<HashSet<Watcher>, List<Event>>();
+        foreach (var change in events)
+        {
+            if (singleKeys.Count > 0 && singleKeys.TryGetValue(new WatchRange(change.Kv.Key, ByteString.Empty), out var ofKey))
+            {
+                AddTo(ofKey, change);
+            }
+
+            foreach (var (range, watchers) in ranges)
+            {
+                if (range.Contains(change.Kv.Key))
+                {
+                    AddTo(watchers, change);
+                }
+            }
+        }
+
+        return found;
+
+        void AddTo(HashSet<Watcher> watchers, Event change) =>
+            (CollectionsMarshal.GetValueRefOrAddDefault(found, watchers, out _) ??= []).Add(change);
     }
 
     private Dictionary<WatchRange, HashSet<Watcher>> IndexOf(WatchRange range) => range.IsOneKey ? singleKeys : ranges;
