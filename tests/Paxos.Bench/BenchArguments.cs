@@ -15,7 +15,7 @@ internal sealed record BenchArguments
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
           against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, large, operator
-          beside etcd        requests, memory, failover; under memory limits (cgroups): absence, lists, flood
+          beside etcd        loads, pods, requests, memory, failover; under memory limits (cgroups): absence, lists, flood
           alone              growth, sizing, acceptors, security, stages
           to judge a change  paired, which is not among all
           [--manual]                       writes the tables and pictures into docs/, and the README's figures
@@ -24,7 +24,8 @@ internal sealed record BenchArguments
                                            requests also takes answers, a server that only answers, and Debian's zookeeper
           [--other PROGRAM]                three nodes with all roles of another build of paxos-node, too
           [--etcd PROGRAM]                 the server of the system etcd (default: Debian's)
-          [--client PROGRAM]               etcd's program benchmark sends the puts and gets of requests and memory
+          [--client PROGRAM]               a build of tests/Paxos.Bench/GoClient for loads (default: with Debian's client)
+          [--loads update,pod,…]           some of the loads (default: all)
           [--workloads put,get,txn,watch]  (default: put,get)
           [--workers 1,64,256]             requests under way at once, a run for each
           [--curves acceptors,learners,values,keys,watchers,connections]
@@ -55,6 +56,9 @@ internal sealed record BenchArguments
     public static IReadOnlyList<string> AllSystems { get; } =
         ["etcd", "combined", "apart", AnswerOnly.SystemName, ZooKeeperCluster.SystemName];
 
+    /// <summary>The loads of the part <c>loads</c>.</summary>
+    public static IReadOnlyList<string> AllLoads { get; } = [.. UsualLoad.All.Select(load => load.Name)];
+
     /// <summary>What can grow.</summary>
     public static IReadOnlyList<string> AllCurves { get; } = [.. Curve.All.Select(curve => curve.Name)];
 
@@ -75,6 +79,8 @@ internal sealed record BenchArguments
     public IReadOnlyList<int> Workers { get; private init; } = [1, 64, 256];
 
     public IReadOnlyList<string> Curves { get; private init; } = AllCurves;
+
+    public IReadOnlyList<string> Loads { get; private init; } = AllLoads;
 
     public int Rounds { get; private init; } = 3;
 
@@ -98,7 +104,7 @@ internal sealed record BenchArguments
     /// <summary>etcd's server; null for Debian's.</summary>
     public string? Etcd { get; private init; }
 
-    /// <summary>etcd's program <c>benchmark</c>; null for the built-in client.</summary>
+    /// <summary>A build of the <see cref="GoClient"/>; null for one with Debian's client.</summary>
     public string? Client { get; private init; }
 
     /// <summary>The steps of the only curve; null for each curve's own.</summary>
@@ -136,6 +142,7 @@ internal sealed record BenchArguments
                 "--workers" => read with { Workers = [.. value.Split(',').Select(number => Number(word, number, 10_000))] },
                 "--steps" => read with { Steps = [.. value.Split(',').Select(number => Number(word, number, 100_000_000))] },
                 "--curves" => read with { Curves = [.. AllCurves.Where(Words(word, value, AllCurves).Contains)] },
+                "--loads" => read with { Loads = Words(word, value, AllLoads) },
                 "--rounds" => read with { Rounds = Number(word, value, 100) },
                 "--seconds" => read with { Seconds = Number(word, value, 600) },
                 "--kills" => read with { Kills = Number(word, value, 1_000) },
@@ -171,9 +178,9 @@ internal sealed record BenchArguments
         }
 
         var hasZooKeeper = Systems?.Contains(ZooKeeperCluster.SystemName) == true;
-        if ((Client is not null || hasZooKeeper) && Workloads.Except([EtcdWorkload.Put, EtcdWorkload.Get]).Any())
+        if (hasZooKeeper && Workloads.Except([EtcdWorkload.Put, EtcdWorkload.Get]).Any())
         {
-            throw new FormatException("--client and the system zookeeper take only the workloads put and get. Leave them out for others.");
+            throw new FormatException("The system zookeeper takes only the workloads put and get. Leave it out for others.");
         }
 
         if (hasZooKeeper && !ZooKeeperCluster.IsInstalled)

@@ -13,16 +13,16 @@ namespace Paxos.Bench;
 /// <summary>Measures a part by its name, on clusters that have done nothing before.</summary>
 internal sealed class Parts(BenchArguments arguments, TextWriter progress)
 {
-    private static readonly string[] Comparing = ["requests", "paired", "memory", "failover", "absence", "lists", "flood", "large"];
+    private static readonly string[] Comparing =
+        ["loads", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large"];
 
-    private readonly ILoadClient client = arguments.Client is { } program ? new GoClient(program) : new BuiltInClient();
     private readonly OverloadParts overload = new(arguments, progress);
 
     /// <summary>The parts of the manual, in its order.</summary>
     public static IReadOnlyList<string> OfManual { get; } =
     [
-        "documented", "requests", "memory", "failover", "absence", "lists", "flood", "growth", "catch-up", "snapshots", "keys",
-        "archive", "restore", "page", "usage", "large", "sizing", "acceptors", "security", "operator", "stages",
+        "documented", "loads", "pods", "requests", "memory", "failover", "absence", "lists", "flood", "growth", "catch-up", "snapshots",
+        "keys", "archive", "restore", "page", "usage", "large", "sizing", "acceptors", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -31,7 +31,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         var systems = Comparing.Contains(part) ? SystemsOf(part) : [];
         return (systems.Contains("etcd") ? $"; {await EtcdCluster.ReadVersionAsync(arguments.Etcd)}" : "")
             + (systems.Contains(ZooKeeperCluster.SystemName) ? $"; {ZooKeeperCluster.Version} with its C client" : "")
-            + (part is "requests" or "memory" ? $"; client: {client.Name}" : "");
+            + (part is "requests" or "memory" ? $"; client: {BuiltInClient.Name}" : "")
+            + (part is "loads" ? $"; client: {await (await GoClient.FindAsync(arguments.Client)).ReadNameAsync()}" : "");
     }
 
     /// <exception cref="NotSupportedException">The machine lacks something.</exception>
@@ -41,15 +42,16 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         {
             case "documented":
                 return Goals(await new Documented(Seconds(10), arguments.Kills, progress).MeasureAsync());
+            case "loads":
+                return await MeasureLoadsAsync();
+            case "pods":
+                return Tabled(await OnEachAsync(part, new Pods(progress).MeasureAsync), Pods.Tabulate);
             case "requests":
-                IReadOnlyList<RunSamples> runs = [];
-                var requests = new Requests(arguments, client, Seconds(5), progress);
-                await SystemStart.WithAllAsync(SystemsOf(part), arguments, async systems => runs = await requests.MeasureAsync(systems));
-                return new(runs, ResultTables.Of(runs)) { Panels = [.. Panels.OfRequests(runs)], Headline = Headline.Of(runs) };
+                return await MeasureRequestsAsync();
             case "paired":
                 return Tabled(await new Paired(arguments, progress).MeasureAsync(SystemsOf(part)), ResultTables.Of);
             case "memory":
-                return Tabled(await OnEachAsync(part, new Memory(client, progress).MeasureAsync), ResultTables.Of);
+                return Tabled(await OnEachAsync(part, new Memory(progress).MeasureAsync), ResultTables.Of);
             case "failover":
                 return Tabled(await OnEachAsync(part, new Failover(arguments.Kills, progress).MeasureAsync), ResultTables.Of);
             case "absence":
@@ -123,6 +125,21 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         }
 
         return results;
+    }
+
+    private async Task<Report> MeasureLoadsAsync()
+    {
+        var client = await GoClient.FindAsync(arguments.Client);
+        var results = await new UsualLoads(arguments, client, Seconds(3), progress).MeasureAsync(SystemsOf("loads"));
+        return new(results, LoadTable.Of(results)) { Headline = Headline.Of(results), Figures = [.. LoadTable.ToFigures(results)] };
+    }
+
+    private async Task<Report> MeasureRequestsAsync()
+    {
+        IReadOnlyList<RunSamples> runs = [];
+        var requests = new Requests(arguments, Seconds(5), progress);
+        await SystemStart.WithAllAsync(SystemsOf("requests"), arguments, async systems => runs = await requests.MeasureAsync(systems));
+        return new(runs, ResultTables.Of(runs)) { Panels = [.. Panels.OfRequests(runs)] };
     }
 
     private async Task<Report> MeasureGrowthAsync()

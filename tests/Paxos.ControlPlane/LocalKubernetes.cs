@@ -48,26 +48,20 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     /// Custom resource definitions as YAML or JSON. Of kinds that come later the garbage collector learns only after half a minute.
     /// </param>
     /// <param name="store">The <c>paxos-node</c>; null for that of <see cref="ProgramFinder.Node"/>.</param>
-    public static async Task<LocalKubernetes> StartAsync(IReadOnlyList<string> definitions, string? store = null)
+    public static Task<LocalKubernetes> StartAsync(IReadOnlyList<string> definitions, string? store = null) => StartAsync(async made =>
     {
-        var kubernetes = new LocalKubernetes();
-        try
+        await made.StartServerAsync(made.StartStore(store ?? ProgramFinder.Node));
+        foreach (var definition in definitions)
         {
-            await kubernetes.StartServerAsync(store ?? ProgramFinder.Node);
-            foreach (var definition in definitions)
-            {
-                await kubernetes.DefineAsync(definition);
-            }
+            await made.DefineAsync(definition);
+        }
 
-            await kubernetes.StartControllersAsync();
-            return kubernetes;
-        }
-        catch
-        {
-            await kubernetes.DisposeAsync();
-            throw;
-        }
-    }
+        await made.StartControllersAsync();
+    });
+
+    /// <summary>Starts only the API server, on a store that runs already.</summary>
+    /// <param name="clients">The store's URLs, separated by commas.</param>
+    public static Task<LocalKubernetes> StartOnAsync(string clients) => StartAsync(made => made.StartServerAsync(clients));
 
     /// <summary>Creates a custom resource definition, and waits until its kind is served.</summary>
     public async Task DefineAsync(string definition)
@@ -125,6 +119,21 @@ internal sealed class LocalKubernetes : IAsyncDisposable
         Credentials.Dispose();
     }
 
+    private static async Task<LocalKubernetes> StartAsync(Func<LocalKubernetes, Task> start)
+    {
+        var kubernetes = new LocalKubernetes();
+        try
+        {
+            await start(kubernetes);
+            return kubernetes;
+        }
+        catch
+        {
+            await kubernetes.DisposeAsync();
+            throw;
+        }
+    }
+
     private static int FreePort()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
@@ -132,13 +141,19 @@ internal sealed class LocalKubernetes : IAsyncDisposable
         return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
-    private async Task StartServerAsync(string store)
+    /// <returns>Its URL for clients.</returns>
+    private string StartStore(string store)
     {
         var (clients, peers) = ($"http://127.0.0.1:{FreePort()}", $"http://127.0.0.1:{FreePort()}");
-        var server = ProgramFinder.Find("kube-apiserver");
         servers.Start(
             "store", store, "etcd", "--data-dir=store", $"--listen-client-urls={clients}", $"--advertise-client-urls={clients}",
             $"--listen-peer-urls={peers}", $"--initial-advertise-peer-urls={peers}", $"--initial-cluster=default={peers}");
+        return clients;
+    }
+
+    private async Task StartServerAsync(string clients)
+    {
+        var server = ProgramFinder.Find("kube-apiserver");
         servers.Start(
             "kube-apiserver", server, $"--etcd-servers={clients}", "--bind-address=127.0.0.1", $"--secure-port={Address.Port}",
             "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.96.0.0/16",

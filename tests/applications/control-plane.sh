@@ -4,6 +4,8 @@
 set -uo pipefail
 [[ -n ${IN_OWN_NETWORK:-} ]] || IN_OWN_NETWORK=1 exec unshare --map-root-user --net --mount "${BASH_SOURCE[0]}"
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
+# The next file unsets it.
+readonly IS_LONG=${PAXOS_LONG_TESTS:-}
 source tests/applications/tools.sh
 
 readonly ALL=(1 2 3)
@@ -218,6 +220,6 @@ check "it moves in with all its objects and versions" move_to node
 check "the first member does not serve an empty folder, and joins again" first_member_joins_again
 check "a deleted namespace is back after a restore to the second before, and controllers go on" deleted_namespace_comes_back
 check "a custom resource fills its quota, while Leases and Pods are written on" custom_resource_fills_only_its_quota
-[[ ${PAXOS_LONG_TESTS:-} != 1 ]] || check "its caches fill from a store larger than the members' memory" caches_fill_from_large_store
+[[ $IS_LONG != 1 ]] || check "its caches fill from a store larger than the members' memory" caches_fill_from_large_store
 check "it moves back to etcd" move_to etcd
 end_checks

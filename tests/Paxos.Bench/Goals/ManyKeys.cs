@@ -19,7 +19,7 @@ internal static class ManyKeys
         using var stopping = new CancellationTokenSource();
         var watching = Task.WhenAll(learners.Select(learner => LongestSnapshotAsync(learner, stopping.Token)));
         var clock = Stopwatch.StartNew();
-        await new BuiltInClient().PutAsync(system, Memory.ManyKeys, Memory.ManyKeys);
+        await BuiltInClient.PutAsync(system, Memory.ManyKeys, Memory.ManyKeys);
         var filled = clock.Elapsed;
         await cluster.UntilAsync("no learner makes a snapshot", async () =>
             (await Task.WhenAll(learners.Select(learner => learner.LookAsync()))).All(facts => facts?.SnapshotState == "Idle"));

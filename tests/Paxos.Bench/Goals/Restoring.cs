@@ -46,7 +46,7 @@ internal sealed class Restoring(int mebibytes, TextWriter progress)
         var control = (await Programs.BuildAsync(Programs.FindRoot())).Control;
         await using (var system = await PaxosCluster.StartCombinedWithAsync($"archive: {archive}"))
         {
-            await new BuiltInClient().PutAsync(system, keys, keys);
+            await BuiltInClient.PutAsync(system, keys, keys);
             await Command.RunAsync(".", control, "--endpoints", system.Cluster.Clients[0].Endpoint, "backup", "now", "--wait");
         }
 

@@ -1,35 +1,38 @@
 using System.Globalization;
 using Paxos.Bench.Rounds;
-using Paxos.Cli.Bench;
 
 namespace Paxos.Bench.Output;
 
-/// <summary>The README's figures: many writes, many reads and lone writes a second, of three combined nodes and of etcd.</summary>
+/// <summary>The README's figures: the rates of three combined nodes and of etcd under some of the usual loads.</summary>
 internal sealed record Headline(IReadOnlyList<(double Ours, double Etcd)> Rates)
 {
-    private static readonly Run[] Runs =
-        [new(EtcdWorkload.Put, Load.Writers), new(EtcdWorkload.Get, Load.Writers), new(EtcdWorkload.Put, 1)];
+    private static readonly (string Load, string English, string Portuguese)[] Rows =
+    [
+        ("update", "Kubernetes' updates of 2 KiB, with watchers", "atualizações de 2 KiB do Kubernetes, com watchers"),
+        ("put", "writes, 256 at once", "escritas, 256 simultâneas"),
+        ("get", "linearizable reads, 256 at once", "leituras linearizáveis, 256 simultâneas"),
+        ("lone", "writes, one at a time", "escritas, uma de cada vez"),
+    ];
 
-    public string English => Markdown(
-        CultureInfo.InvariantCulture,
-        ["a second", "this store", "etcd", "ratio"],
-        [$"writes, {Load.Writers} at once", $"linearizable reads, {Load.Writers} at once", "writes, one at a time"]);
+    public string English =>
+        Markdown(CultureInfo.InvariantCulture, ["a second", "this store", "etcd", "ratio"], Rows.Select(row => row.English));
 
     public string Portuguese => Markdown(
         new NumberFormatInfo { NumberGroupSeparator = ".", NumberDecimalSeparator = "," },
         ["por segundo", "este banco", "etcd", "razão"],
-        [$"escritas, {Load.Writers} simultâneas", $"leituras linearizáveis, {Load.Writers} simultâneas", "escritas, uma de cada vez"]);
+        Rows.Select(row => row.Portuguese));
 
     /// <summary>Null unless all of them were measured.</summary>
-    public static Headline? Of(IReadOnlyList<RunSamples> results)
+    public static Headline? Of(IReadOnlyList<LoadSamples> results)
     {
-        double Rate(Run run, string system) => results.FirstOrDefault(one => one.Run == run && one.System == system)?.Median.PerSecond ?? 0;
+        double Rate(string load, string system) =>
+            results.FirstOrDefault(one => one.Load.Name == load && one.System == system)?.Median.PerSecond ?? 0;
 
-        var rates = Runs.Select(run => (Ours: Rate(run, "combined"), Etcd: Rate(run, "etcd"))).ToList();
+        var rates = Rows.Select(row => (Ours: Rate(row.Load, "combined"), Etcd: Rate(row.Load, "etcd"))).ToList();
         return rates.All(rate => rate is { Ours: > 0, Etcd: > 0 }) ? new(rates) : null;
     }
 
-    private string Markdown(IFormatProvider format, string[] titles, string[] names) => new Table(
+    private string Markdown(IFormatProvider format, string[] titles, IEnumerable<string> names) => new Table(
         "headline",
         titles,
         names.Zip(Rates, (name, rate) => new[]

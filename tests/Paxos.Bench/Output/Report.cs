@@ -12,5 +12,8 @@ internal sealed record Report(object Samples, params IReadOnlyList<Table> Tables
     /// <summary>The README's figures, if they are this part's.</summary>
     public Headline? Headline { get; init; }
 
-    public IEnumerable<Figure> Missed => (Samples as IEnumerable<Figure> ?? []).Where(figure => !figure.IsMet);
+    /// <summary>What is held against goals.</summary>
+    public IReadOnlyList<Figure> Figures { get; init; } = Samples as IReadOnlyList<Figure> ?? [];
+
+    public IEnumerable<Figure> Missed => Figures.Where(figure => !figure.IsMet);
 }

@@ -7,9 +7,9 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Bench.Rounds;
 
 /// <summary>The client of <c>paxosctl bench</c>, in this process.</summary>
-internal sealed class BuiltInClient : ILoadClient
+internal sealed class BuiltInClient : IRequestClient
 {
-    public string Name => "gRPC for .NET";
+    public const string Name = "gRPC for .NET";
 
     public async Task FillAsync(ISystem system)
     {
@@ -22,7 +22,9 @@ internal sealed class BuiltInClient : ILoadClient
     public Task<Sample> RunAsync(ISystem system, Run run, int seconds) =>
         Sampling.RunAsync(system, Load.On(system), run, seconds, CancellationToken.None);
 
-    public async Task<double> PutAsync(ISystem system, int puts, int keys)
+    /// <summary>Puts each of so many keys in turn, with <see cref="Load.Writers"/> workers.</summary>
+    /// <returns>Puts a second.</returns>
+    public static async Task<double> PutAsync(ISystem system, int puts, int keys)
     {
         var (names, value) = (new BenchKeys(keys), ByteString.CopyFrom(new byte[Load.ValueBytes]));
         using var channels = new BenchChannels(system.Endpoints, Load.Writers, Load.Timeout);

@@ -1,93 +1,60 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Text.RegularExpressions;
-using Google.Protobuf;
+using System.Text.Json;
 using Paxos.Bench.Systems;
-using Paxos.Cli.Bench;
-using Paxos.Cli.Connections;
-using Paxos.Node.Protos.Etcd;
+using Paxos.Processes;
 
 namespace Paxos.Bench.Rounds;
 
-/// <summary>
-/// etcd's own program <c>benchmark</c>, with the Go client that most users have and one connection to each endpoint. It sends a number of
-/// requests, not for a time, so all stores grow alike. Its gets read a single key.
-/// </summary>
-internal sealed partial class GoClient(string program) : ILoadClient
+/// <summary>Runs the program in the folder <c>GoClient</c>, which sends loads through etcd's client for Go.</summary>
+internal sealed class GoClient(string program)
 {
-    private const string ReadKey = "read";
+    private const string DebianLibraries = "/usr/share/gocode";
 
-    // What counts as a second: roughly what two cores answer in one.
-    private const int RequestsPerWorker = 1_200;
-    private const int RequestsMax = 20_000;
-
-    public string Name => "etcd's benchmark (Go)";
-
-    [GeneratedRegex(@"^\s*\[(\d+)\]\s", RegexOptions.Multiline)]
-    private static partial Regex FailureCounts { get; }
-
-    public async Task FillAsync(ISystem system)
+    /// <param name="program">A build of it; null to build it with Debian's client.</param>
+    /// <exception cref="NotSupportedException">That is not installed.</exception>
+    public static async Task<GoClient> FindAsync(string? program)
     {
-        using var channel = new EndpointChannel(system.Endpoints[0], Load.Timeout);
-        await channel.Etcd.Keys.PutAsync(
-            new PutRequest { Key = ByteString.CopyFromUtf8(ReadKey), Value = ByteString.CopyFrom(new byte[Load.ValueBytes]) });
-        await PutAsync(system, Load.Keys, Load.Keys);
-    }
-
-    public async Task<Sample> RunAsync(ISystem system, Run run, int seconds)
-    {
-        var requests = seconds * Math.Min(RequestsMax, RequestsPerWorker * run.Workers);
-        var verb = run.Workload == EtcdWorkload.Put ? Puts(Load.Keys) : ["range", ReadKey];
-        if (run.Workers > 1)
+        if (program is not null)
         {
-            return await MeasureAsync(system, run.Workers, requests, verb, firstEndpoint: 0);
+            return new(program);
         }
 
-        // A lone worker has one connection, and is faster at the leader. So it visits each endpoint.
-        var samples = new List<Sample>();
-        for (var endpoint = 0; endpoint < system.Endpoints.Count; endpoint++)
+        if (!Directory.Exists($"{DebianLibraries}/src/go.etcd.io/etcd/clientv3"))
         {
-            samples.Add(await MeasureAsync(system, workers: 1, requests / system.Endpoints.Count, verb, endpoint));
+            throw new NotSupportedException("etcd's client for Go is not installed. Run: apt-get install golang-go golang-etcd-server-dev");
         }
 
-        return Sample.MedianOf(samples) with { PerSecond = 1 / samples.Average(sample => 1 / sample.PerSecond) };
+        var (root, built) = (Programs.FindRoot(), "artifacts/bench/go-client");
+        await Command.RunAsync(
+            root, "bash", "-c", $"source tests/samples/tools.sh && debian_go build -o {built} ./tests/Paxos.Bench/GoClient");
+        return new(Path.Combine(root, built));
     }
 
-    public async Task<double> PutAsync(ISystem system, int puts, int keys)
+    public async Task<string> ReadNameAsync() => (await Command.RunAsync(".", program, "--version")).Trim();
+
+    public async Task<Sample> RunAsync(ISystem system, UsualLoad load, int seconds)
     {
-        var sample = await MeasureAsync(system, Load.Writers, puts, [.. Puts(keys), "--sequential-keys"], firstEndpoint: 0);
-        return sample.Failed == 0 ? sample.PerSecond : throw new InvalidOperationException($"Puts to {system.Name}: {sample}.");
-    }
-
-    private static string[] Puts(int keys) => ["put", "--key-size=16", $"--val-size={Load.ValueBytes}", $"--key-space-size={keys}"];
-
-    private static double? Find(string report, string label) => report.Split($" {label}") is [_, var rest]
-        ? double.Parse(rest.Trim().Split(' ', '\n')[0], CultureInfo.InvariantCulture)
-        : null;
-
-    private async Task<Sample> MeasureAsync(ISystem system, int workers, int requests, string[] verb, int firstEndpoint)
-    {
-        var endpoints = system.Endpoints.Skip(firstEndpoint).Take(workers).Select(it => $"{it.Host}:{it.Port}").ToList();
-        string[] arguments =
-        [
-            .. verb, $"--endpoints={string.Join(',', endpoints)}", $"--conns={endpoints.Count}", $"--clients={workers}",
-            $"--total={requests}", "--precise",
-        ];
+        var endpoints = string.Join(',', system.Endpoints.Select(endpoint => $"{endpoint.Host}:{endpoint.Port}"));
+        string[] arguments = [$"--endpoints={endpoints}", $"--duration={seconds}s", .. load.Options.Split(' ')];
+        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
+        await ReadLineAsync();
         var before = await Sampling.SpentAsync(system);
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
-        var texts = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-        var (report, after) = (texts[0], await Sampling.SpentAsync(system));
+        var outcome = JsonSerializer.Deserialize<Outcome>(await ReadLineAsync(), JsonSerializerOptions.Web)!;
+        var after = await Sampling.SpentAsync(system);
+        await process.WaitForExitAsync();
         return new Sample(
-            Find(report, "Requests/sec:") ?? throw new InvalidOperationException($"{program} reports no rate: {string.Concat(texts)}"),
-            Milliseconds("50% in"),
-            Milliseconds("99% in"),
-            Milliseconds("99.9% in"),
-            (after.Processor - before.Processor).TotalMicroseconds / requests,
-            (after.AllocatedBytes - before.AllocatedBytes) / 1024 / requests,
-            FailureCounts.Matches(report).Sum(count => long.Parse(count.Groups[1].Value, CultureInfo.InvariantCulture)));
+            outcome.Answered / outcome.Seconds,
+            outcome.MedianMilliseconds,
+            outcome.SlowMilliseconds,
+            outcome.TailMilliseconds,
+            (after.Processor - before.Processor).TotalMicroseconds / outcome.Answered,
+            (after.AllocatedBytes - before.AllocatedBytes) / 1024 / outcome.Answered,
+            outcome.Failed);
 
-        // It leaves out a percentile for which it has too few requests.
-        double Milliseconds(string label) => 1_000 * (Find(report, label) ?? Find(report, "Slowest:")!.Value);
+        async Task<string> ReadLineAsync() =>
+            await process.StandardOutput.ReadLineAsync() ?? throw new InvalidOperationException($"{load.Name} failed on {system.Name}.");
     }
+
+    private sealed record Outcome(
+        long Answered, long Failed, double Seconds, double MedianMilliseconds, double SlowMilliseconds, double TailMilliseconds);
 }

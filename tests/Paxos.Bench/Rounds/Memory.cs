@@ -15,7 +15,7 @@ namespace Paxos.Bench.Rounds;
 internal sealed record MemoryResult(double FewKeys, double ManyKeys, double PutsPerSecond, double RestartSeconds, double Restarted);
 
 /// <summary>Measures a <see cref="MemoryResult"/>.</summary>
-internal sealed class Memory(ILoadClient client, TextWriter progress)
+internal sealed class Memory(TextWriter progress)
 {
     public const int PutsOverFewKeys = 300_000;
     public const int ManyKeys = 1_000_000;
@@ -52,7 +52,7 @@ internal sealed class Memory(ILoadClient client, TextWriter progress)
     private async Task<(double Mebibytes, double PerSecond)> FillAsync(ISystem system, int puts, int keys)
     {
         await progress.WriteLineAsync($"{system.Name}: {puts} puts over {keys} keys");
-        var perSecond = await client.PutAsync(system, puts, keys);
+        var perSecond = await BuiltInClient.PutAsync(system, puts, keys);
         return (system.ProcessIds.Average(ProcessUsage.ResidentMebibytes), perSecond);
     }
 }

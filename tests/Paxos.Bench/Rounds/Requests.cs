@@ -15,7 +15,7 @@ internal sealed record RunSamples(Run Run, string System, List<Sample> Samples)
 /// <param name="arguments">Which runs, and how often.</param>
 /// <param name="seconds">How long each is measured.</param>
 /// <param name="progress">Reports progress.</param>
-internal sealed class Requests(BenchArguments arguments, ILoadClient client, int seconds, TextWriter progress)
+internal sealed class Requests(BenchArguments arguments, int seconds, TextWriter progress)
 {
     /// <summary>Measures.</summary>
     public async Task<IReadOnlyList<RunSamples>> MeasureAsync(IReadOnlyList<ISystem> systems)
@@ -31,8 +31,7 @@ internal sealed class Requests(BenchArguments arguments, ILoadClient client, int
         {
             foreach (var run in runs)
             {
-                // Each system is the first one in some rounds.
-                foreach (var system in systems.Skip(round % systems.Count).Concat(systems.Take(round % systems.Count)))
+                foreach (var system in Sampling.InTurn(systems, round))
                 {
                     var sample = await ClientOf(system).RunAsync(system, run, seconds);
                     results.First(result => result.Run == run && result.System == system.Name).Samples.Add(sample);
@@ -44,5 +43,5 @@ internal sealed class Requests(BenchArguments arguments, ILoadClient client, int
         return results;
     }
 
-    private IRequestClient ClientOf(ISystem system) => system is ZooKeeperCluster ? new ZooKeeperClient() : client;
+    private static IRequestClient ClientOf(ISystem system) => system is ZooKeeperCluster ? new ZooKeeperClient() : new BuiltInClient();
 }

@@ -9,6 +9,10 @@ internal static class Sampling
 {
     public static readonly TimeSpan Warmup = TimeSpan.FromSeconds(1);
 
+    /// <summary>The order of a round. Each system is the first one in some.</summary>
+    public static IEnumerable<ISystem> InTurn(IReadOnlyList<ISystem> systems, int round) =>
+        systems.Skip(round % systems.Count).Concat(systems.Take(round % systems.Count));
+
     /// <summary>Measures for some seconds, after one that does not count.</summary>
     public static Task<Sample> RunAsync(ISystem system, EtcdMeasurement load, Run run, int seconds, CancellationToken cancellationToken) =>
         RunAsync(system, () => load.RunAsync(run.Workload, run.Workers, Warmup, TimeSpan.FromSeconds(seconds), cancellationToken));

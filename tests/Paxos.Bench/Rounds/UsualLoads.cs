@@ -1,0 +1,37 @@
+using Paxos.Bench.Systems;
+
+namespace Paxos.Bench.Rounds;
+
+/// <summary>The samples of one system under one load, one for each round.</summary>
+internal sealed record LoadSamples(UsualLoad Load, string System, List<Sample> Samples)
+{
+    public Sample Median => Sample.MedianOf(Samples);
+}
+
+/// <summary>Sends each <see cref="UsualLoad"/> to new clusters, which take turns.</summary>
+internal sealed class UsualLoads(BenchArguments arguments, GoClient client, int seconds, TextWriter progress)
+{
+    public async Task<IReadOnlyList<LoadSamples>> MeasureAsync(IReadOnlyList<string> names)
+    {
+        var results = new List<LoadSamples>();
+        foreach (var load in UsualLoad.All.Where(load => arguments.Loads.Contains(load.Name)))
+        {
+            var samples = names.ToDictionary(name => name, name => new LoadSamples(load, name, []));
+            results.AddRange(samples.Values);
+            await SystemStart.WithAllAsync(names, arguments, async systems =>
+            {
+                for (var round = 0; round < arguments.Rounds; round++)
+                {
+                    foreach (var system in Sampling.InTurn(systems, round))
+                    {
+                        var sample = await client.RunAsync(system, load, seconds);
+                        samples[system.Name].Samples.Add(sample);
+                        await progress.WriteLineAsync($"Round {round + 1} of {arguments.Rounds}, {load.Title}, {system.Name}: {sample}");
+                    }
+                }
+            });
+        }
+
+        return results;
+    }
+}
