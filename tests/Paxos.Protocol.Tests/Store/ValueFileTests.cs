@@ -113,7 +113,8 @@ public sealed class ValueFileTests
 
         Assert.NotNull(Work(new ReadSliceOperation(first.View, 0)).Unreadable);
 
-        Assert.Equal(StoreError.Compacted, Assert.IsType<FailedResult>(views.Serve(cold, new(client, 1), null, open, default).Result).Error);
+        var reopened = views.Serve(cold, new(client, 1), null, open, default).Result;
+        Assert.Equal(StoreError.Compacted, Assert.IsType<FailedResult>(reopened).Error);
 
         ViewWorkDone Work(ViewOperation operation)
         {
