@@ -73,7 +73,7 @@ internal sealed partial class Mask
     [GeneratedRegex(" {2,}")]
     private static partial Regex Spaces();
 
-    [GeneratedRegex(@"\b\d+(\.\d+)? [kMG]?B\b|\b\d+\.\d+(µs|ms|s)\b|\b3\.\d+\.\d+\b|(?<=remaining\()\d+")]
+    [GeneratedRegex(@"\b\d+(\.\d+)? [kMG]?B\b|\b\d+((\.\d+)?[µm]|\.\d+)s\b|\b3\.\d+\.\d+\b|(?<=remaining\()\d+")]
     private static partial Regex Measure();
 
     [GeneratedRegex(@"(""(?:raft_?[tT]erm|raft\w*Index|dbSize|dbSizeInUse|hash|ttl)"":|""(?:Raft\w+|DBSize|Hash|TTL)"" : )\d+")]
