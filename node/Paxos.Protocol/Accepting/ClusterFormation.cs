@@ -90,6 +90,11 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         {
             Contradiction ??= $"{from} has recorded a configuration, {recorded}, without disk {Identity.Disk}. {Remedy}";
         }
+        else if (response.Configuration is { } theirs && Identity.Configuration is { } own && !theirs.Equals(own))
+        {
+            Contradiction ??= $"{from} has recorded the configuration {theirs}, and this disk {own}: an acceptor's data folder was "
+                + $"exchanged meanwhile, or the lists of initial acceptors differ. {Remedy}";
+        }
 
         identities[from] = response;
     }

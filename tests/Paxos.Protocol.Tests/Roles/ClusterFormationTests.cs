@@ -175,6 +175,24 @@ public sealed class ClusterFormationTests
         Assert.DoesNotContain(effects.AtOnce, sent => sent.Message is IdentityResponse);
     }
 
+    // acceptor2 has had two data folders, and acceptor3 has heard only the other one. Each may have restarted since.
+    [Fact]
+    public void Disks_that_have_recorded_different_configurations_say_so_until_one_of_them_is_active()
+    {
+        var forming = Recorded(0);
+        var other = Configuration.Form(Three.Acceptors.Select(it => it.Disk == Disks[1] ? it with { Disk = new DiskId(7, 7) } : it));
+
+        forming.OnIdentityResponse("acceptor3", new(1, DiskState.Recorded, Disks[2], other));
+
+        Assert.Null(forming.Advance());
+        Assert.Contains($"acceptor3 has recorded the configuration {other}", forming.Contradiction, StringComparison.Ordinal);
+        Assert.Contains("empty their data folders", forming.Contradiction, StringComparison.Ordinal);
+
+        forming.OnIdentityResponse("acceptor2", Response(DiskState.Active, 1));
+
+        Assert.Equal(DiskState.Active, forming.Advance()?.State);
+    }
+
     [Fact]
     public void Answer_to_an_earlier_incarnation_is_ignored()
     {
