@@ -70,7 +70,13 @@ internal sealed class NodeFacts(JsonObject document)
 
     /// <summary>Its learner's large values; null until the store keeps them apart.</summary>
     public ValueFacts? Values => document["learner"]?["values"] is { } it
-        ? new((long)it["count"]!, (long)it["cachedBytes"]!, (long)it["missing"]!, (long)it["unwritten"]!, (long)it["blockingReads"]!)
+        ? new(
+            (long)it["count"]!,
+            (long)it["cachedBytes"]!,
+            (long)it["missing"]!,
+            (long)it["unwritten"]!,
+            (long)it["blockingReads"]!,
+            (long)it["files"]!["fileBytes"]!)
         : null;
 
     /// <summary>Its plaintext connections to and from other nodes.</summary>
@@ -95,4 +101,4 @@ internal sealed class NodeFacts(JsonObject document)
 }
 
 /// <summary>What a learner's status says of its large values.</summary>
-internal sealed record ValueFacts(long Count, long CachedBytes, long Missing, long Unwritten, long BlockingReads);
+internal sealed record ValueFacts(long Count, long CachedBytes, long Missing, long Unwritten, long BlockingReads, long FileBytes);

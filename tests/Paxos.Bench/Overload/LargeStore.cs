@@ -38,6 +38,8 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
             new("from kill -9 to a linearizable read", large.Restart, "s", AtMost: 10,
                 Details: Text($"{large.Restart / small.Restart:0.0} times that of a tenth")),
             new("an empty learner has everything after", large.CatchUp, "s", Details: Text($"{large.CatchUp / small.CatchUp:0.0} times")),
+            new("half of the disk is free again, from a compaction that leaves an eighth", large.Packing, "s",
+                Details: Text($"{large.Packing / small.Packing:0.0} times")),
             new("memory for each version, beyond key and cache", large.VersionBytes, "bytes", AtMost: 100),
             .. await MeasureDiskAsync(program),
         ];
@@ -69,6 +71,18 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
                 await Task.Delay(LookInterval);
             }
         }
+    }
+
+    private static async Task<double> PackAsync(ProcessCluster cluster, ObjectLoad load)
+    {
+        await load.ThinOutAsync();
+        var clock = Stopwatch.StartNew();
+        while ((await cluster.LookAsync(cluster.Nodes[0])).Values!.FileBytes > load.Bytes / 2)
+        {
+            await Task.Delay(LookInterval);
+        }
+
+        return clock.Elapsed.TotalSeconds;
     }
 
     private static double MemoryOf(IMember member)
@@ -106,7 +120,10 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
             await Task.Delay(learner.IsRunning ? LookInterval : throw new InvalidOperationException(learner.LogTail(20)));
         }
 
-        var measured = new Measured(updates, memory.PeakOf(_ => true), restart, clock.Elapsed.TotalSeconds, bytes);
+        var catchUp = clock.Elapsed.TotalSeconds;
+        await learner.KillAsync();
+        var packing = await PackAsync(system.Cluster, load);
+        var measured = new Measured(updates, memory.PeakOf(_ => true), restart, catchUp, packing, bytes);
         await progress.WriteLineAsync($"{measured}");
         return measured;
     }
@@ -146,5 +163,5 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
         return (await RestartAsync(system.Members[0], system.Endpoints[0].Uri), updates, memory.PeakOf(_ => true));
     }
 
-    private sealed record Measured(double Updates, double Peak, double Restart, double CatchUp, double VersionBytes);
+    private sealed record Measured(double Updates, double Peak, double Restart, double CatchUp, double Packing, double VersionBytes);
 }

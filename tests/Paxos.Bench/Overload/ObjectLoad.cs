@@ -36,6 +36,19 @@ internal sealed class ObjectLoad(Uri address, long mebibytes, TextWriter progres
         await CompactAsync();
     }
 
+    /// <summary>Deletes seven of each eight neighbouring objects, which leaves no value file empty, and compacts.</summary>
+    public async Task ThinOutAsync()
+    {
+        foreach (var firsts in Enumerable.Range(0, Count / 8).Select(number => 8 * number).Chunk(100))
+        {
+            var deletions = firsts.Select(first => new DeleteRangeRequest { Key = KeyOf(first + 1), RangeEnd = KeyOf(first + 8) });
+            var request = new TxnRequest { Success = { deletions.Select(deletion => new RequestOp { RequestDeleteRange = deletion }) } };
+            revisions[firsts[0] + 1] = (await connection.Etcd.Keys.TxnAsync(request, deadline: Connection.Deadline)).Header.Revision;
+        }
+
+        await CompactAsync();
+    }
+
     /// <summary>The updates of random objects that reach the slowest of some watchers in a second, each with the object before.</summary>
     public async Task<double> MeasureUpdatesAsync(TimeSpan span)
     {

@@ -74,9 +74,35 @@ public sealed class RescueTests(ITestOutputHelper output)
         Assert.False(File.Exists(file + "2"));
     }
 
-    private static ProcessCluster Place(ClusterShape shape)
+    [LongFact]
+    public async Task A_store_of_twice_the_memory_is_rescued_with_the_large_values_that_only_an_acceptor_has()
     {
-        var cluster = new ProcessCluster(NodeUnderTest.Path, shape, "journalSegmentMebibytes: 4");
+        const int Count = 10_000, Late = 200;
+        const string Memory = "memoryMebibytes: 256";
+        await using var old = Place(new ClusterShape(Proposers: 1, Clients: 1), Memory);
+        await old.UntilReadyAsync();
+        await LargeValues.WriteAsync(old.Clients[0], Count, round: 1);
+        await old.UntilAsync("learner1 has them", async () => await old["learner1"].LookAsync() is { Values.Count: Count });
+        await Task.WhenAll(old["learner1"].StopAsync(), old["acceptor3"].KillAsync());
+        await LargeValues.WriteAsync(old.Clients[0], Late, round: 2);
+        await Task.WhenAll(old.Nodes.Where(node => node.IsRunning).Select(node => node.KillAsync()));
+        Array.ForEach(["acceptor1", "learner1", "client1"], name => old[name].Start());
+        var plan = string.Empty;
+        await old.UntilAsync("a plan", async () => (plan = await PlanAsync(old)).Split("--lost").Length == 3 && plan.Contains("--from"));
+        await using var fresh = Place(new ClusterShape(Proposers: 1, Acceptors: 1, Learners: 1, Clients: 1), Memory);
+        await fresh.UntilReadyAsync();
+
+        var begin = plan[plan.IndexOf("rescue begin", StringComparison.Ordinal)..].TrimEnd();
+        await RunAsync(old, 0, "Restored", $"{begin} --file {old["learner1"].DataFolder}.snapshot --to {fresh.Clients[0].Endpoint}");
+
+        await LargeValues.CheckAsync(fresh.Clients[0], Late, round: 2);
+        await LargeValues.WriteAsync(fresh.Clients[0], Late, round: 1);
+        await LargeValues.CheckAsync(fresh.Clients[0], Count, round: 1);
+    }
+
+    private static ProcessCluster Place(ClusterShape shape, params string[] settings)
+    {
+        var cluster = new ProcessCluster(NodeUnderTest.Path, shape, ["journalSegmentMebibytes: 4", .. settings]);
         cluster.StartMissing();
         return cluster;
     }
