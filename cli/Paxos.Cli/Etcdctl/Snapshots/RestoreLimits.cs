@@ -14,18 +14,23 @@ internal static class RestoreLimits
 {
     private const int ShownKeyBytes = 80;
 
+    // What an encoded entry usually has beside its key and value.
+    private const int NumbersBytes = 24;
+
     /// <exception cref="CommandFailure">It does not fit. Nothing was written.</exception>
     public static async Task CheckAsync(BackupIndex index, CommandContext context, CancellationToken cancellationToken)
     {
-        var status = await context.CallAsync(
-            Effect.None, (channel, options) => channel.Etcd.Maintenance.StatusAsync(new StatusRequest(), options), cancellationToken);
-        var bytes = index.Keys.Values.Sum(key => key.Place.Length);
-        if (status.DbSizeQuota > 0 && bytes > status.DbSizeQuota)
+        var (size, memory) = await context.RunAsync(
+            Effect.None,
+            async (channel, options) =>
+            {
+                using var call = channel.Etcd.Maintenance.StatusAsync(new StatusRequest(), options);
+                return ((await call).DbSizeQuota, MemoryBound.From(call.GetTrailers()));
+            },
+            cancellationToken);
+        if (FindExcess(index.Keys.Select(pair => (pair.Key.Length, (long)pair.Value.Place.Length)), size, memory) is { } excess)
         {
-            throw new EtcdctlFailure(
-                EtcdctlExitCode.Error,
-                $"The snapshot's keys and values have {GoText.Size(bytes)}, and the cluster's quota is {GoText.Size(status.DbSizeQuota)}. "
-                + "Nothing was written. Raise --quota-mebibytes.");
+            throw new EtcdctlFailure(EtcdctlExitCode.Error, excess);
         }
 
         var restored = index.Keys.Where(pair => !index.IsExpired(pair.Value));
@@ -34,6 +39,25 @@ internal static class RestoreLimits
             await ProbeAsync(index.Read(restored.MaxBy(pair => pair.Key.Length).Value), context, cancellationToken);
             await ProbeAsync(index.Read(restored.MaxBy(pair => pair.Value.Place.Length).Value), context, cancellationToken);
         }
+    }
+
+    /// <summary>Why entries of these sizes do not fit; null if they may.</summary>
+    /// <param name="size">The cluster's <c>dbSizeQuota</c>; 0 if it tells none.</param>
+    public static string? FindExcess(IEnumerable<(int KeyBytes, long Bytes)> entries, long size, MemoryBound? memory)
+    {
+        var (bytes, quota) = (entries.Sum(entry => entry.Bytes), memory?.QuotaBytes ?? size);
+        if (quota > 0 && bytes > quota)
+        {
+            return $"The snapshot's keys and values have {GoText.Size(bytes)}, and the cluster's quota is {GoText.Size(quota)}. "
+                + "Nothing was written. Raise --quota-mebibytes.";
+        }
+
+        var small = memory?.SmallValueBytes + NumbersBytes;
+        var held = entries.Sum(entry => entry.Bytes - entry.KeyBytes > small ? entry.KeyBytes : entry.Bytes);
+        return memory is not null && held > size
+            ? $"The snapshot's keys and small values have {GoText.Size(held)}, and the learners' memory holds {GoText.Size(size)}. "
+                + "Nothing was written. Give the learners more memory."
+            : null;
     }
 
     // Limits depend on version and settings, so the cluster judges: it checks a put even in the branch of a transaction that never runs.

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Api.Backups;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;
@@ -7,6 +8,7 @@ using Paxos.Node.Settings;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Values;
 using Action = Paxos.Node.Protos.Etcd.AlarmRequest.Types.AlarmAction;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
@@ -29,6 +31,12 @@ internal sealed class MaintenanceService(
         var statistics = await ReadStatisticsAsync(RequestKind.SerializableRead, context);
         var cluster = store.Cluster;
         var current = status.Current;
+        var limit = new StoreLimit(options.QuotaBytes, current.StoreRoom);
+        if (limit.IsMemory)
+        {
+            new MemoryBound(limit.QuotaBytes, ValuePlace.SmallBytesMax).AddTo(context.ResponseTrailers);
+        }
+
         var response = new StatusResponse
         {
             Header = cluster.HeaderAt(statistics.Revision),
@@ -38,7 +46,7 @@ internal sealed class MaintenanceService(
             // etcdctl divides by this value.
             DbSize = Math.Max(1, statistics.Bytes),
             DbSizeInUse = Math.Max(1, statistics.Bytes),
-            DbSizeQuota = new StoreLimit(options.QuotaBytes, current.StoreRoom).Bytes,
+            DbSizeQuota = limit.Bytes,
             Leader = cluster.Leader,
             RaftTerm = cluster.Term,
             RaftIndex = current.ChosenSlot,
