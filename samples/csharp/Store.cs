@@ -49,8 +49,10 @@ internal static class Store
         }
     }
 
-    // The client reports a deadline that has passed as a cancellation.
-    private static bool IsTransient(Exception error) => error is OperationCanceledException
+    // The client reports a deadline that has passed as a cancellation. A write to a stream whose connection breaks has no gRPC status, and
+    // throws what the transport threw.
+    private static bool IsTransient(Exception error) =>
+        error is OperationCanceledException or IOException or HttpRequestException or ObjectDisposedException
         || error is RpcException
         {
             StatusCode: StatusCode.Unavailable or StatusCode.DeadlineExceeded or StatusCode.Cancelled or StatusCode.Internal

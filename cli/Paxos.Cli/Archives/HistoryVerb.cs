@@ -95,7 +95,7 @@ internal sealed class HistoryVerb(KeySelection keys, int limit)
         {
             using var watch = channel.Etcd.Watches.Watch(cancellationToken: cancellationToken);
             var create = new WatchCreateRequest { Key = keys.Key, RangeEnd = keys.End, StartRevision = from };
-            await watch.RequestStream.WriteAsync(new() { CreateRequest = create }, cancellationToken);
+            await watch.RequestStream.TryWriteAsync(new() { CreateRequest = create });
             if (await FollowAsync(watch, until, cancellationToken) is not (> 0 and var compacted))
             {
                 return from;
@@ -114,7 +114,7 @@ internal sealed class HistoryVerb(KeySelection keys, int limit)
             var next = watch.ResponseStream.MoveNext(cancellationToken);
             while (await Task.WhenAny(next, Task.Delay(ProgressInterval, cancellationToken)) != next)
             {
-                await watch.RequestStream.WriteAsync(new() { ProgressRequest = new() }, cancellationToken);
+                await watch.RequestStream.TryWriteAsync(new() { ProgressRequest = new() });
             }
 
             var response = await next ? watch.ResponseStream.Current : null;

@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Bench;
@@ -59,7 +60,7 @@ internal sealed class EtcdBenchWorker(
         if (watch is null)
         {
             watch = channels.ChannelFor(number, failures).Etcd.Watches.Watch();
-            await watch.RequestStream.WriteAsync(new WatchRequest { CreateRequest = new WatchCreateRequest { Key = ownKey } });
+            await watch.RequestStream.TryWriteAsync(new WatchRequest { CreateRequest = new WatchCreateRequest { Key = ownKey } });
             await NextAsync(watch);
         }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Grpc.Core;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Verbs;
@@ -84,7 +85,7 @@ internal static class LeaseKeepAlive
     private static async Task<LeaseKeepAliveResponse> RenewAsync(Lease.LeaseClient leases, long lease, CallOptions options)
     {
         using var call = leases.LeaseKeepAlive(options);
-        await call.RequestStream.WriteAsync(new LeaseKeepAliveRequest { ID = lease });
+        await call.RequestStream.TryWriteAsync(new LeaseKeepAliveRequest { ID = lease });
         return await call.ResponseStream.MoveNext(CancellationToken.None)
             ? call.ResponseStream.Current
             : throw new RpcException(new Status(StatusCode.Unavailable, "the stream ended without an answer"));

@@ -39,10 +39,7 @@ public sealed class LeaseSampleTests : IClassFixture<SampleLanguages>, IAsyncLif
             await cluster.StartNodesAsync();
         }
 
-        // A lease that is not renewed any more ends before this one.
-        var lease = await new Lease.LeaseClient(cluster.Client.Channel).LeaseGrantAsync(new() { TTL = 11 });
-        await new KV.KVClient(cluster.Client.Channel).PutAsync(new() { Key = SampleCluster.Text("witness"), Lease = lease.ID });
-        await cluster.Nodes.UntilAsync("a lease of 11 s ends", async () => (await cluster.ListAsync("witness")).Count == 0);
+        await cluster.UntilUnrenewedLeasesEndAsync();
 
         Assert.All([.. leaders, .. instances], one => Assert.True(one.Lines.Count == 1 && one.ExitCode is null, $"{one}"));
         Assert.All(followers, one => Assert.True(one.Said("leading").Count == 0, $"{one}"));

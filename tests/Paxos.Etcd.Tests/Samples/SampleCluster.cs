@@ -86,6 +86,14 @@ internal sealed class SampleCluster : IAsyncDisposable
     public Task UntilSaidAsync(IReadOnlyList<RunningSample> some, string word, int times = 1) =>
         UntilAsync(some, $"'{word}' is said {times} times", sample => Task.FromResult(sample.Said(word).Count >= times));
 
+    /// <summary>Waits for the end of a new lease that is longer than those of the samples.</summary>
+    public async Task UntilUnrenewedLeasesEndAsync()
+    {
+        var lease = await new Lease.LeaseClient(Client.Channel).LeaseGrantAsync(new() { TTL = 11 });
+        await new KV.KVClient(Client.Channel).PutAsync(new() { Key = Text("witness"), Lease = lease.ID });
+        await Nodes.UntilAsync("a lease of 11 s ends", async () => (await ListAsync("witness")).Count == 0);
+    }
+
     public async Task<IReadOnlyList<KeyValue>> ListAsync(string prefix) => (await ReadAsync(prefix)).Kvs;
 
     /// <summary>All puts to the keys of a prefix, none of which has been deleted.</summary>

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Cli.Connections;
 using Paxos.Protocol.Store;
 using Wire = Paxos.Node.Protos.Etcd;
 
@@ -51,18 +52,6 @@ internal static class EtcdCalls
         }
     }
 
-    /// <summary>Writes to a stream. If that has ended, its reader learns why, and in a form that a route understands.</summary>
-    public static async Task SendAsync<T>(IClientStreamWriter<T> stream, T request)
-    {
-        try
-        {
-            await stream.WriteAsync(request);
-        }
-        catch (Exception ended) when (ended is RpcException or IOException or InvalidOperationException or OperationCanceledException)
-        {
-        }
-    }
-
     public static Wire.WatchCreateRequest ToWire(ChangesOperation watch) =>
         new() { Key = Wrap(watch.Key), RangeEnd = Wrap(watch.RangeEnd), StartRevision = watch.From, PrevKv = watch.ReturnsPrevious };
 
@@ -76,7 +65,7 @@ internal static class EtcdCalls
     private static async Task<OperationResult> RenewAsync(Wire.Lease.LeaseClient leases, long lease, CallOptions options)
     {
         using var stream = leases.LeaseKeepAlive(options);
-        await SendAsync(stream.RequestStream, new() { ID = lease });
+        await stream.RequestStream.TryWriteAsync(new() { ID = lease });
         return await stream.ResponseStream.MoveNext() && stream.ResponseStream.Current is var renewed
             ? new LeaseResult(renewed.Header.Revision, renewed.ID, renewed.TTL)
             : throw new RpcException(new Status(StatusCode.Aborted, "The stream ended without an answer."));

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Cli.Connections;
 using Paxos.Linearizability.Etcd;
 using Paxos.Protocol.Store;
 using Wire = Paxos.Node.Protos.Etcd;
@@ -35,7 +36,7 @@ internal sealed class Follower(string name, CallRecorder recorder, RangeOperatio
         await using var ending = cancellationToken.Register(timer.Dispose);
         while (await timer.WaitForNextTickAsync(CancellationToken.None))
         {
-            await EtcdCalls.SendAsync(requests, new() { ProgressRequest = new() });
+            await requests.TryWriteAsync(new() { ProgressRequest = new() });
         }
     }
 
@@ -48,7 +49,7 @@ internal sealed class Follower(string name, CallRecorder recorder, RangeOperatio
         using var stream = new Wire.Watch.WatchClient(invoker).Watch(options.WithCancellationToken(end.Token));
         try
         {
-            await EtcdCalls.SendAsync(stream.RequestStream, new() { CreateRequest = EtcdCalls.ToWire(asked) });
+            await stream.RequestStream.TryWriteAsync(new() { CreateRequest = EtcdCalls.ToWire(asked) });
             asking = AskForProgressAsync(stream.RequestStream, end.Token);
             while (Next <= until && answers is not [.., { CompactRevision: > 0 }] && await stream.ResponseStream.MoveNext())
             {

@@ -55,29 +55,14 @@ internal sealed class ResumingWatch(WatchCreateRequest request)
     }
 
     /// <summary>Asks for a progress notification; false while the watch has no connection.</summary>
-    public async Task<bool> RequestProgressAsync(CancellationToken cancellationToken)
-    {
-        if (requests is not { } stream)
-        {
-            return false;
-        }
-
-        try
-        {
-            await stream.WriteAsync(new WatchRequest { ProgressRequest = new() }, cancellationToken);
-            return true;
-        }
-        catch (Exception exception) when (exception is RpcException or InvalidOperationException or IOException)
-        {
-            return false;
-        }
-    }
+    public async Task<bool> RequestProgressAsync(CancellationToken cancellationToken) =>
+        requests is { } stream && await stream.TryWriteAsync(new WatchRequest { ProgressRequest = new() }).WaitAsync(cancellationToken);
 
     private async Task<WatchResponse> ReadAsync(
         EndpointChannel channel, Func<WatchResponse, Task<bool>> handle, CancellationToken cancellationToken)
     {
         using var call = channel.Etcd.Watches.Watch(RequireLeader, cancellationToken: cancellationToken);
-        await call.RequestStream.WriteAsync(new WatchRequest { CreateRequest = request }, cancellationToken);
+        await call.RequestStream.TryWriteAsync(new WatchRequest { CreateRequest = request });
         requests = call.RequestStream;
         while (await call.ResponseStream.MoveNext(cancellationToken))
         {
