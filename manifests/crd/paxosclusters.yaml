@@ -227,7 +227,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node keeps within it. A learner holds the whole store, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -1275,7 +1275,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node keeps within it. A learner holds the whole store, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -2349,7 +2349,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node keeps within it. A learner holds the whole store, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -3442,7 +3442,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "Memory; a node keeps within it. A learner holds the whole store, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer

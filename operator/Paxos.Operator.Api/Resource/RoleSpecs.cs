@@ -186,6 +186,6 @@ public sealed record ResourceLimits
     [Field("Processor time.", Unit = "cores")]
     public Quantity? Cpu { get; init; }
 
-    [Field("Memory; a node keeps within it. A learner holds the whole store, up to about a third of this.", Unit = "bytes")]
+    [Field("Memory; a node keeps within it. A learner holds keys and small values, up to about a third of this.", Unit = "bytes")]
     public Quantity? Memory { get; init; }
 }
