@@ -140,9 +140,14 @@ internal sealed class AcceptorMembership
 
     // The pod of a former acceptor on a lost host keeps its name until somebody removes the host.
     private int NewcomerFor(int number) => Objects.Deployed
-        .Where(other => AcceptorNumbers.PlaceOf(other) == AcceptorNumbers.PlaceOf(number))
+        .Where(other => AcceptorNumbers.PlaceOf(other) == AcceptorNumbers.PlaceOf(number) && !IsOutOfReach(other))
         .Concat(AcceptorNumbers.AtPlace(AcceptorNumbers.PlaceOf(number)).Where(other => Objects.PodOf(other) is null))
         .First(other => !members.Contains(other));
+
+    // A change would wait for ever for a newcomer on a lost host. A silent former member most likely had to leave for that reason.
+    private bool IsOutOfReach(int number) => Hosts.IsLost(Objects.IdentityOf(number))
+        || (Objects.NewestClaimOf(number) is { IsRetired: false, WasOfMember: true }
+            && observed.ReportOf(AcceptorNumbers.NameOf(number)) is null);
 
     // An acceptor that is to leave stays on the host that has its disk.
     private PodIdentity Identify(int number, bool isWanted) => Objects.Identify(number, members.Contains(number)) with

@@ -56,7 +56,7 @@ internal sealed class AcceptorObjects
             : newest.Identity with { ReplacedDisk = newest.Claim.GetAnnotation(ObjectMetadata.ReplacesAnnotation) };
     }
 
-    private PodIdentity IdentityOf(int number) => new(cluster, NodeNames.Acceptor, number);
+    public PodIdentity IdentityOf(int number) => new(cluster, NodeNames.Acceptor, number);
 
     private int? GenerationOf(int number, string? claim) => AcceptorNumbers.ParseAfter($"{IdentityOf(number).Workload}-g", claim);
 }
@@ -76,4 +76,7 @@ internal sealed record AcceptorClaim(PodIdentity Identity, V1PersistentVolumeCla
     public int Epoch => AcceptorNumbers.ParseAfter("", Claim.GetAnnotation(ObjectMetadata.EpochAnnotation)) ?? 0;
 
     public IReadOnlyList<int>? Members => AcceptorNumbers.Parse(Claim.GetAnnotation(ObjectMetadata.MembersAnnotation));
+
+    /// <summary>Whether its acceptor was a member when it was last written.</summary>
+    public bool WasOfMember => Members?.Contains(Identity.Number) ?? Identity.Number <= Founders;
 }

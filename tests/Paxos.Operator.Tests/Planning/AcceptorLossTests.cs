@@ -1,6 +1,7 @@
 using k8s.Models;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Tests.Planning;
 
@@ -139,6 +140,38 @@ public sealed class AcceptorLossTests
 
         simulation.RunTo(1, 2, 3);
         Assert.Empty(simulation.Acceptors.Changes);
+    }
+
+    [Theory]
+    [InlineData(nameof(PodState.Silent))]
+    [InlineData(nameof(PodState.HostLost))]
+    [InlineData(nameof(PodState.NoHost))]
+    public void An_acceptor_that_was_lost_with_its_host_does_not_follow_its_own_successor(string state)
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Acceptors.HeldIn = ChangePhase.Started;
+        simulation.Set("acceptor2", Enum.Parse<PodState>(state));
+        simulation.Run(10);
+
+        simulation.Set("acceptor12", PodState.Silent);
+        simulation.Run(5);
+        simulation.Acceptors.HeldIn = ChangePhase.Complete;
+
+        simulation.RunTo(1, 22, 3);
+    }
+
+    [Fact]
+    public void A_successor_whose_host_is_lost_before_it_joins_is_given_up()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.WithoutHost.Add("acceptor12");
+        simulation.Set("acceptor2", PodState.Silent);
+        simulation.Run(5);
+
+        // Kubernetes evicts the pods of a lost host, and they never finish stopping.
+        simulation.Set("acceptor12", PodState.Terminating);
+
+        simulation.RunTo(1, 22, 3);
     }
 
     [Fact]

@@ -59,9 +59,10 @@ public sealed class RandomChangeTests
     private static void AdmitRecreatedClaims(SimulatedCluster simulation)
     {
         var acceptors = simulation.Acceptors;
+        var made = simulation.Done.OfType<ApplyObject>().Where(apply => apply.IsNew).Select(apply => apply.Target.Name())
+            .Concat(simulation.Done.OfType<ReplaceClaim>().Select(replace => replace.Target.Name())).ToList();
         var blank = acceptors.Members.Keys.Select(simulation.PodOf)
-            .Where(pod => acceptors.FaultOf(pod) == "Blank"
-                && simulation.Done.OfType<ApplyObject>().Count(apply => apply.IsNew && apply.Target.Name() == pod.Claim) > 1)
+            .Where(pod => acceptors.FaultOf(pod) == "Blank" && made.Count(name => name == pod.Claim) > 1)
             .Select(pod => pod.Node).ToList();
         if (blank.Count > 0)
         {
