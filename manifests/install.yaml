@@ -6532,6 +6532,10 @@ spec:
                       description: "Since when an acceptor's host seems lost; spec.acceptors.onDataLoss.nodeLossDelay counts from then."
                       type: string
                       format: date-time
+                    unreadySince:
+                      description: "Since when it is not ready or does not answer the operator, although its pod is ready."
+                      type: string
+                      format: date-time
               rollout:
                 description: "How many nodes have the wanted template, and why others are replaced. Absent when all have it."
                 type: object

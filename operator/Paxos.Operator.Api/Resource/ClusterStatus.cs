@@ -5,8 +5,8 @@ namespace Paxos.Operator.Api.Resource;
 
 /// <summary>
 /// The status of a cluster. Each reconciliation reads it anew from the nodes and from Kubernetes, except for what is written once
-/// (<see cref="ClusterId"/>, <see cref="Initialized"/>), the transition times of the conditions and
-/// <see cref="MemberStatus.SilentSince"/>.
+/// (<see cref="ClusterId"/>, <see cref="Initialized"/>), the transition times of the conditions,
+/// <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
 /// </summary>
 public sealed record ClusterStatus
 {
@@ -187,6 +187,9 @@ public sealed record MemberStatus
 
     [Field("Since when an acceptor's host seems lost; spec.acceptors.onDataLoss.nodeLossDelay counts from then.")]
     public DateTimeOffset? SilentSince { get; init; }
+
+    [Field("Since when it is not ready or does not answer the operator, although its pod is ready.")]
+    public DateTimeOffset? UnreadySince { get; init; }
 }
 
 /// <summary>The progress of a rolling update.</summary>

@@ -100,13 +100,14 @@ public sealed class ClusterView
         .FirstOrDefault(condition => condition is { Type: "Ready", Status: not "True" })?.LastTransitionTime ?? Now;
 
     /// <summary>
-    /// Returns when a node stopped being ready. The last transition of a ready pod may be days ago, so it does not count for a node that
-    /// does not respond.
+    /// Returns when a node stopped being ready. The last transition of a ready pod may be days ago, and the cluster's may be the start of a
+    /// long update. So the status keeps the time for a node that is unready before Kubernetes notices.
     /// </summary>
     public DateTimeOffset UnreadySinceOf(NodeView node) => node switch
     {
         { IsTerminating: true } => NodeView.ToUtc(node.Pod!.Metadata.DeletionTimestamp)!.Value,
-        { IsPodReady: true } => UnreadySince,
+        { IsPodReady: true } => Cluster.Status.Members.FirstOrDefault(member => member.Id == node.Identity.Name)?.UnreadySince is { } since
+            && !(since < node.CreatedAt) ? since : Now,
         _ => node.LastTransition ?? UnreadySince,
     };
 

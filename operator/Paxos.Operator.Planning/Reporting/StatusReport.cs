@@ -175,6 +175,7 @@ internal static class MemberReport
         Version = node.Report?.Version,
         Lag = LagOf(view, node),
         SilentSince = node.Identity.IsAcceptor ? view.Membership.SilentSince(node.Identity.Number) : null,
+        UnreadySince = node is { IsPodReady: true, Report: null or { Ready: false } } ? view.UnreadySinceOf(node) : null,
     };
 
     /// <summary>

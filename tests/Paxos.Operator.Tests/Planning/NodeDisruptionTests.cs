@@ -58,6 +58,27 @@ public sealed class NodeDisruptionTests
         Assert.Equal("True", Find(simulation, "QuorumAvailable").Status);
     }
 
+    [Theory]
+    [InlineData("acceptor5")]
+    [InlineData("proposer3")]
+    public void A_node_that_falls_silent_late_in_an_update_holds_it_up_for_ten_minutes_of_its_own(string silent)
+    {
+        var simulation = SimulatedClusters.Settled(spec => spec with { Acceptors = spec.Acceptors with { Replicas = 5 } });
+        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Run(3);
+        simulation.Now += TimeSpan.FromHours(1);
+        simulation.Done.Clear();
+
+        // Its pod has been ready for long, and Kubernetes has not noticed anything yet.
+        simulation.PodOf(silent).Set(PodState.Unheard, simulation.Now - TimeSpan.FromHours(1));
+        simulation.Run(3);
+        Assert.Empty(simulation.Done.OfType<DeletePod>());
+
+        simulation.Now += TimeSpan.FromMinutes(10);
+        simulation.Run(20);
+        Assert.Equal([silent], simulation.Pods.Values.Where(pod => pod.Version != "0.2.0").Select(pod => pod.Node));
+    }
+
     [Fact]
     public void A_node_that_answers_runs_whatever_its_kubelet_says()
     {
