@@ -49,6 +49,19 @@ public sealed class LeaseElectionTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_lease_is_released_although_a_cancelled_renewal_changes_it_first()
+    {
+        await using var leader = await StartAsync("first");
+        await _space.PutAsync("one", 1);
+        await leader.Script.NextAsync();
+        _space.Faults.Answer(request => request is { IsWrite: true, Resource: "leases.coordination.k8s.io" }, code: 409, times: 1);
+
+        await leader.StopAsync();
+
+        Assert.Equal("", await HolderAsync());
+    }
+
+    [Fact]
     public async Task A_leader_that_cannot_renew_ends_with_an_error_and_writes_nothing_more()
     {
         await using var leader = await StartAsync("first");

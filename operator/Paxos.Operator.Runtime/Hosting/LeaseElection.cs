@@ -53,19 +53,32 @@ internal sealed partial class LeaseElection(
         leadership.End();
         try
         {
-            if (await FindAsync(cancellationToken) is { } lease && HolderOf(lease) == settings.Identity)
+            try
             {
-                var spec = (JsonObject)lease["spec"]!;
-                spec["holderIdentity"] = "";
-                spec["leaseDurationSeconds"] = 1;
-                await WriteAsync(HttpMethod.Put, lease, cancellationToken);
-                LogReleased(settings.Identity);
+                await ClearHolderAsync(cancellationToken);
+            }
+            catch (ApiServerException e) when (e.IsConflict)
+            {
+                // The server may still execute the renewal that was cancelled, between this read and this write.
+                await ClearHolderAsync(cancellationToken);
             }
         }
         catch (ApiServerException e)
         {
             // The other instances wait until the lease expires, as after a crash.
             LogNotReleased(settings.Identity, e.Message);
+        }
+    }
+
+    private async Task ClearHolderAsync(CancellationToken cancellationToken)
+    {
+        if (await FindAsync(cancellationToken) is { } lease && HolderOf(lease) == settings.Identity)
+        {
+            var spec = (JsonObject)lease["spec"]!;
+            spec["holderIdentity"] = "";
+            spec["leaseDurationSeconds"] = 1;
+            await WriteAsync(HttpMethod.Put, lease, cancellationToken);
+            LogReleased(settings.Identity);
         }
     }
 
