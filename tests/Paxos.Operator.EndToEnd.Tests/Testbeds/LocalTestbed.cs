@@ -29,7 +29,7 @@ internal sealed class LocalTestbed : Testbed
     // The scheduler prefers empty hosts, so each pod of a small cluster has its own, and a successor finds one.
     private const int Hosts = 8;
 
-    private static readonly NodeVersions Images = new("paxos-node", "0.5.0", "0.5.1", Crashing: "0.5.2-crashing");
+    private static readonly NodeVersions Images = new("paxos-node", "0.6.0", "0.6.1", Crashing: "0.6.2-crashing");
     private static readonly Lazy<Task<string?>> Obstacle = new(Networks.ObstacleAsync);
 
     private readonly string folder;

@@ -115,7 +115,7 @@ public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
         Assert.Equal((1, 0), (outcome.ExitCode, docker.Deployments.Count));
         Assert.Contains("deploy spec.publish.clientFrom first", outcome.Error, StringComparison.Ordinal);
 
-        static ClusterSpec Unpublished(ClusterSpec spec) => spec with { Version = "0.5.0", Publish = new PublishSpec() };
+        static ClusterSpec Unpublished(ClusterSpec spec) => spec with { Version = "0.6.0", Publish = new PublishSpec() };
     }
 
     [Fact]

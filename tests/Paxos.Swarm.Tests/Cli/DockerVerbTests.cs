@@ -14,7 +14,7 @@ public sealed class DockerVerbTests : IDisposable
     [
         $"swarm deploy -f {Sample}",
         "swarm status",
-        "swarm upgrade --image paxos-node:0.5.0",
+        "swarm upgrade --image paxos-node:0.6.0",
         $"swarm scale learners=3 -f {Sample}",
     ];
 
@@ -106,7 +106,7 @@ public sealed class DockerVerbTests : IDisposable
 
     [Theory]
     [InlineData("swarm status")]
-    [InlineData("swarm upgrade --image paxos-node:0.5.0")]
+    [InlineData("swarm upgrade --image paxos-node:0.6.0")]
     public async Task A_stack_that_is_not_there_is_named(string verb)
     {
         var outcome = await RunAsync($"{verb} --stack orders");
@@ -173,7 +173,7 @@ public sealed class DockerVerbTests : IDisposable
     [Theory]
     [InlineData("swarm deploy -f")]
     [InlineData("swarm scale learners=3 -f")]
-    [InlineData("swarm upgrade --image paxos-node:0.5.0")]
+    [InlineData("swarm upgrade --image paxos-node:0.6.0")]
     public async Task A_placement_on_two_hosts_is_rejected_and_both_are_named(string verb)
     {
         docker.Run(FakeDocker.Documented(6001));
@@ -207,7 +207,7 @@ public sealed class DockerVerbTests : IDisposable
     [Fact]
     public async Task A_deployment_does_not_change_the_image()
     {
-        docker.Run(FakeDocker.Documented(6001), image: "paxos-node:0.5.0");
+        docker.Run(FakeDocker.Documented(6001), image: "paxos-node:0.6.0");
 
         var outcome = await RunAsync($"swarm deploy -f {docker.WriteResource(6001)}");
 
@@ -314,11 +314,11 @@ public sealed class DockerVerbTests : IDisposable
         docker.WriteHosts(FakeDocker.Host("host1id", "host1", labels), FakeDocker.Host("host2id", "host2"));
         docker.Run(
             FakeDocker.Documented(client.Port),
-            image: "paxos-node:0.5.0",
+            image: "paxos-node:0.6.0",
             host: node => node.StartsWith("proposer", StringComparison.Ordinal) ? "host2id" : "host1id");
-        docker.ChangeImage("proposer2", "paxos-node:0.5.0", "paxos-node:0.1.0");
+        docker.ChangeImage("proposer2", "paxos-node:0.6.0", "paxos-node:0.1.0");
 
-        var outcome = await RunAsync("swarm upgrade --image paxos-node:0.5.0");
+        var outcome = await RunAsync("swarm upgrade --image paxos-node:0.6.0");
 
         Assert.Equal(0, outcome.ExitCode);
         Assert.Contains(

@@ -152,7 +152,7 @@ public sealed class TlsVerbTests : IAsyncLifetime, IDisposable
         Assert.Empty(docker.Updated);
     }
 
-    private static Func<ClusterSpec, ClusterSpec> Spec(TlsSpec tls) => spec => spec with { Version = "0.5.0", Tls = tls };
+    private static Func<ClusterSpec, ClusterSpec> Spec(TlsSpec tls) => spec => spec with { Version = "0.6.0", Tls = tls };
 
     private static ClusterSpec WithUsers(ClusterSpec spec) => spec with { Auth = new() { Enabled = true } };
 

@@ -7,7 +7,7 @@ namespace Paxos.Swarm.Tests.Cli;
 public sealed class UpgradeVerbTests : IDisposable
 {
     private const string Old = "paxos-node:0.1.0";
-    private const string New = "paxos-node:0.5.0";
+    private const string New = "paxos-node:0.6.0";
     private const string NewId = "sha256:222";
 
     private readonly FakeDocker docker = new();
@@ -29,8 +29,8 @@ public sealed class UpgradeVerbTests : IDisposable
         Assert.Equal(["proposer1"], client.Transfers);
         Assert.Contains(
             "service update --detach --quiet --with-registry-auth --no-resolve-image --image sha256:222 --label-add "
-            + $"com.docker.stack.image={New} --label-add paxos.dev/image={New} --label-add paxos.dev/version=0.5.0 --container-label-add "
-            + "paxos.dev/version=0.5.0 --env-add PAXOS_QUOTA_COMPACTION=true --env-add PAXOS_AUTO_COMPACTION_MODE=periodic "
+            + $"com.docker.stack.image={New} --label-add paxos.dev/image={New} --label-add paxos.dev/version=0.6.0 --container-label-add "
+            + "paxos.dev/version=0.6.0 --env-add PAXOS_QUOTA_COMPACTION=true --env-add PAXOS_AUTO_COMPACTION_MODE=periodic "
             + "--env-add PAXOS_AUTO_COMPACTION_RETENTION=1h paxos_acceptor1",
             docker.Calls);
         Assert.Contains("proposer1 leads and transfers its leadership.", outcome.Error, StringComparison.Ordinal);

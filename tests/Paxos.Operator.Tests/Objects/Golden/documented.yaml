@@ -385,7 +385,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "82e5c36a3be66156"
+    paxos.dev/applied-hash: "159f50930840a6a3"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -417,7 +417,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "014ed08dfc8d04d1"
+        paxos.dev/template-hash: c95db76d0bbeaa37
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -426,7 +426,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -491,7 +491,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -567,7 +567,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "9199d12206145ac0"
+    paxos.dev/applied-hash: "9d446476cdefe2a4"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -599,7 +599,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: d886beea206aacb3
+        paxos.dev/template-hash: "5ad2261e7f6dd11a"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -608,7 +608,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -673,7 +673,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -749,7 +749,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: a20f5b19a661b7ee
+    paxos.dev/applied-hash: e6e418352cc52821
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -781,7 +781,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "03898643f96b8e4c"
+        paxos.dev/template-hash: f5c18bea9e6ed813
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -790,7 +790,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -855,7 +855,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -931,7 +931,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "2b86fd5e756f8b11"
+    paxos.dev/applied-hash: "0241d82f8b3f0cdf"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -963,7 +963,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e4ab56258f762857
+        paxos.dev/template-hash: "8a6a4986ad60b5f8"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -971,7 +971,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1029,7 +1029,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1108,7 +1108,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "8fb80d43bc49f3ce"
+    paxos.dev/applied-hash: "92dbb833dfbca50b"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1140,7 +1140,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "326b0b9e90f8d471"
+        paxos.dev/template-hash: "32f4db0de9f78fc1"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1148,7 +1148,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: paxos
         paxos.dev/role: learner
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1208,7 +1208,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1298,7 +1298,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "205099113a29d017"
+    paxos.dev/applied-hash: eca0754fc4c095ff
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1330,7 +1330,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e5e60fb14c47fc0f
+        paxos.dev/template-hash: ee8ae7dbc23cf4e1
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1338,7 +1338,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: paxos
         paxos.dev/role: client
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1401,7 +1401,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

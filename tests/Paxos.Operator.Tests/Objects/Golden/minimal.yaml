@@ -385,7 +385,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: b9849f7a5bb9a4f1
+    paxos.dev/applied-hash: "71a4952e3c50c170"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -417,7 +417,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e6ed88a5744e66ea
+        paxos.dev/template-hash: "8c556d4f89e05e35"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -426,7 +426,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -491,7 +491,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -565,7 +565,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: f450923c7739301f
+    paxos.dev/applied-hash: "6ea495fd13d1f90c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -597,7 +597,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "83b8496c5b9b3965"
+        paxos.dev/template-hash: "5e25976da0283d4b"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -606,7 +606,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -671,7 +671,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -745,7 +745,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "1fc613e0616fcf58"
+    paxos.dev/applied-hash: b7076dd92716d97d
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -777,7 +777,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "61b2a586ba6c67ef"
+        paxos.dev/template-hash: "229abdcc1569dfb5"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -786,7 +786,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -851,7 +851,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -925,7 +925,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "81ef421d849d42b2"
+    paxos.dev/applied-hash: "4c83251df0f26bbb"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -957,7 +957,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: aec985619bfc7cb3
+        paxos.dev/template-hash: "5aaa934b09485b6d"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -965,7 +965,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: minimal
         paxos.dev/role: proposer
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1023,7 +1023,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1100,7 +1100,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "7ab1879f33388d38"
+    paxos.dev/applied-hash: bca252f602f18b7d
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1132,7 +1132,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "022c30762eb29a03"
+        paxos.dev/template-hash: b1dbe437b9620b53
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1140,7 +1140,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: minimal
         paxos.dev/role: learner
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1200,7 +1200,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1288,7 +1288,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "065447f7aa5b5c2d"
+    paxos.dev/applied-hash: "6c08f68550c9769c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1320,7 +1320,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "0a66b9daca163c02"
+        paxos.dev/template-hash: "9df8f7359f61468e"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1328,7 +1328,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: minimal
         paxos.dev/role: client
-        paxos.dev/version: "0.5.0"
+        paxos.dev/version: "0.6.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1391,7 +1391,7 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
-        image: "paxos-node:0.5.0"
+        image: "paxos-node:0.6.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
