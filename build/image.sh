@@ -52,6 +52,44 @@ make_image_root() (
   [[ -e $folder$loader ]] || install -D "$(find "$folder" -name "${loader##*/}")" "$folder$loader"
 )
 
+# Prints the licence files of the package that one of this machine's libraries belongs to.
+licence_files() {
+  if command -v dpkg-query > /dev/null; then
+    # dpkg knows a library below either /lib or /usr/lib.
+    dpkg-query --search "$1" "/usr$1" | sed -nE 's|^([^ :]+):.*|/usr/share/doc/\1/copyright|p'
+  else
+    rpm --query --licensefiles --file "$1"
+  fi 2> /dev/null
+}
+
+# Copies the licences of the C libraries that an image has from this machine. Argument: the image's root file system.
+copy_library_licences() {
+  local folder=$1 library file found
+  while read -r library; do
+    found=
+    while read -r file; do
+      [[ -f $file ]] || continue
+      install -D -m 644 "$file" "$folder$file" || return 1
+      found=true
+    done < <(licence_files "$library")
+    [[ -n $found ]] || echo "Neither dpkg nor rpm has a licence file for $library. Add it before you distribute the image." >&2
+  done < <(find "$folder" -name 'lib*.so*' -printf '/%P\n')
+}
+
+# Completes the licences of an image that has those of its C libraries. Arguments: the root of the sources, the program, and the image's
+# root file system.
+add_notices() {
+  local folder=$3 cas=/usr/share/doc/ca-certificates/copyright text
+  "$1/build/install-notices.sh" "$2" "$folder" || return 1
+  if [[ -d $folder/etc/ssl/certs && -f $cas ]]; then
+    install -D -m 644 "$cas" "$folder$cas" || return 1
+  fi
+  # Debian's copyright files only refer to the texts of common licences, such as the LGPL.
+  while read -r text; do
+    [[ ! -f $text ]] || install -D -m 644 "$text" "$folder$text" || return 1
+  done < <(grep -rhoE '/usr/share/common-licenses/[[:alnum:].-]*[[:alnum:]]' "$folder/usr/share/doc" | sort -u)
+}
+
 # Prints the engine's own message and what to do about it.
 check_engine() {
   local docker=$1 said
@@ -76,13 +114,14 @@ check_engine() {
 build_image() {
   local root=$1 program=$2 image=$3 docker=$4 sources hash path context output='' status=0
   mapfile -t sources < <(program_sources "$program")
-  hash=$(hash_sources "$root" "${sources[@]}" build/image.sh)
+  hash=$(hash_sources "$root" "${sources[@]}" LICENSE build/{image,install-notices}.sh build/packaging/{notices.sh,BSD-3-Clause.txt})
   if [[ $("$docker" image inspect --format '{{index .Config.Labels "paxos.dev/sources"}}' "$image" 2> /dev/null) == "$hash" ]]; then
     return
   fi
   path=$(build_program "$root" "$program") && context=$(mktemp -d "$root/artifacts/image.XXXXXX") || return 1
   # data/ is apart from root/ because it gets another owner.
   mkdir "$context/data" && make_image_root "$context/root" "$path" "$(uname -m)" '' \
+    && copy_library_licences "$context/root" && add_notices "$root" "$program" "$context/root" \
     && output=$(DOCKER_BUILDKIT=0 "$docker" build --quiet --file "$root/${program#paxos-}/Dockerfile" --target local \
       --label "paxos.dev/sources=$hash" --tag "$image" "$context" 2>&1) || status=1
   rm -rf "$context"

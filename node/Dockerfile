@@ -30,10 +30,12 @@ WORKDIR /source
 COPY . .
 RUN mkdir -p /image/data && dotnet msbuild build/publish.proj -p:Programs=paxos-node -nologo \
     -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/tmp/build
+RUN build/install-notices.sh paxos-node /image/notices
 RUN mkdir /image/links && ln -s ../../../app/paxos-node /image/links/etcd
 
 FROM ${RUNTIME} AS registry
 COPY --from=build /image/paxos-node /app
+COPY --from=build /image/notices /
 COPY --from=build /image/links /usr/local/bin
 COPY --from=build --chown=10001:10001 /image/data /data
 USER 10001:10001

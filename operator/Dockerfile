@@ -27,9 +27,11 @@ WORKDIR /source
 COPY . .
 RUN dotnet msbuild build/publish.proj -p:Programs=paxos-operator -nologo \
     -p:RuntimeIdentifier=linux-$(test "$(uname -m)" = aarch64 && echo arm64 || echo x64) -p:OutputFolder=/image -p:WorkFolder=/tmp/build
+RUN build/install-notices.sh paxos-operator /image/notices
 
 FROM ${RUNTIME} AS registry
 COPY --from=build /image/paxos-operator /app
+COPY --from=build /image/notices /
 USER 10001:10001
 EXPOSE 8080
 ENTRYPOINT ["/app/paxos-operator"]

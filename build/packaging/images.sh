@@ -76,9 +76,7 @@ make_image() {
   local folder=$work/$platform/$program target=$packages/images/$program-$VERSION-$platform
   make_image_root "$folder/root" "$path" "${MACHINE[$platform]}" "$libraries/root"
   record_libraries "$libraries" "$folder/root"
-  install -D -m 644 -t "$folder/root/usr/share/doc/$program" "$root/LICENSE"
-  write_notices "$program" > "$folder/root/usr/share/doc/$program/THIRD-PARTY-NOTICES"
-  [[ ! -d $folder/root/etc/ssl/certs ]] || install -D -m 644 {,"$folder/root"}/usr/share/doc/ca-certificates/copyright
+  add_notices "$root" "$program" "$folder/root"
   bill_of_materials "$program" "$folder/root" > "$target.cdx.json"
   cp "$target.cdx.json" "$folder/root/usr/share/doc/$program/bom.cdx.json"
   pack --create --file "$folder/layer.tar" --directory "$folder/root" .

@@ -1,5 +1,5 @@
 # The licences of the libraries that are compiled into the programs.
-# shellcheck disable=SC2154 # build/package sets root and platforms.
+# shellcheck disable=SC2154 # The script that sources this sets root.
 
 declare -rA PROJECT=([paxos-node]=node/Paxos.Node [paxosctl]=cli/Paxos.Cli [paxos-operator]=operator/Paxos.Operator)
 
@@ -8,12 +8,14 @@ runtime_version() {
 }
 
 # Prints NAME/VERSION of each NuGet package in these programs. Grpc.Tools only generates code.
+# The lock files are read without jq, which neither the SDK's image nor every machine that builds an image has.
 libraries_of() {
-  local program runtime
+  local program runtime platform
+  platform=$(runtime_identifier "$(uname -m)")
   runtime=$(runtime_version)
-  printf "%s.${platforms[0]}/$runtime\n" Microsoft.NETCore.App.Runtime.NativeAOT Microsoft.AspNetCore.App.Runtime
+  printf "%s.$platform/$runtime\n" Microsoft.NETCore.App.Runtime.NativeAOT Microsoft.AspNetCore.App.Runtime
   for program in "$@"; do
-    jq -r '.dependencies[] | to_entries[] | select(.value.resolved and .key != "Grpc.Tools") | "\(.key)/\(.value.resolved)"' \
+    awk -F '"' '$3 ~ /[{]/ { name = $2 } $2 == "resolved" && name != "Grpc.Tools" { print name "/" $4 }' \
       "$root/${PROJECT[$program]}/packages.lock.json"
   done | LC_ALL=C sort -u
 }

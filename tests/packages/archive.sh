@@ -91,13 +91,7 @@ packages_have_licences() {
   local server=node/Paxos.Node cli=cli/Paxos.Cli name=THIRD-PARTY-NOTICES
   has_licences operator/Paxos.Operator "$UNPACKED/$name" && has_licences "$server" "$UNPACKED/$name" \
     && has_licences "$cli" <(unzip -p "$PACKAGES/nuget/paxosctl.$PLATFORM.$VERSION.nupkg" "$name") \
-    && has_licences "$cli" <(dpkg-deb --fsys-tarfile "$PACKAGES"/*_"$ARCHITECTURE".deb | tar -xO "./usr/share/doc/paxos-node/$name") \
-    && has_licences "$server" <(tar -xOf "$PACKAGES/images/paxos-node-$VERSION-$PLATFORM.tar" "$(layer_of_node)" \
-      | tar -xzO "./usr/share/doc/paxos-node/$name")
-}
-
-layer_of_node() {
-  tar -xOf "$PACKAGES/images/paxos-node-$VERSION-$PLATFORM.tar" manifest.json | jq -r '.[0].Layers[0]'
+    && has_licences "$cli" <(dpkg-deb --fsys-tarfile "$PACKAGES"/*_"$ARCHITECTURE".deb | tar -xO "./usr/share/doc/paxos-node/$name")
 }
 
 test_archive() {

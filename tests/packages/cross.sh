@@ -18,6 +18,7 @@ test_cross() {
   for program in paxos-node paxos-operator; do
     check "$program for $OTHER_PLATFORM loads, with labels and a true list of its files" \
       is_described "$program" "$OTHER_PLATFORM" "$OTHER_ARCHITECTURE"
+    check "it has the licences of all that is in it" has_all_notices "$program" "$RUN:$program-$OTHER_PLATFORM"
   done
   # The programs run in an emulator, on the libraries of their own images.
   qemu=$(readlink -f "$(command -v "qemu-$OTHER_MACHINE-static")")

@@ -1,5 +1,6 @@
 # The images, and the Compose file.
 # shellcheck disable=SC2154 # packages.sh sets root and work.
+registry=
 
 image_archive() {
   echo "$PACKAGES/images/$1-$VERSION-$2.tar"
@@ -27,12 +28,37 @@ is_described() {
     && grep pkg:nuget/Google.Protobuf@ "${archive%.tar}.cdx.json"
 }
 
-registry_takes_images() {
-  local registry
+# Leaves the image's /usr/share in $work/share. Arguments: the program and its image.
+has_notices() {
+  local part=${1#paxos-} documents=$work/share/doc/$1
+  rm -rf "${work:?}/share"
+  docker create --name "$RUN-notices" "$2" || return 1
+  docker cp "$RUN-notices:/usr/share" - | tar -x -C "$work"
+  docker rm --volumes "$RUN-notices"
+  cmp LICENSE "$documents/LICENSE" && has_licences "$part/Paxos.${part^}" "$documents/THIRD-PARTY-NOTICES"
+}
+
+# For an image on an empty base, which brings its own C libraries.
+has_all_notices() {
+  has_notices "$@" && ls "$work"/share/doc/{libc6,libssl3*}/copyright "$work"/share/common-licenses/{LGPL-2.1,Apache-2.0} || return 1
+  [[ $1 != paxos-node ]] || ls "$work/share/doc/ca-certificates/copyright"
+}
+
+local_image_has_notices() {
+  build_image "$root" "$1" "$RUN:$1-local" docker && has_all_notices "$1" "$RUN:$1-local"
+}
+
+# Sets registry to HOST:PORT. All parts share one.
+serve_registry() {
+  [[ -z $registry ]] || return 0
   registry=127.0.0.1:$(free_port)
   echo "{version: 0.1, storage: {filesystem: {rootdirectory: '$work/registry'}}, http: {addr: '$registry'}}" > "$work/registry.yaml"
   serve env PATH="$root/artifacts/docker-registry/usr/bin:$PATH" docker-registry serve "$work/registry.yaml"
-  within 30 curl --silent --fail "http://$registry/v2/" \
+  within 30 curl --silent --fail "http://$registry/v2/" > /dev/null
+}
+
+registry_takes_images() {
+  serve_registry \
     && skopeo copy --dest-tls-verify=false "oci-archive:$(image_archive paxos-node "$PLATFORM")" "docker://$registry/node:oci" \
     && prints "\"Architecture\": \"$ARCHITECTURE\"" skopeo inspect --tls-verify=false "docker://$registry/node:oci" \
     && docker tag "$RUN:paxos-node-$PLATFORM" "$registry/node" && docker push "$registry/node" && docker image rm "$registry/node"
@@ -60,6 +86,8 @@ test_images() {
   local program
   for program in paxos-node paxos-operator; do
     check "$program for $PLATFORM loads, with labels and a true list of its files" is_described "$program" "$PLATFORM" "$ARCHITECTURE"
+    check "it has the licences of all that is in it" has_all_notices "$program" "$RUN:$program-$PLATFORM"
+    check "so has the image that is built from this machine's files" local_image_has_notices "$program"
   done
   check "the node's image has the command etcd" \
     prints 'etcd Version' docker run --rm --network none --entrypoint etcd "$RUN:paxos-node-$PLATFORM" -version

@@ -6,6 +6,7 @@ set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
 source build/programs.sh
+source build/image.sh
 source build/kubernetes-tools.sh
 source tests/Shared/engine.sh
 source tests/Shared/writers.sh

@@ -41,6 +41,11 @@ image_from_url_serves() {
     && within 60 on built /app/paxos-node --check-ready && serves on built /archive/paxosctl
 }
 
+operator_from_url_has_notices() {
+  has_packaged_configuration paxos-operator --file operator/Dockerfile --network none --build-arg "SDK=$RUN:sdk" \
+    --build-arg "RUNTIME=$RUN:debian" && has_notices paxos-operator "$RUN:paxos-operator"
+}
+
 clone_serves() (
   git clone --quiet "$git_url" "$work/clone" && cd "$work/clone" || return 1
   trap './run.sh stop' EXIT
@@ -54,6 +59,8 @@ test_sources() {
     has_packaged_configuration paxos-operator --target local --file operator/Dockerfile
   if [[ -n ${PAXOS_LONG_TESTS:-} ]]; then
     check "'docker build URL' compiles a node that serves" image_from_url_serves
+    check "that image has the licences of its program" has_notices paxos-node "$RUN:paxos-node"
+    check "'docker build URL' compiles the operator, with its licences" operator_from_url_has_notices
     check "a clone runs the ten nodes" clone_serves
   fi
 }
