@@ -16,5 +16,6 @@ make_archive() {
   sed "s/^machine=.*/machine=${MACHINE[$platform]}/" "$root/build/archive/install.sh" > "$folder/install.sh"
   chmod +x "$folder/install.sh"
   write_checksums "$folder"
+  bill_of_materials application paxos "$folder" "${PROGRAM_NAMES[@]}" > "$packages/${folder##*/}.cdx.json"
   pack --create --gzip --file "$packages/${folder##*/}.tar.gz" --directory "${folder%/*}" "${folder##*/}"
 }

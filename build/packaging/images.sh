@@ -34,16 +34,6 @@ record_libraries() {
   done
 }
 
-# Prints what is in an image as a CycloneDX document.
-bill_of_materials() {
-  local program=$1 image=$2 project=${PROJECT[$1]} runtime
-  runtime=$(runtime_version)
-  jq --from-file "$root/build/packaging/bom.jq" --arg name "$program" --arg version "$VERSION" --arg license "$LICENSE" \
-    --arg runtime "$runtime" --arg distribution "$(sed -n 's/^ID=//p' /etc/os-release)" \
-    --rawfile debs <(cat "$image"/var/lib/dpkg/status.d/*) \
-    --rawfile files <(cd "$image" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum) "$root/$project/packages.lock.json"
-}
-
 # Stores standard input in a layout under its digest, and prints its descriptor. Arguments: the layout and the media type.
 add_blob() {
   local blobs=$1/blobs/sha256 digest
@@ -77,7 +67,7 @@ make_image() {
   make_image_root "$folder/root" "$path" "${MACHINE[$platform]}" "$libraries/root"
   record_libraries "$libraries" "$folder/root"
   add_notices "$root" "$program" "$folder/root"
-  bill_of_materials "$program" "$folder/root" > "$target.cdx.json"
+  bill_of_materials container "$program" "$folder/root" "$program" > "$target.cdx.json"
   cp "$target.cdx.json" "$folder/root/usr/share/doc/$program/bom.cdx.json"
   pack --create --file "$folder/layer.tar" --directory "$folder/root" .
   if [[ $program == paxos-node ]]; then

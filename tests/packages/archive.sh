@@ -94,10 +94,19 @@ packages_have_licences() {
     && has_licences "$cli" <(dpkg-deb --fsys-tarfile "$PACKAGES"/*_"$ARCHITECTURE".deb | tar -xO "./usr/share/doc/paxos-node/$name")
 }
 
+archive_has_bill_of_materials() (
+  local bill=$PACKAGES/${UNPACKED##*/}.cdx.json
+  diff <(jq -r '.components[] | select(.type == "library") | .name' "$bill" | grep -v '\.App$' | sort) \
+    <(jq -r '.dependencies[] | to_entries[] | select(.value.resolved and .key != "Grpc.Tools") | "\(.key) \(.value.resolved)"' \
+      {node/Paxos.Node,cli/Paxos.Cli,operator/Paxos.Operator}/packages.lock.json | sort -u | cut -d ' ' -f 1 | sort) || return 1
+  cd "$UNPACKED" && jq -r '.components[] | select(.type == "file") | "\(.hashes[0].content)  .\(.name)"' "$bill" | sha256sum --check --quiet
+)
+
 test_archive() {
   check "the checksums hold" checksums_hold
   check "each archive is below 40 MB" archives_are_small
   check "the packages have the licences of their libraries" packages_have_licences
+  check "the archive's bill of materials names its libraries and files" archive_has_bill_of_materials
   check "build/package leaves a folder with other files alone" keeps_foreign_output
   start_host plain 'sleep 600' || return 1
   check "the archive runs ten nodes from a read-only path with spaces, as any user" runs_ten_nodes
