@@ -18,10 +18,11 @@ source tests/packages/images.sh
 source tests/packages/tls.sh
 source tests/packages/kubernetes.sh
 source tests/packages/sources.sh
+source tests/packages/release.sh
 source tests/packages/cross.sh
 
 if [[ $# -eq 0 ]]; then
-  set -- archive shell deb images tls kubernetes sources
+  set -- archive shell deb images tls kubernetes sources release
   [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || set -- "$@" cross
 fi
 [[ -f $PACKAGES/SHA256SUMS && -f artifacts/debian.tar ]] || skip "the packages are missing; tests/packages/prepare.sh makes them"
