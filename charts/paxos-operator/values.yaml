@@ -2,7 +2,7 @@
 enabled: true
 
 image:
-  # The operator's image. No public registry has it, so name your own.
+  # The operator's image. A published chart names its registry; with any other, name your own.
   repository: paxos-operator
   # The image's tag. If it is empty, the chart's appVersion is used.
   tag: ""

@@ -1,0 +1,37 @@
+name: Nightly
+
+"on":
+  schedule:
+    - cron: 17 2 * * *
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: nightly-${{ github.ref }}
+
+jobs:
+  # Together, these are ./test.sh --all.
+  test:
+    uses: ./.github/workflows/tiers.yml
+    with:
+      long: true
+
+  fuzz:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: .github/debian/run .github/debian/fuzz --seconds 300
+      # The names of findings have colons, which an artifact's files may not have.
+      - if: failure()
+        run: tar -czf artifacts/fuzz.tar.gz --exclude fuzz/program -C artifacts fuzz
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: fuzz-${{ github.run_attempt }}
+          path: artifacts/fuzz.tar.gz
+          retention-days: 30
