@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Paxos.Chaos.Faults;
 using Paxos.Chaos.Machine;
 using Paxos.Linearizability.Text;
+using Paxos.Processes.Isolation;
 using Paxos.Processes.Load;
 using Paxos.Protocol;
 

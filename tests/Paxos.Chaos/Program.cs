@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Paxos.Chaos;
 using Paxos.Chaos.Planted;
+using Paxos.Processes.Isolation;
 
 ChaosArguments arguments;
 try

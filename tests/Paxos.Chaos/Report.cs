@@ -1,3 +1,5 @@
+using Paxos.Processes.Isolation;
+
 namespace Paxos.Chaos;
 
 /// <summary>The checks of a run.</summary>

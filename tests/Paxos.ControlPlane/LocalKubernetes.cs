@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Paxos.ControlPlane.Client;
@@ -33,7 +30,7 @@ internal sealed class LocalKubernetes : IAsyncDisposable
         Api = new ApiClient(http, @namespace: null);
     }
 
-    public Uri Address { get; } = new($"https://127.0.0.1:{FreePort()}");
+    public Uri Address { get; } = new($"https://127.0.0.1:{FreePorts.Take()}");
 
     public Credentials Credentials { get; }
 
@@ -134,17 +131,10 @@ internal sealed class LocalKubernetes : IAsyncDisposable
         }
     }
 
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
-
     /// <returns>Its URL for clients.</returns>
     private string StartStore(string store)
     {
-        var (clients, peers) = ($"http://127.0.0.1:{FreePort()}", $"http://127.0.0.1:{FreePort()}");
+        var (clients, peers) = ($"http://127.0.0.1:{FreePorts.Take()}", $"http://127.0.0.1:{FreePorts.Take()}");
         servers.Start(
             "store", store, "etcd", "--data-dir=store", $"--listen-client-urls={clients}", $"--advertise-client-urls={clients}",
             $"--listen-peer-urls={peers}", $"--initial-advertise-peer-urls={peers}", $"--initial-cluster=default={peers}");
@@ -168,7 +158,7 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     {
         try
         {
-            using var limit = new CancellationTokenSource(ApiClient.WaitMax);
+            using var limit = new CancellationTokenSource(TimeLimits.Kubernetes);
             using var response = await http.GetAsync(new Uri(path, UriKind.Relative), limit.Token);
             return response.IsSuccessStatusCode;
         }
@@ -195,18 +185,14 @@ internal sealed class LocalKubernetes : IAsyncDisposable
         await UntilAsync("the controllers work", async () => await Api.In("default").FindAsync(Kind.ServiceAccount, "default") is not null);
     }
 
-    private async Task UntilAsync(string what, Func<Task<bool>> holds)
-    {
-        var clock = Stopwatch.StartNew();
-        while (!await holds())
+    private Task UntilAsync(string what, Func<Task<bool>> holds) => Wait.UntilAsync(
+        what,
+        () =>
         {
             servers.ThrowIfEnded();
-            if (clock.Elapsed > ApiClient.WaitMax)
-            {
-                throw new TimeoutException($"Not within {ApiClient.WaitMax.TotalSeconds} s: {what}.\n{Logs}");
-            }
-
-            await Task.Delay(LookInterval);
-        }
-    }
+            return holds();
+        },
+        TimeLimits.Kubernetes,
+        LookInterval,
+        () => Task.FromResult(Logs));
 }

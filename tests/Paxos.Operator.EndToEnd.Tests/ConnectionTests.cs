@@ -6,8 +6,8 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Logging;
-using Paxos.Chaos.Machine;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
+using Paxos.Processes.Isolation;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 

@@ -30,14 +30,15 @@ public sealed class OperatorAwayTests : TestbedTests
         var clock = Stopwatch.StartNew();
         Assert.True(await Local.Operator.TerminateAsync() == 0, await Local.LogAsync());
         await UntilHolderAsync("second");
-        Assert.InRange(clock.Elapsed, TimeSpan.Zero, Retry + Slack);
+        TestRun.AssertTookAtMost(Retry + Slack, clock.Elapsed, "the takeover after SIGTERM");
         await RepairsAsync(cluster);
 
         Local.StartOperator("third");
         clock.Restart();
         await second.KillAsync();
         await UntilHolderAsync("third");
-        Assert.InRange(clock.Elapsed, Lease - Retry - Retry, Lease + Retry + Slack);
+        Assert.True(clock.Elapsed >= Lease - Retry - Retry, $"The lease was taken after only {clock.Elapsed}.");
+        TestRun.AssertTookAtMost(Lease + Retry + Slack, clock.Elapsed, "the takeover after SIGKILL");
         await RepairsAsync(cluster);
     }
 
@@ -90,14 +91,10 @@ public sealed class OperatorAwayTests : TestbedTests
     private async Task<string?> HolderAsync() =>
         (string?)(await Local.Api.FindAsync(Kind.Lease, "paxos-operator"))?["spec"]!["holderIdentity"];
 
-    private async Task UntilHolderAsync(string identity)
-    {
-        var clock = Stopwatch.StartNew();
-        for (var holder = await HolderAsync(); holder != identity; holder = await HolderAsync())
-        {
-            var isInTime = clock.Elapsed < Lease + Retry + Slack;
-            Assert.True(isInTime, $"{holder} holds the lease, and not {identity}.\n{await Local.LogAsync()}");
-            await Task.Delay(LookInterval);
-        }
-    }
+    private Task UntilHolderAsync(string identity) => Wait.UntilAsync(
+        $"{identity} holds the lease",
+        async () => await HolderAsync() == identity,
+        TimeLimits.Kubernetes,
+        LookInterval,
+        async () => $"{await HolderAsync()} holds it.\n{await Local.LogAsync()}");
 }

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using Paxos.Chaos.Machine;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
+using Paxos.Processes.Isolation;
 using Xunit.Abstractions;
 
 namespace Paxos.Operator.EndToEnd.Tests;

@@ -37,8 +37,8 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         };
         _operator = await TestOperator.StartAsync(
             _space, settings, _time, services => services.AddWatch<Widget, V1ConfigMap>(OwnersOf, "kept=yes"), _script);
-        await _operator.Services.GetRequiredService<Reflector<Widget>>().Listed.WaitAsync(TestOperator.WaitMax);
-        await _operator.Services.GetRequiredService<Reflector<V1ConfigMap>>().Listed.WaitAsync(TestOperator.WaitMax);
+        await _operator.Services.GetRequiredService<Reflector<Widget>>().Listed.WaitAsync(TimeLimits.Kubernetes);
+        await _operator.Services.GetRequiredService<Reflector<V1ConfigMap>>().Listed.WaitAsync(TimeLimits.Kubernetes);
     }
 
     public async Task DisposeAsync()
@@ -89,7 +89,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
             return await Success(call);
         };
         await _space.PutAsync("one", 1);
-        await entered.Task.WaitAsync(TestOperator.WaitMax);
+        await entered.Task.WaitAsync(TimeLimits.Kubernetes);
 
         await _space.PutAsync("one", 2);
         await UntilCachedAsync(widget => (int?)widget.Spec?["size"] == 2);
@@ -112,14 +112,14 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
                 both.SetResult();
             }
 
-            await both.Task.WaitAsync(TestOperator.WaitMax, cancellationToken);
+            await both.Task.WaitAsync(TimeLimits.Kubernetes, cancellationToken);
             return await Success(call);
         };
 
         await _space.PutAsync("one", 1);
         await _space.PutAsync("two", 1);
 
-        await both.Task.WaitAsync(TestOperator.WaitMax);
+        await both.Task.WaitAsync(TimeLimits.Kubernetes);
         Assert.Equal((2, 0), (_script.MostAtOnce, _script.Overlaps));
     }
 
@@ -286,7 +286,7 @@ public sealed class ControllerRunnerTests : IAsyncLifetime
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         store.Changed += Look;
         Look(null, null);
-        await seen.Task.WaitAsync(TestOperator.WaitMax);
+        await seen.Task.WaitAsync(TimeLimits.Kubernetes);
         store.Changed -= Look;
 
         void Look(Widget? before, Widget? now)

@@ -2,6 +2,7 @@ using System.Runtime.Versioning;
 using System.Text;
 using k8s;
 using k8s.Exceptions;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Kubernetes;
 using Paxos.Kubernetes.Connection;
 
@@ -76,7 +77,7 @@ public sealed class KubeconfigConnectionTests : IDisposable
     [Fact]
     public async Task A_token_file_is_read_again_and_the_last_token_counts_while_it_is_away()
     {
-        var time = new ManualTime();
+        var time = new FakeTimeProvider();
         var path = Path.Combine(folder, "token");
         File.WriteAllText(path, "first\n");
         var token = new TokenFile(path, time);
@@ -149,7 +150,7 @@ public sealed class KubeconfigConnectionTests : IDisposable
         var api = new KubernetesApi(client, TimeProvider.System)
         {
             UserAgent = "test",
-            Timeout = TestOperator.WaitMax,
+            Timeout = TimeLimits.Kubernetes,
             ServerName = connection.TlsServerName,
         };
         await api.SendAsync(new ApiRequest(HttpMethod.Get, new EntityType("", "v1", "Pod", "pods"), "version"), CancellationToken.None);

@@ -1,8 +1,10 @@
+using Microsoft.Extensions.Time.Testing;
+
 namespace Paxos.Operator.Runtime.Tests;
 
 public sealed class LeadershipTests
 {
-    private readonly ManualTime _time = new();
+    private readonly FakeTimeProvider _time = new();
 
     [Fact]
     public void An_instance_that_stood_still_may_not_write_before_it_has_renewed()

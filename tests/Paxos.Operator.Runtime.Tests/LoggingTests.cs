@@ -47,7 +47,7 @@ public sealed class LoggingTests
 
         public Task<Dictionary<string, string?>> NextAsync(string text) => Task.Run(() =>
         {
-            using var limit = new CancellationTokenSource(TestOperator.WaitMax);
+            using var limit = new CancellationTokenSource(TimeLimits.Kubernetes);
             return _lines.GetConsumingEnumerable(limit.Token).First(line => line.Text == text).Scope;
         });
 

@@ -66,7 +66,7 @@ internal sealed class ProbeScript
     }
 
     /// <summary>The next call.</summary>
-    public Task<ProbeCall> NextAsync() => Calls.Reader.ReadAsync().AsTask().WaitAsync(TestOperator.WaitMax);
+    public Task<ProbeCall> NextAsync() => Calls.Reader.ReadAsync().AsTask().WaitAsync(TimeLimits.Kubernetes);
 
     /// <summary>The next call that fits.</summary>
     public async Task<ProbeCall> NextAsync(Func<ProbeCall, bool> fits)

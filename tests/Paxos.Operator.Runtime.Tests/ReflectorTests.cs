@@ -20,7 +20,7 @@ public sealed class ReflectorTests : IAsyncLifetime
         _space = await WidgetNamespace.CreateAsync();
         var settings = TestOperator.Settings with { RequestTimeout = TimeSpan.FromDays(1), ResyncInterval = TimeSpan.FromDays(1) };
         _operator = await TestOperator.StartAsync(_space, settings, _time);
-        await _operator.Services.GetRequiredService<Reflector<Widget>>().Listed.WaitAsync(TestOperator.WaitMax);
+        await _operator.Services.GetRequiredService<Reflector<Widget>>().Listed.WaitAsync(TimeLimits.Kubernetes);
         await _space.PutAsync("first", 1);
         await _operator.Script.NextAsync();
     }

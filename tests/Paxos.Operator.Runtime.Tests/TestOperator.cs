@@ -9,9 +9,6 @@ namespace Paxos.Operator.Runtime.Tests;
 /// <summary>An operator in this process, with a controller that the test leads.</summary>
 internal sealed class TestOperator : IAsyncDisposable
 {
-    /// <summary>How long a test waits for what must come, on a busy machine, too; only a failing test takes that long.</summary>
-    public static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(3);
-
     private readonly IHost _host;
 
     private TestOperator(IHost host, ProbeScript script) => (_host, Script) = (host, script);

@@ -18,7 +18,7 @@ public sealed class WatchedNamespaceTests : IAsyncLifetime
     {
         var settings = TestOperator.Settings with { WatchedNamespaces = ["kube-system"] };
         await using var one = await TestOperator.StartAsync(space, settings);
-        await one.Services.GetRequiredService<Reflector<Widget>>().Listed.WaitAsync(TestOperator.WaitMax);
+        await one.Services.GetRequiredService<Reflector<Widget>>().Listed.WaitAsync(TimeLimits.Kubernetes);
 
         await space.PutAsync("first", 1);
 

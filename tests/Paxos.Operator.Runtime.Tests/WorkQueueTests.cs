@@ -115,5 +115,5 @@ public sealed class WorkQueueTests : IDisposable
         Assert.Equal(1, _queue.Depth);
     }
 
-    private Task<ObjectKey> Take() => _queue.TakeAsync(CancellationToken.None).WaitAsync(TestOperator.WaitMax);
+    private Task<ObjectKey> Take() => _queue.TakeAsync(CancellationToken.None).WaitAsync(TimeLimits.Kubernetes);
 }

@@ -8,9 +8,6 @@ namespace Paxos.Parsers.Tests;
 
 public sealed class AnyBytesTests
 {
-    // A parser that never returns cannot be measured afterwards. This is some hundred times what a target takes for all its inputs.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
-
     public static TheoryData<string> Names => [.. AllTargets.Names];
 
     [Theory]
@@ -25,7 +22,7 @@ public sealed class AnyBytesTests
             Seeded.ForAll(Damage.To(target.Samples), count, input => taken += target.Check(current = input) ? 1 : 0, Convert.ToHexString);
         });
 
-        Assert.True(await Task.WhenAny(run, Task.Delay(Patience)) == run, $"No end of reading {Convert.ToHexString(current)}");
+        Assert.True(await Task.WhenAny(run, Task.Delay(TimeLimits.Parsing)) == run, $"No end of reading {Convert.ToHexString(current)}");
         await run;
 
         // Inputs that are all refused, or all taken, would try one half of a parser only.

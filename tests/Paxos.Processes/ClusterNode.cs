@@ -118,10 +118,7 @@ internal sealed class ClusterNode : IDisposable
     public void Pause()
     {
         Signal(SigStop);
-        if (!SpinWait.SpinUntil(StandsStill, ProcessCluster.Timeout))
-        {
-            throw new TimeoutException($"{Name} does not stand still within {ProcessCluster.Timeout.TotalSeconds} s.");
-        }
+        Wait.Until($"{Name} stands still", StandsStill);
     }
 
     public void Resume() => Signal(SigContinue);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Paxos.Cli.Local;
 using Paxos.Cli.Tls;
 using Paxos.Node.Protos.Etcd;
@@ -71,7 +70,7 @@ internal sealed class ProcessCluster : IAsyncDisposable
     }
 
     /// <summary>How long to wait for a condition that only a busy machine delays.</summary>
-    public static TimeSpan Timeout { get; } = TimeSpan.FromSeconds(60);
+    public static TimeSpan Timeout => TimeLimits.Process;
 
     /// <summary>The nodes that it is formed with, in the order of the layout.</summary>
     public IReadOnlyList<ClusterNode> Nodes { get; }
@@ -160,19 +159,7 @@ internal sealed class ProcessCluster : IAsyncDisposable
     /// <param name="holds">Whether it holds.</param>
     /// <exception cref="TimeoutException">It does not within <see cref="Timeout"/>; the text ends with the nodes'
     /// logs.</exception>
-    public async Task UntilAsync(string what, Func<Task<bool>> holds)
-    {
-        var clock = Stopwatch.StartNew();
-        while (!await holds())
-        {
-            if (clock.Elapsed > Timeout)
-            {
-                throw new TimeoutException($"Not within {Timeout.TotalSeconds} s: {what}.{await EvidenceAsync()}");
-            }
-
-            await Task.Delay(LookInterval);
-        }
-    }
+    public Task UntilAsync(string what, Func<Task<bool>> holds) => Wait.UntilAsync(what, holds, Timeout, LookInterval, EvidenceAsync);
 
     /// <summary>Every node's condition and the end of its log, for the message of a failure.</summary>
     public async Task<string> EvidenceAsync()

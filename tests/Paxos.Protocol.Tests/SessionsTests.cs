@@ -1,7 +1,7 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
-using Paxos.Simulator.Checkers;
+using Paxos.Testing.Store;
 
 namespace Paxos.Protocol.Tests;
 

@@ -94,7 +94,7 @@ public sealed partial class TidyTests
     private static partial Regex Tag();
 
     // A row of a test's table reads better on one line.
-    private static bool IsTableRow(string line) => line.TrimStart().StartsWith("[InlineData(", StringComparison.Ordinal);
+    private static bool IsTableRow(string line) => line.TrimStart().Split('(')[0] is "[InlineData" or "[LongInlineData";
 
     // "A1: …" in the text of a check, "rule A1" or "rules F1 to F3" in a comment.
     [GeneratedRegex(@"\$?""([A-Z]\d): |\b[Rr]ules? ([A-Z]\d)\b|// ([A-Z]\d): ")]

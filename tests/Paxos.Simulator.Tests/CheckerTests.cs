@@ -1,9 +1,9 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
-using Paxos.Protocol.Tests.Roles;
 using Paxos.Simulator.Checkers;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using Paxos.Testing.Roles;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Simulator.Tests;
 

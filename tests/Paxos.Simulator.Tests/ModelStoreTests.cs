@@ -6,7 +6,7 @@ using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Simulator.Tests;
 

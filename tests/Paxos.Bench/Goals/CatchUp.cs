@@ -52,17 +52,5 @@ internal sealed class CatchUp(int mebibytes, TextWriter progress)
             await source.LookAsync() is { SnapshotState: "Idle", SnapshotSlot: > 0 and var slot }
             && (await Task.WhenAll(cluster.Of("acceptor").Select(node => node.LookAsync()))).All(facts => facts?.TrimmedTo == slot));
 
-    private static async Task UntilAsync(string what, Func<Task<bool>> holds)
-    {
-        var clock = Stopwatch.StartNew();
-        while (!await holds())
-        {
-            if (clock.Elapsed > Timeout)
-            {
-                throw new TimeoutException($"Not within {Timeout.TotalSeconds} s: {what}.");
-            }
-
-            await Task.Delay(LookInterval);
-        }
-    }
+    private static Task UntilAsync(string what, Func<Task<bool>> holds) => Wait.UntilAsync(what, holds, Timeout, LookInterval);
 }

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Paxos.Bench.Output;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
-using Paxos.Etcd.Tests.Servers;
 using Paxos.Processes;
 
 namespace Paxos.Bench.Goals;

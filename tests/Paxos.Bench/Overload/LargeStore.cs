@@ -5,7 +5,6 @@ using Grpc.Core;
 using Paxos.Bench.Goals;
 using Paxos.Bench.Systems;
 using Paxos.Cli.Local;
-using Paxos.Etcd.Tests.Servers;
 using Paxos.Processes;
 using static Paxos.Bench.Output.Table;
 

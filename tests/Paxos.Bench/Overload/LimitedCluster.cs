@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
 using Paxos.Cli.CommandLine;
-using Paxos.Etcd.Tests.Servers;
 using Paxos.Processes;
 
 namespace Paxos.Bench.Overload;

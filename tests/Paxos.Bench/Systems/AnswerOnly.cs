@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using Paxos.Cli.CommandLine;
-using Paxos.Etcd.Tests.Servers;
 
 namespace Paxos.Bench.Systems;
 

@@ -3,7 +3,6 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
-using Paxos.Etcd.Tests.Servers;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;
 
@@ -12,7 +11,6 @@ namespace Paxos.Bench.Systems;
 /// <summary>Members of a real etcd, three unless told otherwise, with its own defaults.</summary>
 internal sealed class EtcdCluster : IMemberSystem
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly string folder = SystemStart.NewFolder();
@@ -145,7 +143,7 @@ internal sealed class EtcdCluster : IMemberSystem
     {
         for (var member = 0; member < programs.Length; member++)
         {
-            using var channel = new EndpointChannel(At(clientPorts[member]), Timeout);
+            using var channel = new EndpointChannel(At(clientPorts[member]), TimeLimits.Process);
             var status = await channel.Etcd.Maintenance.StatusAsync(new StatusRequest());
             if (status.Header.MemberId == status.Leader)
             {
@@ -158,25 +156,16 @@ internal sealed class EtcdCluster : IMemberSystem
 
     private async Task UntilAllAnswerAsync()
     {
-        var clock = Stopwatch.StartNew();
         foreach (var port in clientPorts)
         {
-            while (!await AnswersAsync(port))
-            {
-                if (clock.Elapsed > Timeout)
-                {
-                    throw new TimeoutException($"etcd does not answer on port {port} within {Timeout.TotalSeconds} s.");
-                }
-
-                await Task.Delay(LookInterval);
-            }
+            await Wait.UntilAsync($"etcd answers on port {port}", () => AnswersAsync(port), interval: LookInterval);
         }
     }
 
     // A channel that has failed would wait longer and longer before it connects again.
     private static async Task<bool> AnswersAsync(int port)
     {
-        using var channel = new EndpointChannel(At(port), Timeout);
+        using var channel = new EndpointChannel(At(port), TimeLimits.Process);
         try
         {
             var question = new RangeRequest { Key = ByteString.CopyFromUtf8("anything") };

@@ -2,7 +2,6 @@ using Paxos.Cli.CommandLine;
 using Paxos.Cli.Local;
 using Paxos.Cli.Security;
 using Paxos.Cli.Tls;
-using Paxos.Etcd.Tests.Servers;
 using Paxos.Processes;
 
 namespace Paxos.Bench.Systems;

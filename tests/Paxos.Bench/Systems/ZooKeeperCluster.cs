@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using Paxos.Cli.CommandLine;
-using Paxos.Etcd.Tests.Servers;
 
 namespace Paxos.Bench.Systems;
 

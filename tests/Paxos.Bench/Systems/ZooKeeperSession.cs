@@ -10,7 +10,6 @@ internal sealed partial class ZooKeeperSession : IDisposable
     private const string Library = "libzookeeper_mt.so.2";
     private const int AnyVersion = -1;
     private const int ConnectedState = 3;
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
 
     private readonly TaskCompletionSource connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly nint context;
@@ -32,13 +31,13 @@ internal sealed partial class ZooKeeperSession : IDisposable
         var session = new ZooKeeperSession(server);
         try
         {
-            await session.connected.Task.WaitAsync(StartTimeout);
+            await session.connected.Task.WaitAsync(TimeLimits.Process);
             return session;
         }
         catch (TimeoutException)
         {
             session.Dispose();
-            throw new TimeoutException($"ZooKeeper does not answer on port {server.Port} within {StartTimeout.TotalSeconds} s.");
+            throw new TimeoutException($"ZooKeeper does not answer on port {server.Port} within {TimeLimits.Process.TotalSeconds} s.");
         }
     }
 

@@ -1,4 +1,4 @@
-using Paxos.Chaos.Machine;
+using Paxos.Processes.Isolation;
 
 namespace Paxos.Chaos.Faults;
 

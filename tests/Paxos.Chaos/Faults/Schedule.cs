@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Paxos.Processes;
+using Paxos.Processes.Isolation;
 using Paxos.Protocol;
 
 namespace Paxos.Chaos.Faults;

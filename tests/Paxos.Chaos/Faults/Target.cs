@@ -1,5 +1,6 @@
 using Paxos.Chaos.Machine;
 using Paxos.Processes;
+using Paxos.Processes.Isolation;
 
 namespace Paxos.Chaos.Faults;
 

@@ -1,3 +1,5 @@
+using Paxos.Processes.Isolation;
+
 namespace Paxos.Chaos.Machine;
 
 /// <summary>One node's own disk: an ext4 file system in a file, mounted through a loop device.</summary>

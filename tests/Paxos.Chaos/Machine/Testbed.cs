@@ -1,6 +1,7 @@
 using Paxos.Chaos.Faults;
 using Paxos.Cli.Local;
 using Paxos.Processes;
+using Paxos.Processes.Isolation;
 
 namespace Paxos.Chaos.Machine;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Paxos.Linearizability;
 using Paxos.Processes;
+using Paxos.Processes.Isolation;
 using Paxos.Processes.Load;
 
 namespace Paxos.Chaos.Planted;

@@ -12,9 +12,6 @@ namespace Paxos.ControlPlane.Client;
 /// <param name="namespace">Where it reads and writes; null for all namespaces.</param>
 internal sealed class ApiClient(HttpClient http, string? @namespace)
 {
-    /// <summary>How long a test waits for what must come, on a busy machine, too.</summary>
-    public static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(3);
-
     /// <summary>Null for all.</summary>
     public string? Scope => @namespace;
 
@@ -65,7 +62,7 @@ internal sealed class ApiClient(HttpClient http, string? @namespace)
 
     public async Task<JsonObject> SendAsync(HttpMethod method, string path, string? body = null, string? mediaType = null)
     {
-        using var limit = new CancellationTokenSource(WaitMax);
+        using var limit = new CancellationTokenSource(TimeLimits.Kubernetes);
         using var request = new HttpRequestMessage(method, path);
         request.Content = body is null ? null : new StringContent(body, null, mediaType);
         using var response = await http.SendAsync(request, limit.Token);
@@ -109,7 +106,7 @@ internal sealed class ApiClient(HttpClient http, string? @namespace)
     public async Task<IReadOnlyList<JsonObject>> UntilAsync(
         Kind kind, Func<IReadOnlyList<JsonObject>, bool> holds, [CallerArgumentExpression(nameof(holds))] string what = "")
     {
-        using var limit = new CancellationTokenSource(WaitMax);
+        using var limit = new CancellationTokenSource(TimeLimits.Kubernetes);
         await using var states = WatchAsync(kind, limit.Token).GetAsyncEnumerator(limit.Token);
         IReadOnlyList<JsonObject> last = [];
         try
@@ -124,7 +121,8 @@ internal sealed class ApiClient(HttpClient http, string? @namespace)
         catch (OperationCanceledException)
         {
             var found = last.Select(one => $"{one.Name}: {one["status"]?.ToJsonString()}");
-            throw new TimeoutException($"Not within {WaitMax.TotalSeconds} s: {what}. The {kind.Plural}:\n{string.Join('\n', found)}");
+            throw new TimeoutException(
+                $"Not within {TimeLimits.Kubernetes.TotalSeconds} s: {what}. The {kind.Plural}:\n{string.Join('\n', found)}");
         }
     }
 

@@ -6,8 +6,6 @@ namespace Paxos.ControlPlane.Client;
 /// <summary>A program of Kubernetes, run against a server, with a home of its own, where it also finds its plugins.</summary>
 internal sealed class Tool
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(3);
-
     private readonly string _program;
     private readonly string _home;
 
@@ -34,7 +32,7 @@ internal sealed class Tool
         using var process = Process.Start(start)!;
         await process.StandardInput.WriteAsync(input);
         process.StandardInput.Close();
-        using var timeout = new CancellationTokenSource(Longest);
+        using var timeout = new CancellationTokenSource(TimeLimits.Kubernetes);
         try
         {
             var texts = await Task.WhenAll(

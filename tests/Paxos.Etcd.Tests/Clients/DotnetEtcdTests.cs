@@ -9,8 +9,6 @@ namespace Paxos.Etcd.Tests.Clients;
 /// <summary>The NuGet package dotnet-etcd, as its readers use it, with our nodes.</summary>
 public sealed class DotnetEtcdTests : IAsyncLifetime
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
-
     private IServer? server;
     private EtcdClient? client;
 
@@ -76,7 +74,7 @@ public sealed class DotnetEtcdTests : IAsyncLifetime
 
         await Client.PutAsync("door", "open");
 
-        Assert.Equal("open", (await reported.Task.WaitAsync(Timeout)).Value);
+        Assert.Equal("open", (await reported.Task.WaitAsync(TimeLimits.Response)).Value);
     }
 
     [Fact]
@@ -106,7 +104,7 @@ public sealed class DotnetEtcdTests : IAsyncLifetime
         var waiting = other.LockAsync("printer", await GrantAsync());
         var holders = await Client.GetRangeAsync("printer/");
         await Client.UnlockAsync(held.Key.ToStringUtf8());
-        var next = await waiting.WaitAsync(Timeout);
+        var next = await waiting.WaitAsync(TimeLimits.Response);
 
         Assert.Contains(holders.Kvs, holder => holder.Key == held.Key);
         Assert.NotEqual(held.Key, next.Key);
@@ -122,7 +120,7 @@ public sealed class DotnetEtcdTests : IAsyncLifetime
         await Client.ProclaimAsync(first.Leader, "first, again");
         var leader = await Client.LeaderAsync("office");
         await Client.ResignAsync(first.Leader);
-        await waiting.WaitAsync(Timeout);
+        await waiting.WaitAsync(TimeLimits.Response);
 
         Assert.Equal("first, again", leader.Kv.Value.ToStringUtf8());
         Assert.Equal("second", (await Client.LeaderAsync("office")).Kv.Value.ToStringUtf8());

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using Google.Protobuf;
 using Paxos.Etcd.Tests.Servers;
 using Xunit.Abstractions;
@@ -7,7 +6,7 @@ using Xunit.Abstractions;
 namespace Paxos.Etcd.Tests.Differential;
 
 /// <summary>
-/// Sends random requests to a real etcd and to this product, and compares the responses. PAXOS_ETCD_SEED repeats a seed.
+/// Sends random requests to a real etcd and to this product, and compares the responses. PAXOS_SEED repeats a seed.
 /// </summary>
 public sealed class DifferentialTests(ITestOutputHelper output)
 {
@@ -17,19 +16,16 @@ public sealed class DifferentialTests(ITestOutputHelper output)
     // Of some 1,600 transactions; each has two mistakes at least.
     private const int RefusedOtherwiseMax = 40;
 
-    private static int? GivenSeed =>
-        int.TryParse(Environment.GetEnvironmentVariable("PAXOS_ETCD_SEED"), CultureInfo.InvariantCulture, out var seed) ? seed : null;
-
     [Fact]
-    public Task Every_caller_gets_etcds_answer() => RunWithUsersAsync(GivenSeed ?? 1, requests: 1_200);
+    public Task Every_caller_gets_etcds_answer() => RunWithUsersAsync(TestRun.Seed, requests: 1_200);
 
     [LongFact]
-    public Task Every_caller_gets_etcds_answer_in_a_long_run() => RunWithUsersAsync(GivenSeed ?? 2, Requests);
+    public Task Every_caller_gets_etcds_answer_in_a_long_run() => RunWithUsersAsync(TestRun.Seeds(2)[1], Requests);
 
     [Fact]
     public async Task Every_answer_is_etcds()
     {
-        var seed = GivenSeed ?? Random.Shared.Next();
+        var seed = TestRun.Seed;
         await using var etcd = await EtcdServer.StartAsync();
         await using var server = await Subject.StartAsync();
         using var reference = new EtcdConnection(etcd.Endpoint);
@@ -63,7 +59,7 @@ public sealed class DifferentialTests(ITestOutputHelper output)
 
     private async Task RunWithUsersAsync(int seed, int requests)
     {
-        output.WriteLine($"PAXOS_ETCD_SEED={seed}");
+        output.WriteLine($"PAXOS_SEED={TestRun.Seed}");
         await using var etcd = await EtcdServer.StartForUsersAsync(isNode: false);
         await using var node = await EtcdServer.StartForUsersAsync(isNode: true);
         using var reference = new EtcdConnection(etcd.Endpoint);

@@ -9,7 +9,6 @@ namespace Paxos.Etcd.Tests.Differential;
 /// <summary>One connection to a server, through our own generated client.</summary>
 internal sealed class EtcdConnection : IEtcdEndpoint, IDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly ILookup<MessageDescriptor, MethodDescriptor> Methods =
         KV.Descriptor.File.Services.SelectMany(service => service.Methods).ToLookup(method => method.InputType);
 
@@ -76,7 +75,8 @@ internal sealed class EtcdConnection : IEtcdEndpoint, IDisposable
     {
         var marshaller = Marshallers.Create<IMessage>(message => message.ToByteArray(), descriptor.OutputType.Parser.ParseFrom);
         var method = new Method<IMessage, IMessage>(MethodType.Unary, descriptor.Service.FullName, descriptor.Name, marshaller, marshaller);
-        var response = await channel.CreateCallInvoker().AsyncUnaryCall(method, null, new(Headers, DateTime.UtcNow + Timeout), request);
+        var options = new CallOptions(Headers, DateTime.UtcNow + TimeLimits.Response);
+        var response = await channel.CreateCallInvoker().AsyncUnaryCall(method, null, options, request);
         if (response is AuthenticateResponse login)
         {
             (Token, login.Token) = (login.Token, string.Empty);
@@ -88,7 +88,7 @@ internal sealed class EtcdConnection : IEtcdEndpoint, IDisposable
     // Only whether the watch is accepted.
     private async Task<WatchResponse> BeginWatchAsync(WatchCreateRequest watch)
     {
-        using var call = new Watch.WatchClient(channel).Watch(Headers, DateTime.UtcNow + Timeout);
+        using var call = new Watch.WatchClient(channel).Watch(Headers, DateTime.UtcNow + TimeLimits.Response);
         await call.RequestStream.WriteAsync(new WatchRequest { CreateRequest = watch });
         await call.ResponseStream.MoveNext(CancellationToken.None);
         var response = call.ResponseStream.Current;
@@ -101,7 +101,7 @@ internal sealed class EtcdConnection : IEtcdEndpoint, IDisposable
     {
         renewals ??= leases.LeaseKeepAlive(Headers);
         await renewals.RequestStream.WriteAsync(renewal);
-        return await renewals.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Timeout)
+        return await renewals.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(TimeLimits.Response)
             ? renewals.ResponseStream.Current
             : throw new InvalidOperationException("The server ended the stream of renewals.");
     }

@@ -8,7 +8,6 @@ namespace Paxos.Etcd.Tests.Differential;
 /// <summary>All changes according to the reference, which determine how many events each watch must receive.</summary>
 internal sealed class History : IDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly ByteString AllKeys = ByteString.CopyFrom(0);
 
     private readonly GrpcChannel channel;
@@ -27,7 +26,7 @@ internal sealed class History : IDisposable
         var history = new History(endpoint);
         var everything = new WatchCreateRequest { Key = AllKeys, RangeEnd = AllKeys };
         await history.call.RequestStream.WriteAsync(new WatchRequest { CreateRequest = everything });
-        await history.call.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Timeout);
+        await history.call.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(TimeLimits.Response);
         return history;
     }
 
@@ -36,7 +35,7 @@ internal sealed class History : IDisposable
     {
         while (revision > 1 && (events.Count == 0 || events[^1].Kv.ModRevision < revision))
         {
-            await call.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(Timeout);
+            await call.ResponseStream.MoveNext(CancellationToken.None).WaitAsync(TimeLimits.Response);
             events.AddRange(call.ResponseStream.Current.Events);
         }
     }

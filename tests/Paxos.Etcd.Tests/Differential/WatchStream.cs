@@ -7,8 +7,6 @@ namespace Paxos.Etcd.Tests.Differential;
 /// <param name="call">The stream.</param>
 internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchResponse> call) : IDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
-
     private readonly Dictionary<long, WatchLog> logs = [];
 
     // The read continues after a caller's time-out, and the next caller waits for the same response.
@@ -75,7 +73,7 @@ internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchRe
     private async Task<WatchResponse> NextAsync()
     {
         reading ??= call.ResponseStream.MoveNext(CancellationToken.None);
-        if (!await reading.WaitAsync(Timeout))
+        if (!await reading.WaitAsync(TimeLimits.Response))
         {
             throw new InvalidOperationException("The server ended the stream of watches.");
         }

@@ -69,7 +69,7 @@ public sealed class AccidentTests : IDisposable
         var before = await members.EtcdctlAsync(0, "member", "list");
         var file = $"{members.DataOf(0)}/member-urls.json";
         bool IsSaved() => File.Exists(file) && File.ReadAllText(file).Contains(members.Endpoint(2), StringComparison.Ordinal);
-        Assert.True(SpinWait.SpinUntil(() => IsSaved() && File.Exists($"{members.DataOf(1)}/members.txt"), ProcessCluster.Timeout));
+        await Wait.UntilAsync("the members are saved", () => IsSaved() && File.Exists($"{members.DataOf(1)}/members.txt"));
 
         members.Kill(All);
         await members.ServeAsync([0, 1]);

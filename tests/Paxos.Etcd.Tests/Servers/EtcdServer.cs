@@ -11,8 +11,6 @@ internal sealed class EtcdServer : IServer
     public const string Name = "node1";
 
     private const int LogLines = 12;
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly string folder;
     private readonly Process process;
@@ -61,20 +59,19 @@ internal sealed class EtcdServer : IServer
     {
         var server = new EtcdServer(
             command ?? [EtcdPrograms.Server], dataFolder ?? ServerFolder.Create(), FreePorts.Take(), FreePorts.Take());
-        var clock = Stopwatch.StartNew();
-        while (!await hasStarted(server))
+        try
         {
-            if (server.process.HasExited || clock.Elapsed > Timeout)
-            {
-                var evidence = await server.EvidenceAsync();
-                await server.DisposeAsync();
-                throw new InvalidOperationException($"etcd did not start. {evidence}");
-            }
-
-            await Task.Delay(LookInterval);
+            await Wait.UntilAsync(
+                "etcd starts", async () => server.process.HasExited || await hasStarted(server), evidence: server.EvidenceAsync);
+            return server.process.HasExited
+                ? throw new InvalidOperationException($"etcd did not start. {await server.EvidenceAsync()}")
+                : server;
         }
-
-        return server;
+        catch
+        {
+            await server.DisposeAsync();
+            throw;
+        }
     }
 
     /// <inheritdoc/>

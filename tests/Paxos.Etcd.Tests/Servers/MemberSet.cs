@@ -58,15 +58,10 @@ internal sealed class MemberSet : IDisposable
 
     public Task UntilServingAsync(params int[] indexes) => Task.WhenAll(indexes.Select(index => UntilLogAsync(index, "ready to serve")));
 
-    public async Task UntilLogAsync(int index, string text)
-    {
-        var clock = Stopwatch.StartNew();
-        while (!LogOf(index).Contains(text, StringComparison.Ordinal))
-        {
-            Assert.True(clock.Elapsed < ProcessCluster.Timeout, $"m{index} has not logged '{text}':\n{LogOf(index)}");
-            await Task.Delay(20);
-        }
-    }
+    public Task UntilLogAsync(int index, string text) => Wait.UntilAsync(
+        $"m{index} logs '{text}'",
+        () => LogOf(index).Contains(text, StringComparison.Ordinal),
+        evidence: () => Task.FromResult(LogOf(index)));
 
     /// <summary>Starts a member that must end as misconfigured, and returns its log.</summary>
     public async Task<string> RefusalOfAsync(int index, params string[] flags)
@@ -134,14 +129,12 @@ internal sealed class MemberSet : IDisposable
     /// <summary>A status is the last report, so it may lag behind what the member has said otherwise.</summary>
     public async Task<JsonNode> UntilStatusAsync(int index, Func<JsonNode, bool> holds)
     {
-        using var limit = new CancellationTokenSource(ProcessCluster.Timeout);
-        JsonNode status;
-        while (!holds(status = await StatusAsync(index)))
-        {
-            await Task.Delay(20, limit.Token);
-        }
-
-        return status;
+        JsonNode? status = null;
+        await Wait.UntilAsync(
+            $"m{index} has the expected status",
+            async () => holds(status = await StatusAsync(index)),
+            evidence: () => Task.FromResult($"{status}"));
+        return status!;
     }
 
     public void Dispose()

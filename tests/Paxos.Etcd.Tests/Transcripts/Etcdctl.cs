@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Paxos.Cli.Local;
-using Paxos.Etcd.Tests.Servers;
+using Paxos.Processes;
 
 namespace Paxos.Etcd.Tests.Transcripts;
 
@@ -8,7 +8,6 @@ namespace Paxos.Etcd.Tests.Transcripts;
 internal sealed class Etcdctl : IProgram
 {
     private const int SigInterrupt = 2;
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     /// <inheritdoc/>
     public async Task<Outcome> RunAsync(IReadOnlyList<string> arguments, string input, int? lines)
@@ -23,15 +22,15 @@ internal sealed class Etcdctl : IProgram
         await WriteAsync(process.StandardInput, input);
         if (lines is null)
         {
-            var output = await process.StandardOutput.ReadToEndAsync().WaitAsync(Timeout);
-            await process.WaitForExitAsync().WaitAsync(Timeout);
+            var output = await process.StandardOutput.ReadToEndAsync().WaitAsync(TimeLimits.Process);
+            await process.WaitForExitAsync().WaitAsync(TimeLimits.Process);
             return new Outcome(output, await error, process.ExitCode);
         }
 
         var beginning = await ReadAsync(process.StandardOutput, lines.Value);
         NativeMethods.SendSignal(process.Id, SigInterrupt);
-        await process.StandardOutput.ReadToEndAsync().WaitAsync(Timeout);
-        await process.WaitForExitAsync().WaitAsync(Timeout);
+        await process.StandardOutput.ReadToEndAsync().WaitAsync(TimeLimits.Process);
+        await process.WaitForExitAsync().WaitAsync(TimeLimits.Process);
         return new Outcome(beginning, string.Empty, ExitCode: 0);
     }
 
@@ -51,7 +50,7 @@ internal sealed class Etcdctl : IProgram
     private static async Task<string> ReadAsync(StreamReader output, int lines)
     {
         using var text = new StringWriter { NewLine = "\n" };
-        while (lines-- > 0 && await output.ReadLineAsync().WaitAsync(Timeout) is { } line)
+        while (lines-- > 0 && await output.ReadLineAsync().WaitAsync(TimeLimits.Process) is { } line)
         {
             text.WriteLine(line);
         }

@@ -6,12 +6,10 @@ namespace Paxos.Etcd.Tests.Transcripts;
 /// <summary>Our paxosctl, within the tests' process.</summary>
 internal sealed class PaxosctlProgram : IProgram
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
-
     /// <inheritdoc/>
     public async Task<Outcome> RunAsync(IReadOnlyList<string> arguments, string input, int? lines)
     {
-        using var interrupt = new CancellationTokenSource(Timeout);
+        using var interrupt = new CancellationTokenSource(TimeLimits.Process);
         using var output = new CountingWriter(lines, interrupt);
         using var error = new StringWriter { NewLine = "\n" };
         var surroundings = new CommandEnvironment

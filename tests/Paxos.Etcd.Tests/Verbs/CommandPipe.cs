@@ -21,7 +21,7 @@ internal sealed class CommandPipe : IDisposable
 
     /// <summary>The next line; null when all processes of the script have ended.</summary>
     public Task<string?> ReadLineAsync() =>
-        Task.Run(() => (reader ??= new StreamReader(PipePath)).ReadLine()).WaitAsync(RunningVerb.Timeout);
+        Task.Run(() => (reader ??= new StreamReader(PipePath)).ReadLine()).WaitAsync(TimeLimits.Procedure);
 
     public void Dispose()
     {

@@ -1,5 +1,6 @@
 using System.Text;
 using Paxos.Etcd.Tests.Servers;
+using Paxos.Processes;
 
 namespace Paxos.Etcd.Tests.Verbs;
 

@@ -9,8 +9,6 @@ namespace Paxos.Etcd.Tests.Verbs;
 /// <summary>A run of paxosctl within the tests' process, which a test types to, reads from and interrupts.</summary>
 internal sealed class RunningVerb : IAsyncDisposable
 {
-    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);
-
     private readonly CancellationTokenSource interrupt = new();
     private readonly Pipe input = new();
     private readonly Task<int> run;
@@ -49,7 +47,7 @@ internal sealed class RunningVerb : IAsyncDisposable
 
     public void CloseInput() => input.Writer.Complete();
 
-    public Task<int> ExitAsync() => run.WaitAsync(Timeout);
+    public Task<int> ExitAsync() => run.WaitAsync(TimeLimits.Procedure);
 
     public async Task<int> InterruptAsync()
     {
@@ -96,7 +94,7 @@ internal sealed class LineWriter : TextWriter
 
     /// <summary>The next lines, or all up to the end, with spaces between them.</summary>
     public async Task<string> ReadAsync(int count = int.MaxValue) =>
-        string.Join(' ', await lines.Reader.ReadAllAsync().Take(count).ToListAsync().AsTask().WaitAsync(RunningVerb.Timeout));
+        string.Join(' ', await lines.Reader.ReadAllAsync().Take(count).ToListAsync().AsTask().WaitAsync(TimeLimits.Procedure));
 
     protected override void Dispose(bool disposing)
     {

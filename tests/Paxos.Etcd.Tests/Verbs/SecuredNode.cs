@@ -40,13 +40,13 @@ public sealed class SecuredNode : IAsyncLifetime
     {
         directory.Lock().Dispose();
         LocalTls.Prepare(directory, [Place], usesTls: true);
-        var report = await cluster.UpAsync(RunningVerb.Timeout, CancellationToken.None);
+        var report = await cluster.UpAsync(TimeLimits.Procedure, CancellationToken.None);
         Assert.True(report.Failures.Count == 0, string.Join('\n', directory.LogTail(Place)));
     }
 
     public async Task DisposeAsync()
     {
-        await cluster.DownAsync(RunningVerb.Timeout);
+        await cluster.DownAsync(TimeLimits.Procedure);
         Directory.Delete(checkout, recursive: true);
     }
 }

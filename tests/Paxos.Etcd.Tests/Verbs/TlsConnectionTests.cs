@@ -87,7 +87,7 @@ public sealed class TlsConnectionTests(SecuredNode node) : IClassFixture<Secured
 
     private async Task CallAsync(ClientTls tls)
     {
-        using var connection = new StoreConnection(Endpoint.ParseList(node.Endpoint, new(tls)), RunningVerb.Timeout);
+        using var connection = new StoreConnection(Endpoint.ParseList(node.Endpoint, new(tls)), TimeLimits.Procedure);
         await connection.CallAsync(Effect.None, (channel, options) => channel.Node.StatusAsync(new(), options), CancellationToken.None);
     }
 

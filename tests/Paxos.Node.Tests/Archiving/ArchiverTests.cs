@@ -3,7 +3,7 @@ using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Protocol.Store;
 using static Paxos.Node.Tests.Archiving.ScriptedLearner;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Archiving;
 
@@ -182,7 +182,7 @@ public sealed class ArchiverTests : IDisposable
     {
         using var archiver = learner.NewArchiver(() => objects.Open());
         learner.Write(30, archiver);
-        learner.Clock.Advance(TimeSpan.FromHours(-1));
+        learner.Clock.AdjustTime(learner.Clock.GetUtcNow().AddHours(-1));
         learner.Write(30);
         archiver.Step(isLast: true);
 

@@ -65,7 +65,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         AssertRefused(Open(secret: "wrong"), "does not accept the credentials (SignatureDoesNotMatch). Correct");
         AssertRefused(Open(user: "reader"), "access is denied");
         AssertRefused(Open(gateway.Endpoint), "clock differs too much");
-        AssertRefused(Open($"http://127.0.0.1:{S3Server.FindPort()}"), "cannot be reached (Connection refused");
+        AssertRefused(Open($"http://127.0.0.1:{FreePorts.Take()}"), "cannot be reached (Connection refused");
         AssertRefused(Open(untrusted.Urls.Single()), "Put its CA into a file");
 
         static void AssertRefused(S3Store store, string words)

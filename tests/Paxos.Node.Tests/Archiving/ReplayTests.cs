@@ -4,9 +4,9 @@ using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Store;
-using Paxos.Protocol.Tests.Store;
+using Paxos.Testing.Store;
 using static Paxos.Node.Tests.Archiving.ScriptedLearner;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Archiving;
 

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using Amazon.Runtime;
 using Amazon.S3;
 using Paxos.Node.Tests.Disk;
@@ -26,13 +24,6 @@ public sealed class S3Server : IAsyncLifetime, IDisposable
     public int Port { get; private set; }
 
     public string CredentialsFile => folder.Sub("credentials");
-
-    public static int FindPort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 
     public async Task InitializeAsync()
     {

@@ -1,7 +1,7 @@
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;
-using Paxos.Node.Tests.Logging;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
@@ -9,7 +9,7 @@ using Paxos.Protocol.Snapshots;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Archiving;
 
@@ -32,7 +32,7 @@ internal sealed class ScriptedLearner : ILearnerDisk
         Apply([new OpenSession(7)]);
     }
 
-    public ManualTimeProvider Clock { get; } = new(Start);
+    public FakeTimeProvider Clock { get; } = new(Start);
 
     public ArchiveOptions Options { get; set; } = new() { BaseLogBytesMin = 1 << 10 };
 

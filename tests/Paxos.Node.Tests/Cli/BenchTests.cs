@@ -85,7 +85,7 @@ public sealed class BenchTests
 
         Assert.Equal(3, outcome.ExitCode);
         Assert.Contains("cannot be reached", outcome.Error, StringComparison.Ordinal);
-        Assert.True(clock.Elapsed < TimeSpan.FromSeconds(30), $"It took {clock.Elapsed}.");
+        TestRun.AssertTookAtMost(TimeSpan.FromSeconds(30), clock.Elapsed, "reporting the unreachable cluster");
     }
 
     [Fact]

@@ -89,7 +89,7 @@ public sealed class FailoverTests
         var outcome = await CommandLine.RunAsync("--endpoints", $"{dropping.Endpoint},{node.Endpoint}", "write", "v");
 
         Assert.Equal((0, ""), (outcome.ExitCode, outcome.Error));
-        Assert.True(clock.Elapsed < LongerThanAnyMachineNeeds, $"It took {clock.Elapsed}.");
+        TestRun.AssertTookAtMost(LongerThanAnyMachineNeeds, clock.Elapsed, "the failover");
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class FailoverTests
         var outcome = await CommandLine.RunAsync("--endpoints", $"{holding.Endpoint},{node.Endpoint}", "read");
 
         Assert.Equal((0, ""), (outcome.ExitCode, outcome.Error));
-        Assert.True(clock.Elapsed < LongerThanAnyMachineNeeds, $"It took {clock.Elapsed}.");
+        TestRun.AssertTookAtMost(LongerThanAnyMachineNeeds, clock.Elapsed, "the failover");
     }
 
     [Fact]

@@ -34,12 +34,12 @@ public sealed class LocalAcceptorsTests : IAsyncLifetime
         Assert.True(Assert.Single(emptied.Failures).IsBlank);
 
         var healing = Open(Three).Acceptors.HealAsync(emptied, CancellationToken.None);
-        await UntilAsync(async () => (await ControlAsync("acceptors")).Contains(" blank ", StringComparison.Ordinal));
+        await UntilPrintedAsync("acceptors", " blank ");
         await ControlAsync("acceptors replace acceptor2");
         Assert.Empty((await healing).Failures);
 
         await ControlAsync("acceptors remove acceptor3");
-        await UntilAsync(async () => (await ControlAsync("nodes")).Contains(" Removed ", StringComparison.Ordinal));
+        await UntilPrintedAsync("nodes", " Removed ");
         var removed = await Open(Three).Acceptors.HealAsync(await UpAsync(Three), CancellationToken.None);
         Assert.Equal((0, 1), (removed.Failures.Count, removed.Outsiders));
 
@@ -52,14 +52,10 @@ public sealed class LocalAcceptorsTests : IAsyncLifetime
         Assert.Equal(3, LocalLayout.CountAcceptorsIn(folder));
     }
 
-    private static async Task UntilAsync(Func<Task<bool>> holds)
-    {
-        using var limit = new CancellationTokenSource(ProcessCluster.Timeout);
-        while (!await holds())
-        {
-            await Task.Delay(50, limit.Token);
-        }
-    }
+    private Task UntilPrintedAsync(string line, string words) => Wait.UntilAsync(
+        $"'{line}' prints '{words}'",
+        async () => (await ControlAsync(line)).Contains(words, StringComparison.Ordinal),
+        interval: TimeSpan.FromMilliseconds(50));
 
     private async Task<string> ControlAsync(string line)
     {

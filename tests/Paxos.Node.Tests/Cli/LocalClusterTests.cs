@@ -13,8 +13,6 @@ namespace Paxos.Node.Tests.Cli;
 [SupportedOSPlatform("linux")]
 public sealed class LocalClusterTests : IAsyncLifetime
 {
-    private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(60);
-
     private readonly string folder = Directory.CreateTempSubdirectory("paxos-local-").FullName;
     private readonly StringBuilder progress = new();
     private readonly string stub;
@@ -25,12 +23,11 @@ public sealed class LocalClusterTests : IAsyncLifetime
 
     public LocalClusterTests()
     {
-        var ports = FreePorts(6);
         layout =
         [
-            new("acceptor1", "acceptor", ports[0], ports[1], HasDisk: true),
-            new("learner1", "learner", ports[2], ports[3], HasDisk: true),
-            new("client1", "client", ports[4], ports[5], ClientPort: FreePorts(1)[0]),
+            new("acceptor1", "acceptor", FreePorts.Take(), FreePorts.Take(), HasDisk: true),
+            new("learner1", "learner", FreePorts.Take(), FreePorts.Take(), HasDisk: true),
+            new("client1", "client", FreePorts.Take(), FreePorts.Take(), ClientPort: FreePorts.Take()),
         ];
         directory = new LocalDirectory(Root, layout);
         stub = StubNode.Write(folder);
@@ -50,14 +47,14 @@ public sealed class LocalClusterTests : IAsyncLifetime
             processes.Kill(node);
         }
 
-        await cluster.DownAsync(WaitLimit);
+        await cluster.DownAsync(TimeLimits.Process);
         Directory.Delete(folder, recursive: true);
     }
 
     [Fact]
     public async Task Up_starts_every_node_and_waits_until_all_are_ready()
     {
-        var report = await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        var report = await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
 
         Assert.Equal((3, 0), (report.Started, report.Failures.Count));
         Assert.Contains("3 of 3 nodes are ready.", progress.ToString(), StringComparison.Ordinal);
@@ -69,7 +66,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task A_node_gets_its_own_name_and_a_file_for_the_others()
     {
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
 
         var client = layout[2];
         Assert.Contains(
@@ -91,10 +88,10 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task Up_again_changes_nothing()
     {
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
         var before = layout.Select(processes.Find).ToArray();
 
-        var report = await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        var report = await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
 
         Assert.Equal((0, 0), (report.Started, report.Failures.Count));
         Assert.Equal(before, layout.Select(processes.Find));
@@ -103,11 +100,11 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task Up_starts_only_the_nodes_that_died()
     {
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
         var before = layout.Select(processes.Find).ToArray();
         await KillAsync(layout[1]);
 
-        var report = await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        var report = await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
 
         Assert.Equal((1, 0), (report.Started, report.Failures.Count));
         Assert.Contains(
@@ -122,7 +119,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         using var other = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, layout[1].PeerPort);
         other.Start();
 
-        var failure = await Assert.ThrowsAsync<CommandFailure>(() => cluster.UpAsync(WaitLimit, CancellationToken.None));
+        var failure = await Assert.ThrowsAsync<CommandFailure>(() => cluster.UpAsync(TimeLimits.Process, CancellationToken.None));
 
         Assert.Equal(1, failure.ExitCode);
         Assert.Equal(
@@ -139,7 +136,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         using var other = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, layout[1].PeerPort);
         other.Start();
 
-        var report = await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        var report = await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
 
         Assert.Equal(
             $"2 of 3 nodes are ready and go on.\nlearner1 was not started: port {layout[1].PeerPort} (peer of learner1) is in use by "
@@ -154,7 +151,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
     {
         StubNode.SetBehaviour(folder, "learner1", StubNode.Broken);
 
-        var failure = FailureOf(await cluster.UpAsync(WaitLimit, CancellationToken.None));
+        var failure = FailureOf(await cluster.UpAsync(TimeLimits.Process, CancellationToken.None));
 
         Assert.Equal(1, failure.ExitCode);
         Assert.StartsWith(
@@ -179,11 +176,11 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task An_acceptor_that_lost_its_votes_is_not_waited_for_and_the_remedy_is_reported()
     {
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
         await KillAsync(layout[0]);
         StubNode.SetBehaviour(folder, "acceptor1", StubNode.Blank);
 
-        var failure = FailureOf(await cluster.UpAsync(TimeSpan.FromHours(1), CancellationToken.None).WaitAsync(WaitLimit));
+        var failure = FailureOf(await cluster.UpAsync(TimeSpan.FromHours(1), CancellationToken.None).WaitAsync(TimeLimits.Process));
 
         Assert.Equal(1, failure.ExitCode);
         Assert.StartsWith(
@@ -201,7 +198,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         Directory.CreateDirectory($"{directory.LogOf(layout[1])}.previous/mine");
         File.WriteAllText(directory.LogOf(layout[1]), "");
 
-        var failure = FailureOf(await cluster.UpAsync(WaitLimit, CancellationToken.None));
+        var failure = FailureOf(await cluster.UpAsync(TimeLimits.Process, CancellationToken.None));
 
         Assert.Equal(1, failure.ExitCode);
         Assert.StartsWith("2 of 3 nodes are ready and go on.\nlearner1 was not started: ", failure.Message, StringComparison.Ordinal);
@@ -210,14 +207,14 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task A_cluster_that_runs_from_another_folder_is_named()
     {
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
         var here = Path.Combine(folder, "here");
 
         var status = await CommandLine.RunAsync("local", "status", "--directory", here);
         var down = await CommandLine.RunAsync("local", "down", "--directory", here);
         var empty = new LocalDirectory(here, layout);
         var beside = new LocalCluster(layout, empty, new NodeProcesses(stub, empty), Quiet(TextWriter.Null));
-        var up = await Assert.ThrowsAsync<CommandFailure>(() => beside.UpAsync(WaitLimit, CancellationToken.None));
+        var up = await Assert.ThrowsAsync<CommandFailure>(() => beside.UpAsync(TimeLimits.Process, CancellationToken.None));
 
         // A developer's own cluster may run on the same machine, and be the one that is found.
         Assert.Equal((1, ""), (status.ExitCode, status.Output));
@@ -233,7 +230,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         StubNode.SetBehaviour(folder, "client1", StubNode.Unready);
         using var interrupt = new CancellationTokenSource(TimeSpan.FromMilliseconds(500));
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cluster.UpAsync(WaitLimit, interrupt.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cluster.UpAsync(TimeLimits.Process, interrupt.Token));
 
         Assert.All(layout, node => Assert.Null(processes.Find(node)));
     }
@@ -243,11 +240,11 @@ public sealed class LocalClusterTests : IAsyncLifetime
     {
         using var pipe = new AnonymousPipeServerStream(PipeDirection.In, HandleInheritability.Inheritable);
 
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
 
         // Once our own copy is closed, the pipe ends only if no node inherited another one.
         pipe.DisposeLocalCopyOfClientHandle();
-        Assert.Equal(0, await pipe.ReadAsync(new byte[1]).AsTask().WaitAsync(WaitLimit));
+        Assert.Equal(0, await pipe.ReadAsync(new byte[1]).AsTask().WaitAsync(TimeLimits.Process));
         var pid = processes.Find(layout[0])!.Value;
         Assert.Equal(pid, SessionOf(pid));
         Assert.Equal("/dev/null", File.ResolveLinkTarget($"/proc/{pid}/fd/0", returnFinalTarget: false)!.FullName);
@@ -259,7 +256,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         Environment.SetEnvironmentVariable("PAXOS_ENDPOINTS", "elsewhere:1");
         try
         {
-            await cluster.UpAsync(WaitLimit, CancellationToken.None);
+            await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
         }
         finally
         {
@@ -284,7 +281,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
             }
 
             process.Kill();
-            await process.WaitForExitAsync().WaitAsync(WaitLimit);
+            await process.WaitForExitAsync().WaitAsync(TimeLimits.Process);
             Assert.True(isFound);
             Assert.Null(processes.Find(layout[0]));
         }
@@ -293,26 +290,26 @@ public sealed class LocalClusterTests : IAsyncLifetime
     [Fact]
     public async Task Down_stops_every_node_and_keeps_the_data()
     {
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
         Directory.CreateDirectory(directory.DataOf(layout[0]));
 
-        var stopped = await cluster.DownAsync(WaitLimit);
+        var stopped = await cluster.DownAsync(TimeLimits.Process);
 
         Assert.Equal(3, stopped);
         Assert.All(layout, node => Assert.Null(processes.Find(node)));
         Assert.True(Directory.Exists(directory.DataOf(layout[0])));
-        Assert.Equal(0, await cluster.DownAsync(WaitLimit));
+        Assert.Equal(0, await cluster.DownAsync(TimeLimits.Process));
     }
 
     [Fact]
     public async Task Nodes_are_found_although_their_folder_was_deleted_while_they_ran()
     {
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
         Directory.Delete(Root, recursive: true);
         directory.Lock().Dispose();
 
-        Assert.Equal(0, (await cluster.UpAsync(WaitLimit, CancellationToken.None)).Started);
-        Assert.Equal(3, await cluster.DownAsync(WaitLimit));
+        Assert.Equal(0, (await cluster.UpAsync(TimeLimits.Process, CancellationToken.None)).Started);
+        Assert.Equal(3, await cluster.DownAsync(TimeLimits.Process));
         Assert.All(layout, node => Assert.Null(processes.Find(node)));
     }
 
@@ -320,7 +317,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
     public async Task Down_kills_a_node_that_does_not_end()
     {
         StubNode.SetBehaviour(folder, "client1", StubNode.Stubborn);
-        await cluster.UpAsync(WaitLimit, CancellationToken.None);
+        await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
 
         await cluster.DownAsync(TimeSpan.FromMilliseconds(300));
 
@@ -344,7 +341,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         var combined = new LocalDirectory(Root, LocalLayout.Combined);
         combined.WriteClusterFile();
         var others = new NodeProcesses(stub, combined);
-        using var node2 = others.Start(LocalLayout.Combined[1] with { WebPort = FreePorts(1)[0] });
+        using var node2 = others.Start(LocalLayout.Combined[1] with { WebPort = FreePorts.Take() });
         try
         {
             var result = await CommandLine.RunAsync("local", "up", "--directory", Root, "--node-binary", stub);
@@ -356,7 +353,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         finally
         {
             node2.Kill();
-            await node2.WaitForExitAsync().WaitAsync(WaitLimit);
+            await node2.WaitForExitAsync().WaitAsync(TimeLimits.Process);
             await CommandLine.RunAsync("local", "down", "--directory", Root);
         }
     }
@@ -375,7 +372,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
     {
         using var process = Process.GetProcessById(processes.Find(node)!.Value);
         process.Kill();
-        using var limit = new CancellationTokenSource(WaitLimit);
+        using var limit = new CancellationTokenSource(TimeLimits.Process);
         await process.WaitForExitAsync(limit.Token);
     }
 
@@ -384,13 +381,5 @@ public sealed class LocalClusterTests : IAsyncLifetime
     {
         var stat = File.ReadAllText($"/proc/{pid}/stat");
         return int.Parse(stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[3], CultureInfo.InvariantCulture);
-    }
-
-    private static int[] FreePorts(int count)
-    {
-        var reserved = Enumerable.Range(0, count).Select(_ => ReservedPort.Refusing()).ToArray();
-        var ports = reserved.Select(port => port.Number).ToArray();
-        Array.ForEach(reserved, port => port.Dispose());
-        return ports;
     }
 }

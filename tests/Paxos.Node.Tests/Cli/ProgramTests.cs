@@ -6,8 +6,6 @@ namespace Paxos.Node.Tests.Cli;
 /// <summary>paxosctl as a process: what only its Program.cs can get wrong.</summary>
 public sealed class ProgramTests
 {
-    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
-
     // The copy beside the tests lacks the libraries that the tests take from ASP.NET; the one where it was built is
     // whole.
     private static readonly string Paxosctl = Path.Combine(
@@ -20,8 +18,8 @@ public sealed class ProgramTests
     {
         using var process = Start("frobnicate");
 
-        var output = await process.StandardOutput.ReadToEndAsync().WaitAsync(WaitMax);
-        var error = await process.StandardError.ReadToEndAsync().WaitAsync(WaitMax);
+        var output = await process.StandardOutput.ReadToEndAsync().WaitAsync(TimeLimits.Process);
+        var error = await process.StandardError.ReadToEndAsync().WaitAsync(TimeLimits.Process);
         await WaitAsync(process);
 
         Assert.Equal(2, process.ExitCode);
@@ -52,7 +50,7 @@ public sealed class ProgramTests
         node.Store.Put(null, Google.Protobuf.ByteString.CopyFromUtf8("value"));
         using var process = Start("--timeout", "60s", "--endpoints", node.Endpoint, "watch-values", "--from", "1");
         Assert.EndsWith(
-            "\tvalue", await process.StandardOutput.ReadLineAsync().WaitAsync(WaitMax), StringComparison.Ordinal);
+            "\tvalue", await process.StandardOutput.ReadLineAsync().WaitAsync(TimeLimits.Process), StringComparison.Ordinal);
 
         using var interrupt = Process.Start(
             "/bin/sh", ["-c", "kill -INT \"$1\"", "sh", process.Id.ToString(CultureInfo.InvariantCulture)]);
@@ -80,13 +78,13 @@ public sealed class ProgramTests
     {
         await using var node = await FakeClientNode.StartAsync();
         using var process = Start("--endpoints", node.Endpoint, "txn", "--interactive");
-        Assert.Equal("compares:", await process.StandardOutput.ReadLineAsync().WaitAsync(WaitMax));
+        Assert.Equal("compares:", await process.StandardOutput.ReadLineAsync().WaitAsync(TimeLimits.Process));
 
         using var interrupt = Process.Start(
             "/bin/sh", ["-c", "kill -INT \"$1\"", "sh", process.Id.ToString(CultureInfo.InvariantCulture)]);
         await WaitAsync(process);
 
-        Assert.Equal("paxosctl: Interrupted.\n", await process.StandardError.ReadToEndAsync().WaitAsync(WaitMax));
+        Assert.Equal("paxosctl: Interrupted.\n", await process.StandardError.ReadToEndAsync().WaitAsync(TimeLimits.Process));
         Assert.Equal(3, process.ExitCode);
     }
 
@@ -168,7 +166,7 @@ public sealed class ProgramTests
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
         })!;
-        var output = await shell.StandardOutput.ReadToEndAsync().WaitAsync(WaitMax);
+        var output = await shell.StandardOutput.ReadToEndAsync().WaitAsync(TimeLimits.Process);
         await WaitAsync(shell);
         return output;
     }
@@ -184,7 +182,7 @@ public sealed class ProgramTests
 
     private static async Task WaitAsync(Process process)
     {
-        using var limit = new CancellationTokenSource(WaitMax);
+        using var limit = new CancellationTokenSource(TimeLimits.Process);
         await process.WaitForExitAsync(limit.Token);
     }
 }

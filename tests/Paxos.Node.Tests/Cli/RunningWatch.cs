@@ -7,9 +7,7 @@ namespace Paxos.Node.Tests.Cli;
 /// <summary>A watch in the background whose lines can be waited for.</summary>
 internal sealed class RunningWatch : IDisposable
 {
-    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
-
-    private readonly CancellationTokenSource interrupt = new(WaitMax);
+    private readonly CancellationTokenSource interrupt = new(TimeLimits.Process);
     private readonly LineWriter output = new();
     private readonly LineWriter error = new();
     private readonly Task<int> run;
@@ -54,6 +52,6 @@ internal sealed class RunningWatch : IDisposable
             return Task.CompletedTask;
         }
 
-        public async Task<string> NextAsync() => await lines.Reader.ReadAsync().AsTask().WaitAsync(WaitMax);
+        public async Task<string> NextAsync() => await lines.Reader.ReadAsync().AsTask().WaitAsync(TimeLimits.Process);
     }
 }

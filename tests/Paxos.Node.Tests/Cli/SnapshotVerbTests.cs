@@ -194,7 +194,7 @@ public sealed class SnapshotVerbTests : IDisposable
 
     private static async Task<WatchResponse> NextAsync(AsyncDuplexStreamingCall<WatchRequest, WatchResponse> watch)
     {
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var limit = new CancellationTokenSource(TimeLimits.Response);
         Assert.True(await watch.ResponseStream.MoveNext(limit.Token));
         return watch.ResponseStream.Current;
     }

@@ -65,7 +65,8 @@ public sealed class AdminRelayTests
 
         Assert.Equal(StatusCode.Unavailable, failure.StatusCode);
         Assert.StartsWith($"acceptor1 does not answer on {silent.Endpoint}: ", failure.Status.Detail, StringComparison.Ordinal);
-        Assert.InRange(clock.Elapsed, AdminRelay.Timeout * 0.9, AdminRelay.Timeout * 5);
+        Assert.True(clock.Elapsed >= AdminRelay.Timeout * 0.9, $"The relay gave up after only {clock.Elapsed}.");
+        TestRun.AssertTookAtMost(AdminRelay.Timeout * 5, clock.Elapsed, "giving up on the member");
     }
 
     [Fact]

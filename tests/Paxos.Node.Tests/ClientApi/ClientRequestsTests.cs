@@ -83,7 +83,7 @@ public sealed class ClientRequestsTests
         var watching = requests.SendAsync(
             new byte[] { 1 }, RequestKind.Watch, TimeSpan.FromSeconds(1), Requester.Node, CancellationToken.None);
 
-        await requests.DrainAsync(TimeSpan.MaxValue, CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(30));
+        await requests.DrainAsync(TimeSpan.MaxValue, CancellationToken.None).WaitAsync(TimeLimits.Response);
 
         Assert.Equal(ClientResponseKind.ResultUnknown, (await watching).Kind);
     }

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
@@ -16,7 +17,7 @@ public sealed class RequestTurnsTests
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(4);
 
     private readonly Inbox inbox = new(Inbox.EnvelopesMax, Inbox.BytesMax);
-    private readonly SteppedClock clock = new();
+    private readonly FakeTimeProvider clock = new();
     private readonly ClientRequests requests;
 
     public RequestTurnsTests()

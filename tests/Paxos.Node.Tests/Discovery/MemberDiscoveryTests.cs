@@ -70,6 +70,6 @@ public sealed class MemberDiscoveryTests
     {
         var flags = new GivenFlags(["--discovery-token=t", $"--discovery-endpoints={service.Address}"], new Dictionary<string, string>());
         return new MemberDiscovery(DiscoveryOptions.Read(flags)!, TextWriter.Null, TimeProvider.System)
-            .FindAsync(name, url, CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(1));
+            .FindAsync(name, url, CancellationToken.None).WaitAsync(TimeLimits.Process);
     }
 }

@@ -1,14 +1,14 @@
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Disk.Journals;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.Logging;
-using Paxos.Node.Tests.Loop;
 
 namespace Paxos.Node.Tests.Disk;
 
 public sealed class DiskStallMonitorTests : IDisposable
 {
-    private readonly StoppedClock clock = new();
+    private readonly FakeTimeProvider clock = new();
     private readonly LogRing ring = new(new LogRingOptions(), TimeProvider.System);
 
     public void Dispose() => ring.Dispose();

@@ -6,8 +6,6 @@ namespace Paxos.Node.Tests.Disk;
 
 public sealed class JournalThreadTests : IDisposable
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
-
     private readonly CrashableDisk disk = new();
     private readonly List<DiskException> failures = [];
     private readonly SemaphoreSlim released = new(0);
@@ -52,8 +50,8 @@ public sealed class JournalThreadTests : IDisposable
 
         writer.Pass([JournalBench.Promise(1)], [JournalBench.Message(1)]);
 
-        Assert.True(released.Wait(Limit));
-        Assert.True(isSealed.Wait(Limit));
+        Assert.True(released.Wait(TimeLimits.Response));
+        Assert.True(isSealed.Wait(TimeLimits.Response));
     }
 
     [Theory]
@@ -74,7 +72,7 @@ public sealed class JournalThreadTests : IDisposable
         };
         thread.Start();
         writer.Pass([JournalBench.Promise(1)], [JournalBench.Message(1)]);
-        Assert.True(failed.Wait(Limit));
+        Assert.True(failed.Wait(TimeLimits.Response));
         thread.Dispose();
 
         Assert.Equal(errno, Assert.Single(failures).Errno);

@@ -1,5 +1,5 @@
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Disk.Journals;
-using Paxos.Node.Tests.Loop;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
@@ -12,7 +12,9 @@ namespace Paxos.Node.Tests.Disk;
 public sealed class JournalWriterTests : IDisposable
 {
     private readonly CrashableDisk disk = new();
-    private readonly StoppedClock clock = new();
+
+    // A new writer counts its pauses from timestamp 0.
+    private readonly FakeTimeProvider clock = new(DateTimeOffset.MinValue);
     private readonly List<Envelope> delivered = [];
     private readonly List<DurableRecord> inSuperblock = [];
     private readonly Journal journal;

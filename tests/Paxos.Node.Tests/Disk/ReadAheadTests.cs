@@ -4,8 +4,6 @@ namespace Paxos.Node.Tests.Disk;
 
 public sealed class ReadAheadTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
@@ -25,7 +23,7 @@ public sealed class ReadAheadTests
 
         results.MoveNext();
 
-        Assert.True(made.Wait(Patience) && made.Wait(Patience));
+        Assert.True(made.Wait(TimeLimits.Response) && made.Wait(TimeLimits.Response));
         results.Dispose();
         Assert.Equal(0, made.CurrentCount);
     }
@@ -51,7 +49,7 @@ public sealed class ReadAheadTests
         foreach (var _ in Enumerable.Range(0, 2).SelectAhead(item => item == 0 ? item : FailOnceTheCallerWaits()))
         {
             // A call that has not begun would run on the caller's own thread.
-            Assert.True(begun.Wait(Patience));
+            Assert.True(begun.Wait(TimeLimits.Response));
             Volatile.Write(ref isGivingUp, true);
             break;
         }
@@ -61,7 +59,9 @@ public sealed class ReadAheadTests
         int FailOnceTheCallerWaits()
         {
             begun.Set();
-            SpinWait.SpinUntil(() => Volatile.Read(ref isGivingUp) && caller.ThreadState.HasFlag(ThreadState.WaitSleepJoin), Patience);
+            Wait.Until(
+                "the caller gives up and waits",
+                () => Volatile.Read(ref isGivingUp) && caller.ThreadState.HasFlag(ThreadState.WaitSleepJoin));
             Volatile.Write(ref hasEnded, true);
             throw new IOException("damaged");
         }

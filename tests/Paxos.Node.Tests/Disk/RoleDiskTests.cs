@@ -134,7 +134,7 @@ public sealed class RoleDiskTests : IDisposable
     private void Write(RoleDisk disk, IReadOnlyList<DurableRecord> records)
     {
         disk.Barrier.Pass(records, [JournalBench.Message(1)]);
-        Assert.True(released.Wait(TimeSpan.FromSeconds(30)));
+        Assert.True(released.Wait(TimeLimits.Response));
     }
 
     private static Batch LargeBatch() =>

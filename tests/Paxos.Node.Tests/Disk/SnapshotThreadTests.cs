@@ -66,13 +66,13 @@ public sealed class SnapshotThreadTests
 
         thread.Enqueue(new BeginSnapshotFile(1, new Slot(5), Chunk.Length));
 
-        Assert.True(failures.TryTake(out var failure, TimeSpan.FromSeconds(30)));
+        Assert.True(failures.TryTake(out var failure, TimeLimits.Response));
         Assert.Equal(Errno.EIO, failure.Errno);
     }
 
     private Message Next()
     {
-        Assert.True(results.TryTake(out var message, TimeSpan.FromSeconds(30)));
+        Assert.True(results.TryTake(out var message, TimeLimits.Response));
         return message;
     }
 

@@ -12,7 +12,6 @@ namespace Paxos.Node.Tests.Disk;
 public sealed class SpaceReleaserTests : IDisposable
 {
     private const int Step = SpaceReleaser.StepBytes;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     private readonly ScratchFolder scratch = new();
     private readonly BlockingCollection<long> steps = [];
@@ -25,7 +24,7 @@ public sealed class SpaceReleaserTests : IDisposable
         releaser = new SpaceReleaser(scratch.Path, left =>
         {
             steps.Add(left);
-            mayGoOn.Wait(Patience);
+            mayGoOn.Wait(TimeLimits.Response);
         });
         disk = new LinuxDisk(scratch.Path, folder: null, releaser);
     }
@@ -55,7 +54,7 @@ public sealed class SpaceReleaserTests : IDisposable
 
         mayGoOn.Set();
         Assert.Equal([2 * Step, Step], [NextStep(), NextStep()]);
-        Assert.True(SpinWait.SpinUntil(() => HeldDescriptors().Count == 0, Patience));
+        Wait.Until("the file is closed", () => HeldDescriptors().Count == 0);
     }
 
     [Fact]
@@ -124,7 +123,8 @@ public sealed class SpaceReleaserTests : IDisposable
         return name;
     }
 
-    private long NextStep() => steps.TryTake(out var left, Patience) ? left : throw new TimeoutException("No space is released.");
+    private long NextStep() =>
+        steps.TryTake(out var left, TimeLimits.Response) ? left : throw new TimeoutException("No space is released.");
 
     // Files take their turns, so the first step of a later one shows that this one is done with.
     private void DeleteAndWait(string name)

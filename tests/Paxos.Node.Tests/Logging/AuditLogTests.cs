@@ -1,11 +1,12 @@
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Logging;
 
 namespace Paxos.Node.Tests.Logging;
 
 public sealed class AuditLogTests : IDisposable
 {
-    private readonly ManualTimeProvider clock = new(DateTimeOffset.UnixEpoch);
+    private readonly FakeTimeProvider clock = new(DateTimeOffset.UnixEpoch);
     private readonly LogRing ring = new(new LogRingOptions(), TimeProvider.System);
     private readonly LoggerFactory loggers;
     private readonly AuditLog audit;

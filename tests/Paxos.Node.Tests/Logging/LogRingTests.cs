@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Logging;
 
 namespace Paxos.Node.Tests.Logging;
@@ -6,7 +7,7 @@ namespace Paxos.Node.Tests.Logging;
 public sealed class LogRingTests
 {
     private static readonly DateTimeOffset Start = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
-    private readonly ManualTimeProvider clock = new(Start);
+    private readonly FakeTimeProvider clock = new(Start);
 
     [Fact]
     public void A_line_keeps_its_sequence_time_level_category_event_and_message()

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Disk.Journals;
 using Paxos.Node.Tests.Disk;
 using Paxos.Protocol;
@@ -13,7 +14,7 @@ internal sealed class HeldJournal(Action<IReadOnlyList<Envelope>> deliver, Actio
         deliver,
         onReleased,
         new JournalWriterOptions { WaitingBytesMax = 100 },
-        new StoppedClock());
+        new FakeTimeProvider());
 
     /// <summary>Everything that waits becomes durable.</summary>
     public void Write() => Writer.Perform(JournalWork.WriteGroup);

@@ -67,7 +67,7 @@ public sealed class InboxTests
         inbox.TryPost(Sample, 1);
         inbox.Announce();
 
-        await waiting.WaitAsync(TimeSpan.FromSeconds(30));
+        await waiting.WaitAsync(TimeLimits.Response);
         Assert.Single(Take(inbox, 10));
     }
 
@@ -106,7 +106,7 @@ public sealed class InboxTests
         for (var message = 0; message < 1_000; message++)
         {
             inbox.AnnounceSoon();
-            Assert.True(await arrived.WaitAsync(TimeSpan.FromSeconds(30)));
+            Assert.True(await arrived.WaitAsync(TimeLimits.Response));
         }
     }
 

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Loop;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
@@ -18,7 +19,7 @@ public sealed class NodeHostTests
     private readonly Inbox inbox = new(100, 10_000);
     private readonly List<ClientResponse> replies = [];
     private readonly List<Event> events = [];
-    private readonly StoppedClock clock = new();
+    private readonly FakeTimeProvider clock = new();
     private readonly HeldJournal journal;
     private readonly FakeRole acceptor;
     private readonly FakeRole learner;

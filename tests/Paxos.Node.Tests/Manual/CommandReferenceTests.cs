@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Paxos.Cli;
 using Paxos.Cli.Streams;
-using static Paxos.Tests.Shared.GeneratedPage;
+using static Paxos.Testing.GeneratedPage;
 
 namespace Paxos.Node.Tests.Manual;
 

@@ -1,5 +1,5 @@
 using Paxos.Node.Settings;
-using static Paxos.Tests.Shared.GeneratedPage;
+using static Paxos.Testing.GeneratedPage;
 
 namespace Paxos.Node.Tests.Manual;
 

@@ -1,10 +1,11 @@
 using System.Net;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Monitoring.Collecting;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Protos;
 using Paxos.Node.Traffic;
 using Paxos.Protocol.Gossip;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Monitoring;
 
@@ -89,7 +90,7 @@ public sealed class ActivityTests
     [Fact]
     public async Task A_watch_lags_from_a_second_on_until_it_has_caught_up()
     {
-        var (clock, catchingUp) = (new ClientApi.SteppedClock(), new TaskCompletionSource());
+        var (clock, catchingUp) = (new FakeTimeProvider(), new TaskCompletionSource());
         var meter = new TrafficMeter(clock);
         var following = meter.FollowAsync(new("ann", null, Bytes("app/")), catchingUp.Task);
         Assert.Empty(meter.ReadTop().Lagging);

@@ -35,7 +35,7 @@ public sealed class PeerServiceTests
 
         await port.StopAsync();
 
-        Assert.Equal("a1", await lost.Task.WaitAsync(TimeSpan.FromSeconds(30)));
+        Assert.Equal("a1", await lost.Task.WaitAsync(TimeLimits.Response));
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class PeerServiceTests
 
         second.Send(Sample, MessageCodec.Encode(Sample.Message));
 
-        Assert.Equal("127.0.0.1:9", await reported.Task.WaitAsync(TimeSpan.FromSeconds(30)));
+        Assert.Equal("127.0.0.1:9", await reported.Task.WaitAsync(TimeLimits.Response));
         Assert.Equal("127.0.0.1:9", port.Addresses.Find("p1"));
     }
 

@@ -1,11 +1,11 @@
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Peers;
-using Paxos.Node.Tests.Loop;
 
 namespace Paxos.Node.Tests.Peers;
 
 public sealed class SenderRegistryTests
 {
-    private readonly StoppedClock clock = new();
+    private readonly FakeTimeProvider clock = new();
     private readonly SenderRegistry book;
 
     public SenderRegistryTests() => book = new SenderRegistry(clock);

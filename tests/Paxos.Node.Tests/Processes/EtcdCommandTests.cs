@@ -21,7 +21,7 @@ public sealed class EtcdCommandTests : IDisposable
     private readonly (int? ClientPort, int PeerPort, int WebPort)[] places =
         [.. new ClusterShape(Clients: 3).Place().TakeLast(3).Select(node => (node.ClientPort, node.PeerPort, node.WebPort))];
 
-    private readonly CancellationTokenSource limit = new(3 * ProcessCluster.Timeout);
+    private readonly CancellationTokenSource limit = new(TimeLimits.Procedure);
     private readonly HttpClient http = new(new SocketsHttpHandler { UseProxy = false, PooledConnectionLifetime = TimeSpan.Zero });
     private readonly List<Process> processes = [];
 
@@ -135,11 +135,11 @@ public sealed class EtcdCommandTests : IDisposable
         await StartAsync(0);
         await PostAsync(0, "kv/put", Pair);
         string[] ids = [await JoinAsync(1), await JoinAsync(2)];
-        while (Directory.GetDirectories(folder).Select(data => $"{data}/members.txt")
-            .Any(file => !File.Exists(file) || File.ReadAllLines(file).Length < 3))
-        {
-            await Task.Delay(50, limit.Token);
-        }
+        await Wait.UntilAsync(
+            "every member has saved all three",
+            () => Directory.GetDirectories(folder).Select(data => $"{data}/members.txt")
+                .All(file => File.Exists(file) && File.ReadAllLines(file).Length >= 3),
+            TimeLimits.Procedure);
 
         KillAll();
         var restarted = await Task.WhenAll(StartAsync(1), StartAsync(2), StartAsync(0, "--initial-cluster-token=stale"));

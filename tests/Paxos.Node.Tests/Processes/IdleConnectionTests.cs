@@ -28,7 +28,7 @@ public sealed class IdleConnectionTests : IDisposable
         var idle = new List<Socket>();
         try
         {
-            await UntilAsync(() => AnswersAsync(Ports[1]));
+            await Wait.UntilAsync("the node answers", () => AnswersAsync(Ports[1]));
             for (var count = 0; count < Connections; count++)
             {
                 idle.Add(NewSocket());
@@ -44,7 +44,7 @@ public sealed class IdleConnectionTests : IDisposable
             Assert.True(flooded == 1 || await AnswersAsync(Ports[1]));
 
             idle.ForEach(socket => socket.Dispose());
-            await UntilAsync(() => AnswersAsync(Ports[1]));
+            await Wait.UntilAsync("the node answers", () => AnswersAsync(Ports[1]));
             Assert.False(node.HasExited);
         }
         finally
@@ -102,16 +102,6 @@ public sealed class IdleConnectionTests : IDisposable
         catch (HttpRequestException)
         {
             return false;
-        }
-    }
-
-    private static async Task UntilAsync(Func<Task<bool>> holds)
-    {
-        var start = Stopwatch.StartNew();
-        while (!await holds())
-        {
-            Assert.True(start.Elapsed < ProcessCluster.Timeout, "The node does not answer.");
-            await Task.Delay(50);
         }
     }
 }

@@ -63,7 +63,7 @@ public sealed partial class LeaderTests(TenNodes ten)
         var target = TransferLine().Match(leader.Log);
         Assert.True(target.Success, $"No leadership transfer.\n{leader.Log}");
         Assert.Contains("leads at ballot", cluster[target.Groups[1].Value].Log, StringComparison.Ordinal);
-        Assert.InRange(Audit.LongestGap(load, askedAt, load.Now), TimeSpan.Zero, StallMax);
+        TestRun.AssertTookAtMost(StallMax, Audit.LongestGap(load, askedAt, load.Now), "the longest gap between writes");
         await ten.CheckAsync(load);
     }
 

@@ -125,13 +125,13 @@ public sealed class TlsNode : IDisposable
         return answer.ToArray();
     }
 
-    private async Task WaitAsync(string what, Func<Task<bool>> isReached)
-    {
-        var time = Stopwatch.StartNew();
-        while (!await isReached())
+    private Task WaitAsync(string what, Func<Task<bool>> isReached) => Wait.UntilAsync(
+        $"the node shows {what}",
+        async () =>
         {
-            Assert.True(time.Elapsed < ProcessCluster.Timeout && !process!.HasExited, $"Not seen: {what}\n{Log}");
-            await Task.Delay(10);
-        }
-    }
+            var isSeen = await isReached();
+            Assert.True(isSeen || !process!.HasExited, $"The node has ended without showing {what}.\n{Log}");
+            return isSeen;
+        },
+        evidence: () => Task.FromResult(Log));
 }

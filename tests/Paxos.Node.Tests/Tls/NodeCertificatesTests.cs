@@ -4,11 +4,11 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Logging;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
-using Paxos.Node.Tests.Logging;
 using Paxos.Node.Tests.Monitoring.Pages;
 using Paxos.Node.Tls;
 using Paxos.Node.Users;
@@ -22,7 +22,7 @@ namespace Paxos.Node.Tests.Tls;
 public sealed class NodeCertificatesTests : IDisposable
 {
     private readonly TlsFiles files = new();
-    private readonly ManualTimeProvider clock = new(Now);
+    private readonly FakeTimeProvider clock = new(Now);
     private readonly OpenConnections connections;
 
     public NodeCertificatesTests() => connections = new OpenConnections(new AuditLog(NullLoggerFactory.Instance, clock), clock);

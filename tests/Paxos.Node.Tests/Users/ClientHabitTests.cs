@@ -2,9 +2,9 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Text;
 using Grpc.Core;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
-using Paxos.Node.Tests.Logging;
 using Paxos.Node.Users;
 using static Paxos.Node.Tests.Users.SampleUsers;
 
@@ -13,7 +13,7 @@ namespace Paxos.Node.Tests.Users;
 /// <summary>The ways in which etcd's clients and browsers show who they are, or fail to.</summary>
 public sealed class ClientHabitTests : IDisposable
 {
-    private readonly CancellationTokenSource limit = new(TimeSpan.FromMinutes(1));
+    private readonly CancellationTokenSource limit = new(TimeLimits.Process);
 
     public void Dispose() => limit.Dispose();
 
@@ -63,7 +63,7 @@ public sealed class ClientHabitTests : IDisposable
         Assert.Equal(("", WebSocketCloseStatus.NormalClosure), (await ReceiveAsync(range), range.CloseStatus));
         Assert.Contains(NoUser, await ReceiveAsync(stranger), StringComparison.Ordinal);
         watch.Abort();
-        await EtcdPort.UntilAsync(async () =>
+        await Wait.UntilAsync("the watch has ended", async () =>
         {
             var queries = port.Role.WatchQueries;
             await users.PutAsync(users.Root, "a");
@@ -75,7 +75,7 @@ public sealed class ClientHabitTests : IDisposable
     [Fact]
     public void Uses_of_tokens_are_bounded_and_the_oldest_are_forgotten_first()
     {
-        var clock = new ManualTimeProvider(DateTimeOffset.UnixEpoch);
+        var clock = new FakeTimeProvider(DateTimeOffset.UnixEpoch);
         var uses = new TokenUses(TimeSpan.FromDays(1), clock);
 
         foreach (var token in Enumerable.Range(0, 2 * TokenUses.TokensMax))

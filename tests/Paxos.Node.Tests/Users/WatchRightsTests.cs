@@ -81,7 +81,7 @@ public sealed class WatchRightsTests
         var held = await locks.LockAsync(new() { Name = Bytes("a") }, users.Root);
         var waiting = locks.LockAsync(new() { Name = Bytes("a"), Lease = lease.ID }, users.Alice);
         var queue = new RangeRequest { Key = Bytes("a/"), RangeEnd = Bytes("a0") };
-        await UntilAsync(async () => (await port.Kv.RangeAsync(queue, users.Root)).Count == 2);
+        await Wait.UntilAsync("alice is in the queue", async () => (await port.Kv.RangeAsync(queue, users.Root)).Count == 2);
 
         if (isNewPassword)
         {
@@ -153,7 +153,7 @@ public sealed class WatchRightsTests
         var locks = new Protos.Etcd.Lock.LockClient(port.Channel);
         await locks.LockAsync(new() { Name = Bytes("a") }, users.Root);
         var waiting = locks.LockAsync(new() { Name = Bytes("a") }, users.Alice);
-        await UntilAsync(() => Task.FromResult(port.Role.WatchQueries > 0));
+        await Wait.UntilAsync("the waiter watches the lock", () => port.Role.WatchQueries > 0);
 
         await users.RevokeAsync();
 

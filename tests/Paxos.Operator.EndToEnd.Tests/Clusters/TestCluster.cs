@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 
@@ -7,9 +6,6 @@ namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 /// <summary>One PaxosCluster as kubectl shows it. It need not be applied yet.</summary>
 internal sealed class TestCluster(Testbed testbed, string name)
 {
-    /// <summary>How long a cluster may take for anything; a quiet machine needs a tenth of it.</summary>
-    private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(5);
-
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Its namespace.</summary>
@@ -63,19 +59,8 @@ internal sealed class TestCluster(Testbed testbed, string name)
 
     /// <summary>Looks again and again until something holds.</summary>
     /// <exception cref="TimeoutException">It does not in time; the text says how everything is.</exception>
-    public async Task EventuallyAsync(string what, Func<Task<bool>> holds)
-    {
-        var clock = Stopwatch.StartNew();
-        while (!await holds())
-        {
-            if (clock.Elapsed > WaitMax)
-            {
-                throw new TimeoutException($"Not within {WaitMax.TotalSeconds} s: {what}.\n{await EvidenceAsync()}");
-            }
-
-            await Task.Delay(LookInterval);
-        }
-    }
+    public Task EventuallyAsync(string what, Func<Task<bool>> holds) =>
+        Wait.UntilAsync(what, holds, TimeLimits.Rollout, LookInterval, EvidenceAsync);
 
     /// <summary>The resource; null when there is none, or no server answers.</summary>
     public async Task<JsonObject?> FindAsync()

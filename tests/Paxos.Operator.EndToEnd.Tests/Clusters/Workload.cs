@@ -29,7 +29,7 @@ internal sealed class Workload(ClientLoad load, ServiceRoute route) : IAsyncDisp
         await load.UntilReadAsync(1, load.Now);
         var gap = Audit.LongestGap(load, TimeSpan.Zero, load.Now);
         await AuditAsync();
-        Assert.True(gap < GapMax, $"No write was answered for {gap}. Failures: {string.Join(", ", load.Recorder.Failures)}");
+        TestRun.AssertTookAtMost(GapMax, gap, $"the longest gap between writes. Failures: {string.Join(", ", load.Recorder.Failures)}");
         return $"{Audit.Describe(load)}; writes stopped for {gap.TotalMilliseconds:0} ms at most.";
     }
 

@@ -8,7 +8,7 @@ internal sealed class LocalFactAttribute : FactAttribute
     {
         IsLong = isLong;
         Skip = Testbed.IsGiven ? "It needs the local testbed, and PAXOS_TEST_KUBECONFIG names another Kubernetes."
-            : isLong ? new LongFactAttribute().Skip
+            : isLong ? TestRun.LongSkipReason
             : null;
     }
 

@@ -1,10 +1,9 @@
-using Paxos.Chaos;
-using Paxos.Chaos.Machine;
 using Paxos.ControlPlane;
 using Paxos.ControlPlane.Client;
 using Paxos.ControlPlane.Faults;
 using Paxos.ControlPlane.Hosts;
 using Paxos.Operator.EndToEnd.Tests.Pods;
+using Paxos.Processes.Isolation;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 

@@ -1,5 +1,5 @@
-using Paxos.Chaos.Machine;
 using Paxos.Operator.EndToEnd.Tests.Pods;
+using Paxos.Processes.Isolation;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using Paxos.Chaos.Machine;
+using Paxos.Processes.Isolation;
 
 namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 
@@ -9,8 +9,6 @@ internal sealed class OperatorProcess : IAsyncDisposable
 {
     /// <summary>How it ends after the loss of its lease.</summary>
     public const int LostExitCode = 1;
-
-    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
 
     private readonly Process process;
     private readonly FileStream log;
@@ -65,7 +63,7 @@ internal sealed class OperatorProcess : IAsyncDisposable
     public async Task<int> TerminateAsync()
     {
         await Shell.RunAsync("kill", "-TERM", process.Id.ToString(CultureInfo.InvariantCulture));
-        return await Ended.WaitAsync(WaitMax);
+        return await Ended.WaitAsync(TimeLimits.Process);
     }
 
     /// <inheritdoc/>

@@ -60,7 +60,7 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
 
         await simulation.ApplyAsync("0.2.0");
         await simulation.UntilAsync(resource => (string?)resource.Condition("Degraded")?["reason"] == "PodCrashes");
-        simulation.Clock.Hurry();
+        simulation.Hurry();
         await simulation.UntilAsync(resource => resource.Is("Stalled"));
         Assert.Single(simulation.Nodes.Stopped);
 

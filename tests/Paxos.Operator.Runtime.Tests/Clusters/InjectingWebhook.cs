@@ -52,7 +52,7 @@ internal static class InjectingWebhook
             """);
 
         var (path, made) = ($"{Kind.StatefulSet.PathOf(api.Namespace)}?dryRun=All", "");
-        using var limit = new CancellationTokenSource(ApiClient.WaitMax);
+        using var limit = new CancellationTokenSource(TimeLimits.Kubernetes);
         while (!made.Contains("sidecar", StringComparison.Ordinal))
         {
             limit.Token.ThrowIfCancellationRequested();

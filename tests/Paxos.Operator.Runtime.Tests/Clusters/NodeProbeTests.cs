@@ -82,7 +82,7 @@ public sealed class NodeProbeTests : IAsyncLifetime
 
         Assert.Single(await probe.ReadStatusAsync([pod], ObservedSecrets.None, CancellationToken.None));
 
-        await closed.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        await closed.Task.WaitAsync(TimeLimits.Response);
     }
 
     // As gRPC has it: a message is preceded by five bytes, and the call's status comes after the body.

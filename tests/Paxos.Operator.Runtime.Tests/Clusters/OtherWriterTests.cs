@@ -77,7 +77,7 @@ public sealed class OtherWriterTests
         await simulation.UntilObservedAsync(resource => KeptBy(resource) == "first/paxos-operator" && Current(resource) == "0.2.0");
 
         await simulation.StopOperatorAsync("first");
-        simulation.Clock.Hurry();
+        simulation.Hurry();
         await simulation.UntilAsync(resource =>
             KeptBy(resource) == "second/paxos-operator" && IsReady(resource) && Current(resource) == "0.2.0");
         Assert.Equal(10, simulation.Nodes.Stopped.Count);

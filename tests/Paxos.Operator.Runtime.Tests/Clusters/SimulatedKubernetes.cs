@@ -23,13 +23,19 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     // Without it an operator that looks again and again would leave no core to the control plane, for which it waits.
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(50);
 
-    private readonly ManualTime time = new();
+    // Just so far ahead that a roll does not rest after a pod has become ready.
+    private static readonly TimeSpan Lead = TimeSpan.FromSeconds(11);
+
     private readonly Dictionary<string, IHost> running = [];
     private readonly FaultProxy proxy;
     private readonly Kubelet kubelet;
+    private long hurriedAt;
 
-    private SimulatedKubernetes(ApiClient api, FaultProxy proxy, SimulatedNodes nodes, Kubelet kubelet) =>
-        (Api, this.proxy, Nodes, this.kubelet, Clock) = (api, proxy, nodes, kubelet, new OperatorClock(time));
+    private SimulatedKubernetes(ApiClient api, FaultProxy proxy, SimulatedNodes nodes, Kubelet kubelet)
+    {
+        (Api, this.proxy, Nodes, this.kubelet) = (api, proxy, nodes, kubelet);
+        Clock = new ManualTime { TimeOfDay = TimeOfDay };
+    }
 
     /// <summary>The test's own way to the namespace.</summary>
     public ApiClient Api { get; }
@@ -37,7 +43,7 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     /// <summary>The requests of operators, and their faults.</summary>
     public FaultSwitch Faults => proxy.Faults;
 
-    public OperatorClock Clock { get; }
+    public ManualTime Clock { get; }
 
     /// <summary>The nodes.</summary>
     public SimulatedNodes Nodes { get; }
@@ -115,7 +121,7 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     /// <summary>Lets the operator look so many times, and the time between pass.</summary>
     public async Task PassesAsync(int times)
     {
-        Clock.Hurry();
+        Hurry();
         var until = Nodes.Probes + times;
         await RunUntilAsync(Nodes.UntilProbedAsync(until));
     }
@@ -165,7 +171,10 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     ];
 
     /// <summary>Lets time pass until a task has ended.</summary>
-    public Task RunUntilAsync(Task task) => time.RunUntilAsync(task, Step, Pace);
+    public Task RunUntilAsync(Task task) => Clock.RunUntilAsync(task, Step, Pace);
+
+    /// <summary>From now on the operator's time of day also moves with its timers, so that deadlines pass.</summary>
+    public void Hurry() => Interlocked.CompareExchange(ref hurriedAt, Clock.GetTimestamp(), 0);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -178,4 +187,8 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
         await proxy.DisposeAsync();
         await kubelet.DisposeAsync();
     }
+
+    // It keeps to the API server's, with which pods are stamped: were it far ahead, every pod that starts or ends would look overdue.
+    private DateTimeOffset TimeOfDay() =>
+        DateTimeOffset.UtcNow + Lead + (Volatile.Read(ref hurriedAt) is not 0 and var since ? Clock.GetElapsedTime(since) : TimeSpan.Zero);
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Cli;
 using Paxos.Cli.Streams;
 
@@ -14,7 +15,7 @@ internal sealed record CommandLine(int ExitCode, string Output, string Error)
     public static Task<CommandLine> RunAsync(StagedCluster staged, params string[] arguments) => RunAsync(
         "paxosctl",
         new Dictionary<string, string> { ["KUBECONFIG"] = staged.Kubeconfig },
-        new StagedCluster.StoppedTime(staged.Now),
+        new FakeTimeProvider(staged.Now),
         arguments);
 
     /// <summary>Runs it by a name and in an environment.</summary>

@@ -14,7 +14,7 @@ internal sealed class FlushSignalWriter : StringWriter
     }
 
     /// <summary>Ends when it was written.</summary>
-    public Task Flushed => spoken.Task.WaitAsync(TimeSpan.FromSeconds(60));
+    public Task Flushed => spoken.Task.WaitAsync(TimeLimits.Process);
 
     /// <inheritdoc/>
     public override void Flush()

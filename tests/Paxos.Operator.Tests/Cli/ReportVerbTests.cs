@@ -2,6 +2,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.ControlPlane.Client;
 using Paxos.Operator.Tests.Planning;
 
@@ -176,7 +177,7 @@ public sealed class ReportVerbTests
     private static Task<CommandLine> RunAsync(StagedCluster staged, CancellationToken cancellationToken = default) => CommandLine.RunAsync(
         "paxosctl",
         new() { ["KUBECONFIG"] = staged.Kubeconfig },
-        new StagedCluster.StoppedTime(staged.Now),
+        new FakeTimeProvider(staged.Now),
         ["operator", "report", "paxos", "-n", staged.Namespace, "-o", Path.Combine(staged.Folder, "bundle.tar.gz")],
         cancellationToken: cancellationToken);
 

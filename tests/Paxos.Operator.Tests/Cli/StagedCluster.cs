@@ -150,7 +150,7 @@ internal sealed class StagedCluster : IAsyncDisposable
                 looked.TrySetResult();
             }
         };
-        return looked.Task.WaitAsync(ApiClient.WaitMax);
+        return looked.Task.WaitAsync(TimeLimits.Kubernetes);
     }
 
     /// <summary>A text without what differs from run to run. The namespace is called prod in it.</summary>
@@ -176,11 +176,4 @@ internal sealed class StagedCluster : IAsyncDisposable
         ObservedGeneration = generation,
         Conditions = [.. status.Conditions.Select(condition => condition with { ObservedGeneration = generation })],
     };
-
-    /// <summary>A clock that stands still.</summary>
-    internal sealed class StoppedTime(DateTimeOffset now) : TimeProvider
-    {
-        /// <inheritdoc/>
-        public override DateTimeOffset GetUtcNow() => now;
-    }
 }

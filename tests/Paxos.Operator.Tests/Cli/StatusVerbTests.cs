@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.ControlPlane.Client;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
@@ -133,7 +134,7 @@ public sealed class StatusVerbTests
     public async Task The_age_counts_from_the_creation_of_the_resource()
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
-        var later = new StagedCluster.StoppedTime(DateTimeOffset.Parse(staged.CreatedAt, CultureInfo.InvariantCulture).AddHours(2));
+        var later = new FakeTimeProvider(DateTimeOffset.Parse(staged.CreatedAt, CultureInfo.InvariantCulture).AddHours(2));
 
         var run = await CommandLine.RunAsync("paxosctl", new() { ["KUBECONFIG"] = staged.Kubeconfig }, later, Verb(staged));
 
@@ -230,17 +231,21 @@ public sealed class StatusVerbTests
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         using var interrupt = new CancellationTokenSource();
-        var time = new SteppedTime(staged.Now);
+        var time = new FakeTimeProvider(staged.Now);
         var changed = new FlushSignalWriter("Somebody");
-        var looks = staged.LooksAsync(2);
+        var watchInterval = TimeSpan.FromSeconds(2);
+        var firstLook = staged.LooksAsync(1);
+        var secondLook = staged.LooksAsync(2);
         var running = CommandLine.RunAsync(
             "paxosctl", new() { ["KUBECONFIG"] = staged.Kubeconfig }, time, [.. Verb(staged), "-w", "-o", "json"], changed,
             interrupt.Token);
 
-        await time.TickAsync();
-        await looks;
+        // The watch sets its timer before its first request.
+        await firstLook;
+        time.Advance(watchInterval);
+        await secondLook;
         await staged.RecordEventAsync("Normal", "Somebody", "something", TimeSpan.Zero);
-        await time.TickAsync();
+        time.Advance(watchInterval);
         await changed.Flushed;
         await interrupt.CancelAsync();
         var run = await running;

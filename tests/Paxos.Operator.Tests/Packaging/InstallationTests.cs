@@ -3,7 +3,6 @@ using Paxos.ControlPlane.Client;
 using Paxos.Node.Logging;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Monitoring.Pages;
-using Paxos.Node.Tests.Monitoring.Pages;
 
 namespace Paxos.Operator.Tests.Packaging;
 
@@ -101,7 +100,7 @@ public sealed partial class InstallationTests(WholeKubernetes whole) : IAsyncLif
         }
 
         using var logs = new LogRing(new LogRingOptions(), TimeProvider.System);
-        var ofNodes = MetricsPage.Write(StatusSamples.Everything, logs, new EventCounters());
+        var ofNodes = MetricsPage.Write(SampleStatus.Read(), logs, new EventCounters());
         var exported = Exported().Matches(await installation.MetricsAsync() + ofNodes).Select(match => match.Groups[1].Value).ToHashSet();
         using var chart = new HelmChart();
 

@@ -3,9 +3,8 @@ using System.Text.RegularExpressions;
 using Paxos.Node.Logging;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Monitoring.Pages;
-using Paxos.Node.Tests.Monitoring.Pages;
 using Paxos.Operator.Runtime;
-using static Paxos.Tests.Shared.GeneratedPage;
+using static Paxos.Testing.GeneratedPage;
 
 namespace Paxos.Operator.Tests.Packaging;
 
@@ -22,8 +21,8 @@ public sealed partial class ReferenceTests
         using var logs = new LogRing(new LogRingOptions(), TimeProvider.System);
 
         Check("metrics.md", string.Concat(
-            $"\n## Metrics of nodes\n{Metrics(MetricsPage.Write(StatusSamples.Everything, logs, new EventCounters()))}",
-            $"\n## Metrics of etcd\n{Metrics(EtcdMetrics.Write(StatusSamples.Everything, new()))}",
+            $"\n## Metrics of nodes\n{Metrics(MetricsPage.Write(SampleStatus.Read(), logs, new EventCounters()))}",
+            $"\n## Metrics of etcd\n{Metrics(EtcdMetrics.Write(SampleStatus.Read(), new()))}",
             "\n## Metrics of the operator\n",
             Table(["metric", "meaning"], OperatorMetrics.Help.Select(pair => new[] { Code(pair.Key), pair.Value }))));
     }

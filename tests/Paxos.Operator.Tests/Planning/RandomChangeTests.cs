@@ -10,8 +10,7 @@ namespace Paxos.Operator.Tests.Planning;
 /// </summary>
 public sealed class RandomChangeTests
 {
-    public static TheoryData<int> Seeds =>
-        [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("PAXOS_LONG_TESTS") == "1" ? 40 : 3)];
+    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 40 : 3)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -1,17 +1,12 @@
-using System.Globalization;
 using CsCheck;
 
 namespace Paxos.Parsers.Tests.Inputs;
 
-/// <summary>CsCheck with the same values in every run. Its own seed fixes only the first value, and leaves the rest to chance.</summary>
+/// <summary>CsCheck with values fixed by the run's seed. Its own fixes only the first value, and leaves the rest to chance.</summary>
 internal static class Seeded
 {
-    private const string Variable = "PAXOS_PARSER_SEED";
-
     // Shrinking tries this many values, and runs only those that are smaller than the one that has failed.
     private const int ShrinkingTries = 20_000;
-
-    private static readonly ulong Seed = ulong.Parse(Environment.GetEnvironmentVariable(Variable) ?? "1", CultureInfo.InvariantCulture);
 
     /// <summary>Values that are the same whatever the run's seed.</summary>
     public static List<TValue> Values<TValue>(Gen<TValue> values, int count)
@@ -23,7 +18,7 @@ internal static class Seeded
     /// <summary>Checks a property, and reports a failure with the smallest value that CsCheck finds for it.</summary>
     public static void ForAll<TValue>(Gen<TValue> values, int count, Action<TValue> check, Func<TValue, string>? print = null)
     {
-        var random = new PCG(1, Seed);
+        var random = new PCG(1, (ulong)TestRun.Seed);
         for (var index = 0; index < count; index++)
         {
             var state = random.ToString();
@@ -31,7 +26,7 @@ internal static class Seeded
             if (Record.Exception(() => check(value)) is { } failure)
             {
                 values.Sample(check, seed: state, iter: ShrinkingTries, threads: 1, print: print);
-                Assert.Fail($"With {Variable}={Seed} a value has failed once, and not again: {print?.Invoke(value)}\n{failure}");
+                Assert.Fail($"With PAXOS_SEED={TestRun.Seed} a value has failed once, and not again: {print?.Invoke(value)}\n{failure}");
             }
         }
     }

@@ -8,7 +8,6 @@ namespace Paxos.Processes.Browsing;
 internal sealed partial class ChromiumBrowser : IAsyncDisposable
 {
     private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
-    private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(60);
 
     private readonly HttpClient http = new();
     private DirectoryInfo? profile;
@@ -47,7 +46,7 @@ internal sealed partial class ChromiumBrowser : IAsyncDisposable
         process.BeginErrorReadLine();
         try
         {
-            http.BaseAddress = await address.Task.WaitAsync(StartTimeMax);
+            http.BaseAddress = await address.Task.WaitAsync(TimeLimits.Process);
         }
         catch
         {
@@ -63,7 +62,7 @@ internal sealed partial class ChromiumBrowser : IAsyncDisposable
         if (process is not null)
         {
             process.Kill(entireProcessTree: true);
-            await process.WaitForExitAsync().WaitAsync(StartTimeMax);
+            await process.WaitForExitAsync().WaitAsync(TimeLimits.Process);
         }
 
         profile?.Delete(recursive: true);

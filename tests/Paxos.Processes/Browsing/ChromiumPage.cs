@@ -9,9 +9,6 @@ namespace Paxos.Processes.Browsing;
 /// <summary>One tab, driven by the Chrome DevTools Protocol: commands with ids out, results and events in.</summary>
 internal sealed class ChromiumPage : IAsyncDisposable
 {
-    private static readonly TimeSpan CommandTimeMax = TimeSpan.FromSeconds(40);
-    private const int ConditionMillisecondsMax = 20_000;
-
     private readonly ClientWebSocket socket = new();
     private readonly ConcurrentDictionary<int, TaskCompletionSource<JsonNode>> pending = new();
     private readonly ConcurrentQueue<string> complaints = new();
@@ -82,7 +79,7 @@ internal sealed class ChromiumPage : IAsyncDisposable
     {
         var held = await EvaluateAsync($$"""
             new Promise((resolve) => {
-              const end = performance.now() + {{ConditionMillisecondsMax}};
+              const end = performance.now() + {{TimeLimits.Response.TotalMilliseconds}};
               const check = () => {
                 if ({{condition}}) resolve(true);
                 else if (performance.now() > end) resolve(false);
@@ -160,7 +157,7 @@ internal sealed class ChromiumPage : IAsyncDisposable
         var command = new JsonObject { ["id"] = id, ["method"] = method, ["params"] = parameters };
         var bytes = Encoding.UTF8.GetBytes(command.ToJsonString());
         await socket.SendAsync(bytes, WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
-        var answer = await completion.Task.WaitAsync(CommandTimeMax);
+        var answer = await completion.Task.WaitAsync(TimeLimits.Process);
         Require(answer["error"] is null, $"{method}: {answer["error"]?.ToJsonString()}");
         return answer["result"]!;
     }

@@ -82,14 +82,12 @@ internal static class Audit
 
     private static async Task<OperationResult> UntilAnsweredAsync(ClientLoad load, IRoute route, Func<Operation> next)
     {
-        for (var waited = Stopwatch.StartNew(); waited.Elapsed < ProcessCluster.Timeout; await Task.Delay(PauseAfterFailure))
-        {
-            if ((await load.Recorder.CallAsync("auditor", route, next())).Result is { } result)
-            {
-                return result;
-            }
-        }
-
-        throw new TimeoutException($"The store does not answer the audit. Failures: {string.Join(", ", load.Recorder.Failures)}");
+        OperationResult? result = null;
+        await Wait.UntilAsync(
+            "the store answers the audit",
+            async () => (result = (await load.Recorder.CallAsync("auditor", route, next())).Result) is not null,
+            interval: PauseAfterFailure,
+            evidence: () => Task.FromResult($"Failures: {string.Join(", ", load.Recorder.Failures)}"));
+        return result!;
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Paxos.Linearizability.Models;
 using Paxos.Protocol;
 using Paxos.Protocol.Store;
@@ -123,25 +122,20 @@ internal sealed partial class ClientLoad : IAsyncDisposable
         stopping.Dispose();
     }
 
-    private async Task UntilAsync(string what, int count, TimeSpan issuedSince, Func<StoreCall, bool> counts)
-    {
-        var waited = Stopwatch.StartNew();
-        while (Recorder.Calls.Count(call => call.IsAnswered && CallRecorder.Time(call.InvokedAt) >= issuedSince && counts(call)) < count)
+    private Task UntilAsync(string what, int count, TimeSpan issuedSince, Func<StoreCall, bool> counts) => Wait.UntilAsync(
+        what,
+        async () =>
         {
             if (loops.Find(loop => loop.IsFaulted) is { } broken)
             {
                 await broken;
             }
 
-            if (waited.Elapsed > ProcessCluster.Timeout)
-            {
-                throw new TimeoutException(
-                    $"Not within {ProcessCluster.Timeout.TotalSeconds} s: {what}. Failures: {string.Join(", ", Recorder.Failures)}");
-            }
-
-            await Task.Delay(LookInterval);
-        }
-    }
+            var answered = Recorder.Calls.Where(call => call.IsAnswered && CallRecorder.Time(call.InvokedAt) >= issuedSince);
+            return answered.Count(counts) >= count;
+        },
+        interval: LookInterval,
+        evidence: () => Task.FromResult($"Failures: {string.Join(", ", Recorder.Failures)}"));
 }
 
 /// <summary>Who else uses the store of a load.</summary>

@@ -1,6 +1,6 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Encoding;
 

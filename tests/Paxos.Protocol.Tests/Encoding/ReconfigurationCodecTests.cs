@@ -3,7 +3,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Snapshots;
 using Paxos.Protocol.Store.Engine;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Encoding;
 

@@ -5,7 +5,7 @@ using Paxos.Protocol.Roles;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 

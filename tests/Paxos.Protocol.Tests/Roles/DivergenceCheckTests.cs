@@ -1,7 +1,8 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Snapshots;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using Paxos.Testing.Roles;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 

@@ -1,9 +1,9 @@
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
 using static Paxos.Protocol.Tests.Store.UserSamples;
+using static Paxos.Testing.Roles.RoleFixture;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Roles;
 

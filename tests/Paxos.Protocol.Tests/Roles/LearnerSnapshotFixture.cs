@@ -4,7 +4,7 @@ using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Snapshots;
 using Paxos.Protocol.Tests.Snapshots;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 

@@ -3,7 +3,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 

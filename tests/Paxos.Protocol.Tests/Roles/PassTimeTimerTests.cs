@@ -1,7 +1,8 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using Paxos.Testing.Roles;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Roles;
 

@@ -1,5 +1,5 @@
 using Paxos.Protocol.Log;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 

@@ -4,7 +4,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Proposing;
 using Paxos.Protocol.Roles;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 

@@ -1,7 +1,7 @@
 using Paxos.Protocol.Learning;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
 

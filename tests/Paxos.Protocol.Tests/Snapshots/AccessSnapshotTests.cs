@@ -4,8 +4,8 @@ using Paxos.Protocol.Snapshots;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 using static Paxos.Protocol.Tests.Snapshots.SnapshotSamples;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
 using static Paxos.Protocol.Tests.Store.UserSamples;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Snapshots;
 

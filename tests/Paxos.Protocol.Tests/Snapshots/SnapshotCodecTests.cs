@@ -2,8 +2,8 @@ using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Snapshots;
 using Paxos.Protocol.Store;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
 using static Paxos.Protocol.Tests.Snapshots.SnapshotSamples;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Snapshots;
 

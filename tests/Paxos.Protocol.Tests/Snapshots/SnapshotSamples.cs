@@ -1,8 +1,8 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Snapshots;
-using Paxos.Simulator.Checkers;
-using static Paxos.Protocol.Tests.Roles.RoleFixture;
+using Paxos.Testing.Store;
+using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Snapshots;
 

@@ -1,8 +1,8 @@
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
-using Paxos.Simulator.Checkers;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using Paxos.Testing.Store;
 using static Paxos.Protocol.Tests.Store.UserSamples;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 

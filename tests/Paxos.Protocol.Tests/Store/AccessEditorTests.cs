@@ -1,9 +1,9 @@
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
-using Paxos.Simulator.Checkers;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using Paxos.Testing.Store;
 using static Paxos.Protocol.Tests.Store.UserSamples;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 

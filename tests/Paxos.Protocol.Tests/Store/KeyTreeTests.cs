@@ -1,7 +1,7 @@
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 

@@ -2,8 +2,8 @@ using System.Globalization;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
-using Paxos.Simulator.Checkers;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using Paxos.Testing.Store;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 

@@ -2,7 +2,7 @@ using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 

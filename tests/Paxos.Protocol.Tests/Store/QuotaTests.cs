@@ -3,8 +3,8 @@ using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
 using static Paxos.Protocol.Tests.Snapshots.SnapshotSamples;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
 using static Paxos.Protocol.Tests.Store.UserSamples;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 

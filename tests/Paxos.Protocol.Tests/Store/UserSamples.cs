@@ -1,6 +1,6 @@
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 

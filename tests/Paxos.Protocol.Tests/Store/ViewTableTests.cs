@@ -2,8 +2,8 @@ using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Views;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
 using static Paxos.Protocol.Tests.Store.UserSamples;
+using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;
 

@@ -4,7 +4,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
-using Paxos.Simulator.Checkers;
+using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 

@@ -4,7 +4,7 @@ using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Tests.Roles;
+using Paxos.Testing.Roles;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 

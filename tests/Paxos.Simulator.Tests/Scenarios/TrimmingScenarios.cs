@@ -2,7 +2,7 @@ using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
-using Paxos.Simulator.Checkers;
+using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 

@@ -3,7 +3,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
-using Paxos.Simulator.Checkers;
+using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 

@@ -4,6 +4,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Checkers;
 

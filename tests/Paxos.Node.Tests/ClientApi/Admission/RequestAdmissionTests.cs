@@ -33,9 +33,9 @@ public sealed class RequestAdmissionTests
             Content = stalled,
         };
         var call = http.SendAsync(request);
-        await EtcdPort.UntilAsync(() => Task.FromResult(budget.HeldBytes >= StalledContent.SentBytes));
+        await Wait.UntilAsync("the stalled request holds bytes", () => budget.HeldBytes >= StalledContent.SentBytes);
 
-        await EtcdPort.UntilAsync(async () =>
+        await Wait.UntilAsync("the stalled request is ended", async () =>
         {
             await port.PutAsync("modest", "is served");
             Assert.Throws<Grpc.Core.RpcException>(() => budget.Resize(new RequestRoom(budget, new(), default), 8 << 20));
@@ -57,7 +57,7 @@ public sealed class RequestAdmissionTests
         await Task.WhenAll(Enumerable.Range(0, RequestBudget.UnreadMax).Select(index => port.PutAsync($"large/{index}", value)));
 
         await port.UntilKeysAsync("large/", RequestBudget.UnreadMax);
-        await EtcdPort.UntilAsync(() => Task.FromResult(port.Routes.ServiceProvider.GetRequiredService<RequestBudget>().HeldBytes == 0));
+        await Wait.UntilAsync("no bytes are held", () => port.Routes.ServiceProvider.GetRequiredService<RequestBudget>().HeldBytes == 0);
     }
 
     // Announces a message, and sends only its beginning.

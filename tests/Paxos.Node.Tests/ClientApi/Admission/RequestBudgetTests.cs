@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using Grpc.Core;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.ClientApi.Scheduling;
@@ -13,7 +14,7 @@ public sealed class RequestBudgetTests
     private const int Large = 1_500_000;
     private static readonly TimeSpan Wait = TimeSpan.FromSeconds(5);
 
-    private readonly SteppedClock clock = new();
+    private readonly FakeTimeProvider clock = new();
     private readonly RequestBudget budget;
     private readonly List<RequestRoom> rooms = [];
 

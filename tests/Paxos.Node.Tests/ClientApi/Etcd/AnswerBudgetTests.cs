@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Memory;
@@ -21,6 +22,8 @@ public sealed class AnswerBudgetTests
     };
 
     private static RangeRequest All => new() { Key = Bytes("k"), RangeEnd = Bytes("l") };
+
+    private readonly FakeTimeProvider clock = new();
 
     [Fact]
     public async Task A_connection_that_does_not_read_is_refused_more_answers_and_others_are_served()
@@ -47,14 +50,14 @@ public sealed class AnswerBudgetTests
     [InlineData("snapshot")]
     public async Task A_caller_that_does_not_read_is_ended_and_its_room_and_view_are_freed(string call)
     {
-        await using var port = await StartAsync(WithHastyClock);
+        await using var port = await StartAsync(WithFakeClock);
         await LargeAnswerTests.FillAsync(port);
         using var idle = Connect(port);
         using var range = call == "stream" ? new KV.KVClient(idle).RangeStream(All) : null;
         using var save = call == "stream" ? null : new Maintenance.MaintenanceClient(idle).Snapshot(new());
 
         var budget = port.Services.GetRequiredService<AnswerBudget>();
-        await UntilAsync(() => Task.FromResult(port.Role.SlicesRead > 0 && port.Role.ViewCount == 0 && budget.UsedBytes == 0));
+        await AdvanceUntilAsync("the call is ended", () => port.Role.SlicesRead > 0 && port.Role.ViewCount == 0 && budget.UsedBytes == 0);
 
         var failure = await Assert.ThrowsAsync<RpcException>(async () =>
             await (range?.ResponseStream.ReadAllAsync().CountAsync() ?? save!.ResponseStream.ReadAllAsync().CountAsync()));
@@ -75,13 +78,13 @@ public sealed class AnswerBudgetTests
             Assert.True(budget.UsedBytes > 0 && port.Role.ViewCount == 1);
         }
 
-        await UntilAsync(() => Task.FromResult(port.Role.ViewCount == 0 && budget.UsedBytes == 0));
+        await Wait.UntilAsync("the view and its bytes are freed", () => port.Role.ViewCount == 0 && budget.UsedBytes == 0);
     }
 
     [Fact]
     public async Task Watches_that_do_not_read_share_one_bound_and_give_way_to_those_that_do()
     {
-        await using var port = await StartAsync(WithHastyClock);
+        await using var port = await StartAsync(WithFakeClock);
         using var idle = Connect(port);
         var stalled = Enumerable.Range(0, 20).Select(_ => new Watch.WatchClient(idle).Watch()).ToList();
         foreach (var call in stalled)
@@ -100,11 +103,13 @@ public sealed class AnswerBudgetTests
 
         await using var reader = port.Watch();
         await reader.CreateAsync("k", from: 2);
+        var events = reader.EventsAsync(30);
+        await AdvanceUntilAsync("the reader has its events", () => events.IsCompleted);
 
-        Assert.Equal(30, (await reader.EventsAsync(30)).Count);
+        Assert.Equal(30, (await events).Count);
         Assert.InRange(most, 100_000, 4 * Shares.WatchBytes);
         stalled.ForEach(call => call.Dispose());
-        await UntilAsync(() => Task.FromResult(budget.Used == 0));
+        await Wait.UntilAsync("the watches hold no bytes", () => budget.Used == 0);
     }
 
     [Fact]
@@ -129,13 +134,13 @@ public sealed class AnswerBudgetTests
     private static GrpcChannel Connect(EtcdPort port) => GrpcChannel.ForAddress(
         port.Address, new GrpcChannelOptions { HttpHandler = new SocketsHttpHandler(), DisposeHttpClient = true });
 
-    private static void WithHastyClock(IServiceCollection services) => services.AddSingleton(Shares)
-        .AddSingleton(provider => ActivatorUtilities.CreateInstance<SlowCallers>(provider, new HastyClock()));
+    private void WithFakeClock(IServiceCollection services) => services.AddSingleton(Shares)
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<SlowCallers>(provider, clock));
 
-    /// <summary>Its timers run twenty times as fast.</summary>
-    private sealed class HastyClock : TimeProvider
+    // The node sets its timers when a real connection has filled up, so the clock moves in steps, small enough for a caller that reads.
+    private Task AdvanceUntilAsync(string what, Func<bool> holds) => Wait.UntilAsync(what, () =>
     {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, dueTime / 20, period);
-    }
+        clock.Advance(TimeSpan.FromMilliseconds(200));
+        return holds();
+    });
 }

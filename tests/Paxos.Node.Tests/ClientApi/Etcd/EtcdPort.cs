@@ -135,14 +135,14 @@ internal sealed class EtcdPort : IAsyncDisposable
         await Kv.PutAsync(new PutRequest { Key = Bytes(key), Value = Bytes(value) });
 
     /// <summary>Waits until there are <paramref name="count"/> keys with a prefix.</summary>
-    public Task UntilKeysAsync(string prefix, long count) => UntilAsync(async () =>
+    public Task UntilKeysAsync(string prefix, long count) => Wait.UntilAsync($"{count} keys begin with {prefix}", async () =>
     {
         var range = new RangeRequest { Key = Bytes(prefix), RangeEnd = Bytes($"{prefix[..^1]}{(char)(prefix[^1] + 1)}"), CountOnly = true };
         return (await Kv.RangeAsync(range)).Count == count;
     });
 
     /// <summary>Waits until changes of a key cause no queries for the next change.</summary>
-    public Task UntilNobodyWatchesAsync(string key) => UntilAsync(async () =>
+    public Task UntilNobodyWatchesAsync(string key) => Wait.UntilAsync($"nobody watches {key}", async () =>
     {
         const int changes = 10;
         var queries = Role.WatchQueries;
@@ -154,21 +154,11 @@ internal sealed class EtcdPort : IAsyncDisposable
         return Role.WatchQueries == queries;
     });
 
-    /// <summary>Waits until a condition holds.</summary>
-    public static async Task UntilAsync(Func<Task<bool>> isSo)
-    {
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (!await isSo())
-        {
-            await Task.Delay(10, limit.Token);
-        }
-    }
-
     /// <summary>Puts until the store refuses, and returns the status.</summary>
     public async Task<Status> UntilRefusedAsync(PutRequest put)
     {
         var status = Status.DefaultSuccess;
-        await UntilAsync(async () =>
+        await Wait.UntilAsync("a put is refused", async () =>
         {
             try
             {

@@ -39,7 +39,7 @@ public sealed class LargeAnswerTests
         Assert.Equal((Keys + 1L, false, Keys), (whole.Header.Revision, whole.More, whole.Count));
         Assert.Equal(written[..^1], limited.Kvs);
         Assert.Equal((true, Keys), (limited.More, limited.Count));
-        await UntilAsync(() => Task.FromResult(port.Role.ViewCount == 0));
+        await Wait.UntilAsync("the view is freed", () => port.Role.ViewCount == 0);
     }
 
     [Theory]

@@ -32,7 +32,7 @@ public sealed class MaintenanceServiceTests
 
         Assert.Equal(7, keys.Kvs[0].Lease);
         Assert.StartsWith("3.7.", (await port.Maintenance.StatusAsync(new())).Version, StringComparison.Ordinal);
-        await EtcdPort.UntilAsync(async () => (await http.GetStringAsync(new Uri($"{port.Address}/metrics")))
+        await Wait.UntilAsync("the put is counted", async () => (await http.GetStringAsync(new Uri($"{port.Address}/metrics")))
             .Contains("etcd_server_request_duration_seconds_count{success=\"true\",type=\"Put\"} 1", StringComparison.Ordinal));
     }
 

@@ -29,8 +29,8 @@ public sealed class ShortStreamTests
         });
 
         var calls = port.Services.GetRequiredService<NodeMeters>().Calls.Where(call => call.Method.Name is "Watch" or "LeaseKeepAlive");
-        await EtcdPort.UntilAsync(() => Task.FromResult(
-            calls.Sum(call => Enum.GetValues<StatusCode>().Sum(call.CountHandled)) == 2 * Streams));
+        await Wait.UntilAsync("all streams are counted", () =>
+            calls.Sum(call => Enum.GetValues<StatusCode>().Sum(call.CountHandled)) == 2 * Streams);
         Assert.Empty(errors.Lines);
         Assert.All(calls, call => Assert.Equal(Streams, call.CountHandled(StatusCode.Cancelled) + call.CountHandled(StatusCode.OK)));
     }

@@ -24,7 +24,7 @@ public sealed class StoreCompactorTests
                 await port.Kv.PutAsync(Large);
             }
 
-            await EtcdPort.UntilAsync(async () => (await port.Maintenance.StatusAsync(new StatusRequest())).DbSize < 1 << 20);
+            await Wait.UntilAsync("the store shrinks", async () => (await port.Maintenance.StatusAsync(new())).DbSize < 1 << 20);
         }
 
         Assert.Empty((await port.Maintenance.AlarmAsync(new AlarmRequest())).Alarms);
@@ -46,7 +46,7 @@ public sealed class StoreCompactorTests
             return null;
         };
 
-        await EtcdPort.UntilAsync(async () =>
+        await Wait.UntilAsync("the compactor has checked three times", async () =>
         {
             await port.PutAsync("small", "1");
             return Volatile.Read(ref checks) >= 3;
@@ -73,7 +73,7 @@ public sealed class StoreCompactorTests
         await port.PutAsync("a", "1");
         await port.PutAsync("a", "2");
 
-        await EtcdPort.UntilAsync(async () =>
+        await Wait.UntilAsync("revision 3 is compacted", async () =>
         {
             await port.PutAsync("b", "goes on");
             return port.Role.CompactRevision >= 3;

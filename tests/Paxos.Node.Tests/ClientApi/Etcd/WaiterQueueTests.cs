@@ -131,10 +131,10 @@ public sealed class WaiterQueueTests
         await port.UntilKeysAsync("l/", 2);
         await port.UntilKeysAsync("e/", 2);
 
-        await EtcdPort.UntilAsync(() =>
+        await Wait.UntilAsync("the lock and the campaign end", () =>
         {
             port.Leaders.Observe(hasLeader: false);
-            return Task.FromResult(locking.IsCompleted && campaigning.IsCompleted);
+            return locking.IsCompleted && campaigning.IsCompleted;
         });
 
         foreach (var call in new Func<Task>[] { () => locking, () => campaigning, () => NextAsync(observing) })
@@ -173,7 +173,7 @@ public sealed class WaiterQueueTests
 
     private static async Task<string> NextAsync(AsyncServerStreamingCall<LeaderResponse> observing)
     {
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var limit = new CancellationTokenSource(TimeLimits.Response);
         Assert.True(await observing.ResponseStream.MoveNext(limit.Token));
         return observing.ResponseStream.Current.Kv.Value.ToStringUtf8();
     }

@@ -7,7 +7,6 @@ namespace Paxos.Node.Tests.ClientApi.Etcd;
 /// <summary>A caller with one stream of watches. It reads when the test calls it.</summary>
 internal sealed class WatchCaller : IAsyncDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private readonly AsyncDuplexStreamingCall<WatchRequest, WatchResponse> call;
 
     public WatchCaller(Watch.WatchClient client, IEnumerable<(string Name, string Value)> metadata)
@@ -44,7 +43,7 @@ internal sealed class WatchCaller : IAsyncDisposable
 
     public async Task<WatchResponse> NextAsync()
     {
-        using var limit = new CancellationTokenSource(Timeout);
+        using var limit = new CancellationTokenSource(TimeLimits.Response);
         Assert.True(await call.ResponseStream.MoveNext(limit.Token), "The stream has ended.");
         return call.ResponseStream.Current;
     }

@@ -16,7 +16,7 @@ public sealed class WatchServiceTests
     {
         await using var port = await EtcdPort.StartAsync();
         port.Leaders.Observe(hasLeader: false);
-        await EtcdPort.UntilAsync(() => Task.FromResult(port.Leaders.WithoutLeader.TotalSeconds > 2));
+        await Wait.UntilAsync("there has been no leader for 2 s", () => port.Leaders.WithoutLeader.TotalSeconds > 2);
         var needsLeader = false;
         port.Role.Instead = (request, _) =>
         {

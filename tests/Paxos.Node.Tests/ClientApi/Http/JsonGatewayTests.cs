@@ -139,7 +139,7 @@ public sealed class JsonGatewayTests
     {
         await using var port = await EtcdPort.StartAsync();
         using var http = Client(port);
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var limit = new CancellationTokenSource(TimeLimits.Response);
         using var content = Json("""{"create_request":{"key":"YQ=="}}""");
         using var request = new HttpRequestMessage(HttpMethod.Post, "/v3/watch") { Content = content };
 

@@ -9,7 +9,7 @@ namespace Paxos.Node.Tests.Monitoring.Pages;
 
 public sealed class LogStreamTests : IDisposable
 {
-    private readonly CancellationTokenSource deadline = new(TimeSpan.FromSeconds(60));
+    private readonly CancellationTokenSource deadline = new(TimeLimits.Process);
 
     public void Dispose() => deadline.Dispose();
 

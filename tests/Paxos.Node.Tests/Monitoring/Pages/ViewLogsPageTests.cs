@@ -1,6 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
-using Paxos.Node.Tests.Logging;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Processes.Browsing;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
@@ -249,7 +249,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
     [Fact]
     public async Task Lines_of_other_days_have_their_date()
     {
-        var clock = new ManualTimeProvider(DateTimeOffset.UtcNow.AddDays(-1));
+        var clock = new FakeTimeProvider(DateTimeOffset.UtcNow.AddDays(-1));
         await using var host = await WebHost.StartAsync(StatusSamples.Everything, timeProvider: clock);
         host.Log(LogLevel.Information, "yesterday");
         await using var page = await browser.OpenAsync();

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Monitoring;
-using Paxos.Node.Tests.Logging;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 
@@ -153,7 +153,7 @@ public sealed class WebEndpointsTests
     [Fact]
     public async Task The_process_works_while_its_loop_reports_though_it_is_not_ready()
     {
-        var clock = new ManualTimeProvider(StatusSamples.Start);
+        var clock = new FakeTimeProvider(StatusSamples.Start);
         await using var host = await WebHost.StartAsync(
             StatusSamples.Blank with { ReportedAt = StatusSamples.Start },
             timeProvider: clock);

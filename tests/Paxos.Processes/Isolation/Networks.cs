@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Paxos.Chaos.Machine;
+namespace Paxos.Processes.Isolation;
 
 /// <summary>
 /// Network namespaces of this run, joined by a bridge. All names contain this program's process id and a number, because it may create

@@ -1,9 +1,9 @@
 using Paxos.Protocol.Store;
 
-namespace Paxos.Protocol.Tests.Store;
+namespace Paxos.Testing.Store;
 
 /// <summary>Keys, values and operations from text, and store contents as text, so that tests can be read.</summary>
-internal static class StoreTexts
+public static class StoreTexts
 {
     public static ReadOnlyMemory<byte> Bytes(string text) => System.Text.Encoding.UTF8.GetBytes(text);
 

@@ -1,10 +1,11 @@
+using Paxos.Protocol;
 using Paxos.Protocol.Store;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
-namespace Paxos.Protocol.Tests.Store;
+namespace Paxos.Testing.Store;
 
 /// <summary>Random operations on few keys and few leases, so that they meet each other.</summary>
-internal sealed class AnyOperation(Prng prng, NaiveStore model)
+public sealed class AnyOperation(Prng prng, NaiveStore model)
 {
     public Operation Next() => prng.Next(0, 99) switch
     {

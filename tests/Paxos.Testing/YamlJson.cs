@@ -4,10 +4,10 @@ using System.Text.Json.Nodes;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
-namespace Paxos.Tests.Shared;
+namespace Paxos.Testing;
 
 /// <summary>YAML as JSON, so that two texts of one meaning are equal.</summary>
-internal static class YamlJson
+public static class YamlJson
 {
     /// <summary>All documents that hold something.</summary>
     public static IReadOnlyList<JsonObject> Read(string text)

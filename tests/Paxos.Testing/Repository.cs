@@ -1,7 +1,7 @@
-namespace Paxos.Tests.Shared;
+namespace Paxos.Testing;
 
 /// <summary>Where the sources are that the tests were built from.</summary>
-internal static class Repository
+public static class Repository
 {
     private const string Solution = "PaxosOperator.sln";
 

@@ -1,7 +1,7 @@
-namespace Paxos.Tests.Shared;
+namespace Paxos.Testing;
 
 /// <summary>Pages of the reference that begin with a text written by hand, and go on with tables made from the code.</summary>
-internal static class GeneratedPage
+public static class GeneratedPage
 {
     private const string Mark =
         "<!-- From here on the page is generated from the code. To write it anew, run the tests with UPDATE_GOLDEN=1. -->\n";

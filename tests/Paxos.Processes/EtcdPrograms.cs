@@ -1,4 +1,4 @@
-namespace Paxos.Etcd.Tests.Servers;
+namespace Paxos.Processes;
 
 /// <summary>Debian's etcd and etcdctl.</summary>
 internal static class EtcdPrograms

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 
-namespace Paxos.Chaos;
+namespace Paxos.Processes.Isolation;
 
 /// <summary>Prints progress lines, each with the time since the start.</summary>
 /// <param name="output">Takes the lines.</param>

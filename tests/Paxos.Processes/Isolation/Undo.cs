@@ -1,4 +1,4 @@
-namespace Paxos.Chaos.Machine;
+namespace Paxos.Processes.Isolation;
 
 /// <summary>Removes what a run created on the machine, in the reverse order, however the run ends.</summary>
 /// <param name="progress">Reports what could not be removed.</param>

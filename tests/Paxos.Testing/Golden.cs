@@ -1,9 +1,9 @@
-namespace Paxos.Tests.Shared;
+namespace Paxos.Testing;
 
 /// <summary>
 /// Files of expected text beside the tests; <c>UPDATE_GOLDEN=1</c> writes them anew, and the diff is then reviewed as code.
 /// </summary>
-internal static class Golden
+public static class Golden
 {
     /// <summary>Asserts that the file <paramref name="path"/>, from the tests' folder on, holds <paramref name="actual"/>.</summary>
     public static void Check(string path, string actual)

@@ -1,14 +1,14 @@
 using Paxos.Protocol.Store;
-using static Paxos.Protocol.Tests.Store.StoreTexts;
+using static Paxos.Testing.Store.StoreTexts;
 
-namespace Paxos.Protocol.Tests.Store;
+namespace Paxos.Testing.Store;
 
 /// <summary>
 /// What the store must do, written as plainly as possible: a list of every change that ever was, searched from one end
 /// to the other for each question. It shares no code with the store, forgets nothing, and only remembers what was
 /// compacted.
 /// </summary>
-internal sealed class NaiveStore
+public sealed class NaiveStore
 {
     private readonly List<KeyValue> changes = [];
     private readonly SortedDictionary<long, (long Seconds, long EndsAt)> leases = [];

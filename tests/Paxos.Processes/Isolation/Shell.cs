@@ -1,12 +1,10 @@
 using System.ComponentModel;
 using System.Diagnostics;
 
-namespace Paxos.Chaos.Machine;
+namespace Paxos.Processes.Isolation;
 
 internal static class Shell
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
-
     /// <summary>Runs a command that must succeed.</summary>
     /// <exception cref="InvalidOperationException">It failed; the message has its output.</exception>
     public static async Task RunAsync(string command, params string[] arguments)
@@ -33,7 +31,7 @@ internal static class Shell
             using var process = Process.Start(start)!;
             process.StandardInput.Close();
             var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-            using var limit = new CancellationTokenSource(Timeout);
+            using var limit = new CancellationTokenSource(TimeLimits.Process);
             try
             {
                 await process.WaitForExitAsync(limit.Token);
@@ -41,7 +39,7 @@ internal static class Shell
             catch (OperationCanceledException)
             {
                 process.Kill();
-                return (124, $"has not ended within {Timeout.TotalSeconds} s");
+                return (124, $"has not ended within {TimeLimits.Process.TotalSeconds} s");
             }
 
             return (process.ExitCode, (await output + await error).Trim());

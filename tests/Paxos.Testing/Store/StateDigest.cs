@@ -5,13 +5,13 @@ using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
 
-namespace Paxos.Simulator.Checkers;
+namespace Paxos.Testing.Store;
 
 /// <summary>
 /// A hash over replicated state, by which learners that have applied the same slots compare what they hold. It costs a
 /// walk over everything: too much for each batch.
 /// </summary>
-internal sealed class StateDigest : IDisposable
+public sealed class StateDigest : IDisposable
 {
     private readonly IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 
@@ -46,7 +46,7 @@ internal sealed class StateDigest : IDisposable
 }
 
 /// <summary>Digests of stores and sessions, equal for those that executed the same operations.</summary>
-internal static class StateDigests
+public static class StateDigests
 {
     public static ulong Digest(this KeyValueStore store) => store.Current().Digest();
 

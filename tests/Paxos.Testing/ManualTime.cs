@@ -1,30 +1,33 @@
-namespace Paxos.Operator.Runtime.Tests;
+namespace Paxos.Testing;
 
 /// <summary>
-/// A clock that stands still until a test moves it. Since what is tested also waits for a real network, a test first waits until a timer
-/// is set and moves the clock then: <see cref="ToNextTimerAsync"/>.
+/// A clock for what FakeTimeProvider cannot do: code that also waits for a real network sets its timers at unknown moments, so a test
+/// waits until one is set and moves the clock to it (<see cref="ToNextTimerAsync"/>). Its timers fire once.
 /// </summary>
-internal sealed class ManualTime : TimeProvider
+public sealed class ManualTime : TimeProvider
 {
     private readonly Lock _gate = new();
     private readonly List<ManualTimer> _timers = [];
     private DateTimeOffset _now = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private TaskCompletionSource _changed = New();
 
+    /// <summary>The source of the time of day, where that must not follow the timers.</summary>
+    public Func<DateTimeOffset>? TimeOfDay { get; init; }
+
     /// <inheritdoc/>
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
     /// <inheritdoc/>
-    public override DateTimeOffset GetUtcNow()
+    public override DateTimeOffset GetUtcNow() => TimeOfDay?.Invoke() ?? new DateTimeOffset(GetTimestamp(), TimeSpan.Zero);
+
+    /// <inheritdoc/>
+    public override long GetTimestamp()
     {
         lock (_gate)
         {
-            return _now;
+            return _now.Ticks;
         }
     }
-
-    /// <inheritdoc/>
-    public override long GetTimestamp() => GetUtcNow().Ticks;
 
     /// <inheritdoc/>
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
@@ -58,7 +61,7 @@ internal sealed class ManualTime : TimeProvider
     /// <param name="pace">The real time between two moves, where others need the processor to get the task done.</param>
     public async Task RunUntilAsync(Task task, TimeSpan within, TimeSpan pace = default)
     {
-        using var limit = new CancellationTokenSource(TestOperator.WaitMax);
+        using var limit = new CancellationTokenSource(TimeLimits.Kubernetes);
         while (!task.IsCompleted)
         {
             Assert.False(limit.IsCancellationRequested, $"What was waited for had not come by {GetUtcNow():u} of the test's clock.");
@@ -87,7 +90,7 @@ internal sealed class ManualTime : TimeProvider
                 return;
             }
 
-            await Task.WhenAny(changed, ended).WaitAsync(TestOperator.WaitMax);
+            await Task.WhenAny(changed, ended).WaitAsync(TimeLimits.Kubernetes);
         }
     }
 

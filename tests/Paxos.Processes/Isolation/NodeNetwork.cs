@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Paxos.Chaos.Machine;
+namespace Paxos.Processes.Isolation;
 
 /// <summary>One node's network namespace, with the faults of its only interface.</summary>
 /// <param name="name">The namespace.</param>

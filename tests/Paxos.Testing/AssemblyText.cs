@@ -1,9 +1,9 @@
 using System.Text;
 
-namespace Paxos.Tests.Shared;
+namespace Paxos.Testing;
 
 /// <summary>Looks for words in a compiled assembly: names stand in it as UTF-8, literals as UTF-16.</summary>
-internal static class AssemblyText
+public static class AssemblyText
 {
     /// <summary>Whether <paramref name="word"/> stands anywhere in the file.</summary>
     public static bool Contains(string path, string word)

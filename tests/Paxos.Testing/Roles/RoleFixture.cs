@@ -1,3 +1,4 @@
+using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
@@ -8,10 +9,10 @@ using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 
-namespace Paxos.Protocol.Tests.Roles;
+namespace Paxos.Testing.Roles;
 
 /// <summary>What the tests of the roles share: the configuration of three acceptors, and ways to give messages to a single role.</summary>
-internal static class RoleFixture
+public static class RoleFixture
 {
     public const ulong ClientIncarnation = 0xC0FFEE;
 
