@@ -101,7 +101,7 @@ internal sealed class LocalCluster(
     {
         var missing = Missing;
         var taken = PortCheck.FindTaken(missing);
-        if (taken.Count > 0 && NodeProcessFinder.FindOtherFolder(directory.Root) is { } other)
+        if (taken.Count > 0 && NodeProcessFinder.FindOtherFolder(directory.Root, missing) is { } other)
         {
             throw CommandFailure.Rejected($"A local cluster runs from '{other}' and has the same ports. Nothing was started. "
                 + $"Use that one, or stop it first: {new LocalCommands(other).Down}");

@@ -19,16 +19,21 @@ internal static class NodeProcessFinder
     }
 
     /// <summary>The folder of a running local cluster other than the one in <paramref name="root"/>; null where there is none.</summary>
-    public static string? FindOtherFolder(string root)
+    public static string? FindOtherFolder(string root) => Path.GetDirectoryName(ReadOthers(root).FirstOrDefault()?.Config);
+
+    /// <summary>The same, if that cluster has the peer port of one of these nodes.</summary>
+    public static string? FindOtherFolder(string root, IEnumerable<LocalNode> nodes)
     {
-        var config = ConfigOf(root);
-        var other = ReadAll().FirstOrDefault(node => node.Config != config && LocalDirectory.IsWrittenByPaxosctl(node.Config));
-        return Path.GetDirectoryName(other?.Config);
+        var ports = nodes.Select(node => $"{node.PeerPort}").ToHashSet();
+        return Path.GetDirectoryName(ReadOthers(root).FirstOrDefault(other => ports.Contains(other.PeerPort))?.Config);
     }
 
     public static bool IsAnyRunning() => ReadAll().Any(node => LocalDirectory.IsWrittenByPaxosctl(node.Config));
 
     private static string ConfigOf(string root) => Path.GetFullPath(LocalDirectory.ClusterFileIn(root), LinkOf(Self, "cwd") ?? "/");
+
+    private static IEnumerable<FoundProcess> ReadOthers(string root) =>
+        ReadAll().Where(node => node.Config != ConfigOf(root) && LocalDirectory.IsWrittenByPaxosctl(node.Config));
 
     private static IEnumerable<FoundProcess> ReadAll() => Directory.EnumerateDirectories(Processes)
         .Where(process => int.TryParse(Path.GetFileName(process), out _))
@@ -48,7 +53,8 @@ internal static class NodeProcessFinder
             }
 
             var pid = int.Parse(Path.GetFileName(process), CultureInfo.InvariantCulture);
-            return new FoundProcess(pid, name, Path.GetFullPath(config, LinkOf(process, "cwd") ?? "/"));
+            var peerPort = NodeProcesses.OptionValue(words, "--peer-port") ?? "";
+            return new FoundProcess(pid, name, peerPort, Path.GetFullPath(config, LinkOf(process, "cwd") ?? "/"));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -58,5 +64,5 @@ internal static class NodeProcessFinder
 
     private static string? LinkOf(string process, string name) => new FileInfo(Path.Combine(process, name)).LinkTarget;
 
-    private sealed record FoundProcess(int Pid, string Name, string Config);
+    private sealed record FoundProcess(int Pid, string Name, string PeerPort, string Config);
 }

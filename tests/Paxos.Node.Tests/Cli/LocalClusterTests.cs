@@ -222,6 +222,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         Assert.Equal((0, "No node is running.\n"), (down.ExitCode, down.Output));
         Assert.StartsWith("A local cluster runs from '/", down.Error, StringComparison.Ordinal);
         Assert.Matches("^A local cluster runs from '/.+' and has the same ports\\. Nothing was started\\. .+ --directory /", up.Message);
+        Assert.Null(NodeProcessFinder.FindOtherFolder(here, [layout[0] with { PeerPort = FreePorts.Take() }]));
     }
 
     [Fact]
