@@ -10,15 +10,15 @@ namespace Paxos.Etcd.Tests.Transcripts;
 internal sealed partial class Mask
 {
     private const string Masked = "*";
-    private const int LongestHexadecimalId = 16;
 
-    private readonly List<ulong> ids = [];
+    // Ids are printed in both bases without leading zeros, so one of few digits has two readings. The hexadecimal one is first.
+    private readonly List<ulong[]> ids = [];
 
     /// <summary>A command with the ids that it means.</summary>
     public string Unmask(string argument) => NumberedId().Replace(argument, match =>
     {
         var number = int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture);
-        return ids[number - 1].ToString("x16", CultureInfo.InvariantCulture);
+        return ids[number - 1][0].ToString("x16", CultureInfo.InvariantCulture);
     });
 
     /// <summary>An output without what may differ.</summary>
@@ -37,17 +37,19 @@ internal sealed partial class Mask
         return StatusRow().Replace(text, match => $"{match.Groups[1].Value}{Masked}");
     }
 
+    private static ulong[] Read(string id, NumberStyles style) =>
+        ulong.TryParse(id, style, CultureInfo.InvariantCulture, out var value) ? [value] : [];
+
     private int NumberOf(string id)
     {
-        var value = id.Length > LongestHexadecimalId
-            ? ulong.Parse(id, CultureInfo.InvariantCulture)
-            : ulong.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
-        if (!ids.Contains(value))
+        ulong[] readings = [.. Read(id, NumberStyles.AllowHexSpecifier), .. Read(id, NumberStyles.None)];
+        if (ids.FindIndex(known => known.Intersect(readings).Any()) is >= 0 and var index)
         {
-            ids.Add(value);
+            return index + 1;
         }
 
-        return ids.IndexOf(value) + 1;
+        ids.Add(readings);
+        return ids.Count;
     }
 
     [GeneratedRegex(@"\bid(\d+)\b")]
@@ -60,7 +62,7 @@ internal sealed partial class Mask
     [GeneratedRegex(@"127\.0\.0\.1:\d+")]
     private static partial Regex Address();
 
-    [GeneratedRegex(@"\b([0-9a-f]{14,16}|\d{17,20})\b")]
+    [GeneratedRegex(@"\b([0-9a-f]{11,16}|\d{17,20})\b")]
     private static partial Regex Id();
 
     [GeneratedRegex(@"(?<=ETCD_INITIAL_CLUSTER="")[^""]*")]
