@@ -15,9 +15,22 @@ Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archi
        ./run.sh stop             stop the nodes, the ten or the three; their data stays in .paxos/
        ./run.sh status           show each node's process and whether it is ready
        ./run.sh swarm            run them on Docker Swarm instead; see docs/operate/swarm.md
+With any verb, --native first compiles the programs to machine code, as they are shipped. That takes minutes, and gcc or clang.
+This script and ./paxosctl then use them until the sources change. Nodes that run keep their program until they are stopped.
 More options, such as --timeout 90s or -o json, are those of 'paxosctl local'.
 USAGE
 }
+
+build=find_or_build_programs
+words=()
+for word in "$@"; do
+  if [[ $word == --native ]]; then
+    build=build_programs
+  else
+    words+=("$word")
+  fi
+done
+set -- "${words[@]}"
 
 verb=up
 case ${1:-} in
@@ -35,5 +48,5 @@ esac
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
 source build/programs.sh
-build_programs "$PWD"
+"$build" "$PWD"
 exec "$PROGRAMS/paxosctl/paxosctl" local "$verb" "$@"

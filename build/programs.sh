@@ -1,5 +1,7 @@
 # Sourced by the scripts that need the programs: compiles them once for each state of their sources. It prints to standard error only.
 #
+# A native build is what is shipped: machine code that needs no .NET. It takes minutes and a linker. A managed build needs only the SDK.
+#
 # A build's folder is named by the hash of its sources, so a program is never older than the sources, and running nodes keep the files that
 # they were started from when newer sources are built.
 #
@@ -33,7 +35,7 @@ export_dotnet_root() {
 # .NET compiles the programs to machine code, and calls clang or gcc to link them.
 check_linker() {
   if ! command -v clang > /dev/null && ! command -v gcc > /dev/null; then
-    echo "clang or gcc is needed to link the programs, and neither was found. Get one from your distribution" >&2
+    echo "clang or gcc is needed to link the native programs, and neither was found. Get one from your distribution" >&2
     echo "(Debian, Ubuntu: apt-get install gcc libc6-dev; Fedora: dnf install gcc)." >&2
     return 1
   fi
@@ -100,24 +102,56 @@ end_compiler() {
   return 0
 }
 
-# Arguments: the root of the sources, the output folder, the processor, and the programs.
+# Turns MSBuild's output into a line for each step, and one for every ten seconds without a step.
+show_progress() {
+  local line step status started=$SECONDS doing='fetching packages'
+  while true; do
+    status=0
+    read -r -t 10 line || status=$?
+    if [[ $status -gt 128 ]]; then
+      step="still $doing"
+    elif [[ $status -ne 0 ]]; then
+      return 0
+    elif [[ $line == 'Packages are restored' ]]; then
+      step='fetched the packages'
+      doing=compiling
+    elif [[ $line == *' -> '*.dll ]]; then
+      step="compiled ${line%% *}"
+    elif [[ $line == 'Generating native code' ]]; then
+      doing='generating machine code'
+      step=$doing
+    else
+      continue
+    fi
+    printf '[%4d s] %s\n' $((SECONDS - started)) "$step" >&2
+  done
+}
+
+# Arguments: the root of the sources, the output folder, the processor or 'managed', and the programs.
 publish_programs() {
-  local root=$1 output=$2 machine=$3 log=$2/build.log started=$SECONDS compiler=paxos-$BASHPID-build status=0 identifier prefix=
+  local root=$1 output=$2 machine=$3 log=$2/build.log started=$SECONDS compiler=paxos-$BASHPID-build status=0 identifier='' prefix=''
+  # The compilers run too briefly to gain from profiling themselves, or from frequent collections.
+  local -x DOTNET_TieredPGO=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000
   shift 3
-  check_linker && identifier=$(runtime_identifier "$machine") || return 1
-  [[ $machine == "$(uname -m)" ]] || prefix=$machine-linux-gnu-
-  echo -n "Building $* for $identifier, once for each change of the sources … " >&2
-  "$DOTNET" msbuild "$root/build/publish.proj" -maxCpuCount -verbosity:quiet -nologo "-p:Programs=$*" "-p:ToolPrefix=$prefix" \
-    "-p:RuntimeIdentifier=$identifier" "-p:OutputFolder=$output" "-p:WorkFolder=$output/work" "-p:SharedCompilationId=$compiler" \
-    < /dev/null > "$log" 2>&1 9>&- || status=$?
+  if [[ $machine != managed ]]; then
+    check_linker && identifier=$(runtime_identifier "$machine") || return 1
+    [[ $machine == "$(uname -m)" ]] || prefix=$machine-linux-gnu-
+  fi
+  echo "Building $*${identifier:+ for $identifier}, once for each change of the sources." >&2
+  (
+    set -o pipefail
+    "$DOTNET" msbuild "$root/build/publish.proj" -maxCpuCount -verbosity:minimal -nologo "-p:Programs=$*" "-p:ToolPrefix=$prefix" \
+      ${identifier:+"-p:RuntimeIdentifier=$identifier"} "-p:OutputFolder=$output" "-p:WorkFolder=$output/work" \
+      "-p:SharedCompilationId=$compiler" 2>&1 | tee "$log" | show_progress
+  ) < /dev/null 9>&- || status=$?
   end_compiler "$compiler"
   if [[ $status -ne 0 ]]; then
-    echo "failed:" >&2
+    echo "The build has failed:" >&2
     cat "$log" >&2
     return 1
   fi
   rm -rf "$log" "$output/work"
-  echo "$((SECONDS - started)) s" >&2
+  echo "Built in $((SECONDS - started)) s." >&2
 }
 
 # Removes the builds beside this one, except those whose programs still run.
@@ -130,13 +164,19 @@ remove_other_builds() {
   done
 }
 
-# Prints the folder artifacts/NAME/HASH, which has PROGRAM/PROGRAM for each program, and builds it first if it is missing.
-# Arguments: the root of the sources, NAME, the processor, and the programs.
+# Prints the folder artifacts/NAME/HASH for the present sources. Arguments: their root, NAME, and the programs.
+build_folder() {
+  local sources
+  mapfile -t sources < <(program_sources "${@:3}")
+  echo "$1/artifacts/$2/$(hash_sources "$1" "${sources[@]}")"
+}
+
+# Prints that folder, which has PROGRAM/PROGRAM for each program, and builds it first if it is missing.
+# Arguments: the root of the sources, NAME, the processor or 'managed', and the programs.
 build_once() {
-  local root=$1 builds=$1/artifacts/$2 machine=$3 folder sources
+  local root=$1 builds=$1/artifacts/$2 machine=$3 folder
+  folder=$(build_folder "$root" "$2" "${@:4}")
   shift 3
-  mapfile -t sources < <(program_sources "$@")
-  folder=$builds/$(hash_sources "$root" "${sources[@]}")
   if [[ ! -d $folder ]]; then
     mkdir -p "$builds"
     # One build at a time. A folder that exists counts as built, so it gets its name last.
@@ -152,12 +192,20 @@ build_once() {
   echo "$folder"
 }
 
-# Sets PROGRAMS to the folder with this machine's paxos-node and paxosctl.
+# Sets PROGRAMS to the folder with this machine's native paxos-node and paxosctl.
 build_programs() {
   find_dotnet && export_dotnet_root && PROGRAMS=$(build_once "$1" publish "$(uname -m)" paxos-node paxosctl)
 }
 
-# Prints the path of one program. Arguments: the root of the sources, the program, and the processor unless it is this machine's.
+# Sets PROGRAMS to the native programs while they are current, and otherwise to managed ones.
+find_or_build_programs() {
+  find_dotnet && export_dotnet_root || return 1
+  PROGRAMS=$(build_folder "$1" publish paxos-node paxosctl)
+  [[ -d $PROGRAMS ]] || PROGRAMS=$1/artifacts/managed/${PROGRAMS##*/}
+  [[ -d $PROGRAMS ]] || PROGRAMS=$(build_once "$1" managed managed paxos-node paxosctl)
+}
+
+# Prints the path of one native program. Arguments: the root of the sources, the program, and the processor unless it is this machine's.
 build_program() {
   local root=$1 program=$2 machine=${3:-$(uname -m)} folder
   find_dotnet && export_dotnet_root || return 1
