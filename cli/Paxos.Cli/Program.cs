@@ -1,7 +1,10 @@
 using System.Runtime.InteropServices;
+using Paxos.Api.Threading;
 using Paxos.Cli;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Streams;
+
+WorkerThreads.Configure();
 
 // .NET's Console is not used, because it changes the terminal's settings for the programs that follow.
 using var outputClosed = new CancellationTokenSource();

@@ -12,11 +12,12 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Chaos -- [--duration 2m] [--topology T] [--signals-only] [--seed N] [--keep]
-               [--no-cache]
+               [--no-cache] [--workers N]
                --duration       how long faults strike each topology: a number and s, m or h (default: 2m; at most 24h)
                --topology       apart: ten nodes with one role each; combined: three with all roles (default: one after the other)
                --signals-only   makes no network namespace, disk or cgroup, even as root
                --no-cache       learners keep large values in files from the first one on, and cache none
+               --workers        worker threads of each node, as on a machine with twice as many processors (1 to 256)
                --seed           what decides the schedule (default: 1)
                --keep           leaves logs and the history behind even when all went well
                dotnet run -c Release --project tests/Paxos.Chaos -- --planted-bugs
@@ -34,6 +35,9 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
 
     /// <summary>Whether every large value is read from a file.</summary>
     public bool HasNoCache { get; init; }
+
+    /// <summary>The worker threads of each node; null for as many as this machine gives it.</summary>
+    public int? Workers { get; init; }
 
     /// <summary>Whether it tries the planted bugs, and no faults.</summary>
     public bool PlantsBugs { get; init; }
@@ -54,6 +58,7 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
                 "--planted-bugs" when words.Count == 1 => arguments with { PlantsBugs = true },
                 "--planted-bugs" => throw new FormatException("--planted-bugs takes no other option."),
                 "--no-cache" => arguments with { HasNoCache = true },
+                "--workers" => arguments with { Workers = ParseWorkers(Following(words, ++index)) },
                 "--keep" => arguments with { Keep = true },
                 var unknown => throw new FormatException($"'{unknown}' is no option."),
             };
@@ -71,6 +76,11 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
         "combined" => Topology.Combined,
         _ => throw new FormatException($"--topology must be followed by apart or combined. It is '{word}'."),
     };
+
+    private static int ParseWorkers(string word) =>
+        int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var workers) && workers is >= 1 and <= 256
+            ? workers
+            : throw new FormatException($"--workers must be followed by a whole number from 1 to 256. It is '{word}'.");
 
     private static ulong ParseSeed(string word) =>
         ulong.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var seed)

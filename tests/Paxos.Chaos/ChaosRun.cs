@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Paxos.Chaos.Faults;
 using Paxos.Chaos.Machine;
 using Paxos.Linearizability.Text;
+using Paxos.Processes;
 using Paxos.Processes.Isolation;
 using Paxos.Processes.Load;
 using Paxos.Protocol;
@@ -61,6 +62,11 @@ internal sealed class ChaosRun(ChaosArguments arguments, Topology topology, Prog
         undo.Add($"the folder {folder}", () => Task.Run(() => Directory.Delete(folder, recursive: true)));
         var testbed = await Testbed.MakeAsync(folder, topology, arguments.IsSignalsOnly, arguments.HasNoCache, undo, progress);
         var (cluster, random, failedBefore) = (testbed.Cluster, new Prng(arguments.Seed), report.Failed);
+        if (arguments.Workers is { } workers)
+        {
+            cluster.SetVariables(RuntimeVariables.Workers(workers));
+        }
+
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         progress.Say($"{cluster.Nodes.Count} nodes are ready. Seed {arguments.Seed}, faults for {arguments.Duration}.");

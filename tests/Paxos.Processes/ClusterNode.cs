@@ -32,6 +32,9 @@ internal sealed class ClusterNode : IDisposable
     /// <summary>The program that the next start runs.</summary>
     public string Program { get; set; }
 
+    /// <summary>What the next start adds to the environment; see <see cref="RuntimeVariables"/>.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Variables { get; set; } = [];
+
     public StatusReader Reader { get; set; }
 
     public string SettingsFile => directory.ClusterFile;
@@ -75,7 +78,7 @@ internal sealed class ClusterNode : IDisposable
         }
 
         process?.Dispose();
-        process = new NodeProcesses(Program, directory).Start(layout);
+        process = new NodeProcesses(Program, directory).Start(layout, Variables);
     }
 
     /// <summary>A lost disk: kills the process if it runs, empties its data folder and starts it.</summary>

@@ -96,6 +96,9 @@ internal sealed class ProcessCluster : IAsyncDisposable
         WriteSettings(node.SettingsFile, places, [.. sharedSettings, .. certificates?.SettingsOf(node.Name) ?? [], .. settings]);
     }
 
+    /// <summary>Sets <see cref="ClusterNode.Variables"/> of every node.</summary>
+    public void SetVariables(IReadOnlyDictionary<string, string> variables) => all.ForEach(node => node.Variables = variables);
+
     /// <summary>Starts every node that does not run, without waiting.</summary>
     public void StartMissing()
     {

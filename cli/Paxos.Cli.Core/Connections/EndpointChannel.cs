@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Paxos.Api.Network;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Security;
 using Paxos.Node.Protos;
@@ -163,7 +164,7 @@ internal sealed class EndpointChannel : IDisposable
         refusal = null;
         try
         {
-            var addresses = await Dns.GetHostAddressesAsync(Endpoint.Host, limit.Token);
+            var addresses = await HostResolver.Default.ResolveAsync(Endpoint.Host, limit.Token);
             var attempts = addresses.Take(AddressesMax).Select(address => new Hedging.Attempt<Stream>(
                 token => AttemptAsync(address, token), token => Task.Delay(ConnectionAttemptDelay, token)));
             var stream = await Hedging.FirstResultAsync([.. attempts], limit.Token);

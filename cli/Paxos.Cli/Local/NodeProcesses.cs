@@ -20,8 +20,9 @@ internal sealed class NodeProcesses(string binary, LocalDirectory directory)
         directory.RecordedPid(node) is { } pid && IsNode(pid, node) ? pid : NodeProcessFinder.Find(directory.Root, node.Name);
 
     /// <summary>Starts a node and records its process id.</summary>
+    /// <param name="variables">Added to its environment.</param>
     /// <exception cref="IOException">The node cannot be started, or its process id cannot be written.</exception>
-    public Process Start(LocalNode node)
+    public Process Start(LocalNode node, params IEnumerable<KeyValuePair<string, string>> variables)
     {
         directory.RotateLog(node);
         var start = new ProcessStartInfo(
@@ -32,6 +33,11 @@ internal sealed class NodeProcesses(string binary, LocalDirectory directory)
         foreach (var name in ours)
         {
             start.Environment.Remove(name);
+        }
+
+        foreach (var (name, value) in variables)
+        {
+            start.Environment[name] = value;
         }
 
         var process = Process.Start(start) ?? throw new IOException($"'{binary}' could not be started.");

@@ -67,6 +67,14 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
         DisableCertificateDownloads = true,
     };
 
+    /// <summary>The same with the system's CAs. A download of a missing certificate would block the thread of the handshake.</summary>
+    public static X509ChainPolicy CreateSystemPolicy()
+    {
+        var policy = CreatePolicy();
+        policy.TrustMode = X509ChainTrustMode.System;
+        return policy;
+    }
+
     /// <summary>Lets a client take only servers that have the dialled name and a valid chain to one of these.</summary>
     public static void TrustOnly(SslClientAuthenticationOptions options, X509Certificate2Collection trusted, TimeProvider timeProvider)
     {

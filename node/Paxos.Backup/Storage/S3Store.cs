@@ -17,6 +17,8 @@ public sealed class S3Store : IObjectStore
     private readonly ArchiveLocation location;
     private readonly string? endpoint;
     private readonly CancellationToken cancellationToken;
+    private readonly S3Credentials credentials;
+    private readonly S3Transport transport = new(CallTimeout);
     private readonly Lazy<AmazonS3Client> client;
 
     /// <param name="credentials">Null for those that every S3 program finds: variables, profile, web identity, the machine's role.</param>
@@ -25,6 +27,7 @@ public sealed class S3Store : IObjectStore
         ArchiveLocation location, AWSCredentials? credentials, Func<string, string?> readVariable, CancellationToken cancellationToken)
     {
         (this.location, this.cancellationToken) = (location, cancellationToken);
+        this.credentials = new S3Credentials(credentials);
         endpoint = location.Endpoint ?? Find("AWS_ENDPOINT_URL_S3") ?? Find("AWS_ENDPOINT_URL");
         var region = location.Region ?? Find("AWS_REGION") ?? Find("AWS_DEFAULT_REGION") ?? "us-east-1";
 
@@ -34,6 +37,7 @@ public sealed class S3Store : IObjectStore
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
             MaxErrorRetry = 2,
+            HttpClientFactory = transport,
             RegionEndpoint = RegionEndpoint.GetBySystemName(region),
         };
         if (endpoint is not null)
@@ -43,7 +47,7 @@ public sealed class S3Store : IObjectStore
             (config.AuthenticationRegion, config.ForcePathStyle) = (region, true);
         }
 
-        client = new(() => credentials is null ? new AmazonS3Client(config) : new AmazonS3Client(credentials, config));
+        client = new(() => new AmazonS3Client(this.credentials, config));
 
         string? Find(string name) => readVariable(name) is { Length: > 0 } value ? value : null;
     }
@@ -113,14 +117,17 @@ public sealed class S3Store : IObjectStore
         {
             client.Value.Dispose();
         }
+
+        transport.Dispose();
     }
 
     private TResult Run<TResult>(string verb, string name, Func<CancellationToken, Task<TResult>> call)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(CallTimeout);
         try
         {
+            credentials.Refresh();
+            limit.CancelAfter(CallTimeout);
             return call(limit.Token).GetAwaiter().GetResult();
         }
         catch (Exception failure) when (failure is not (BackupException or OutOfMemoryException))

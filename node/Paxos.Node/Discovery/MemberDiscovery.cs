@@ -2,6 +2,7 @@ using System.Net.Security;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Api.Certificates;
+using Paxos.Api.Network;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Tls;
@@ -26,7 +27,13 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
     /// <exception cref="TlsFileException">A file for TLS cannot be used.</exception>
     public async Task<string> FindAsync(string name, string url, CancellationToken cancellationToken)
     {
-        using var handler = new SocketsHttpHandler { UseProxy = false, ConnectTimeout = options.DialTimeout, SslOptions = CreateTls() };
+        using var handler = new SocketsHttpHandler
+        {
+            UseProxy = false,
+            ConnectTimeout = options.DialTimeout,
+            ConnectCallback = SocketDialler.ConnectAsync,
+            SslOptions = CreateTls(),
+        };
         for (var attempt = 0; ; attempt++)
         {
             var endpoint = options.Endpoints[attempt % options.Endpoints.Count];
@@ -88,7 +95,7 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
 
     private SslClientAuthenticationOptions CreateTls()
     {
-        var tls = new SslClientAuthenticationOptions();
+        var tls = new SslClientAuthenticationOptions { CertificateChainPolicy = CertificateChain.CreateSystemPolicy() };
         tls.RemoteCertificateValidationCallback = (_, _, _, errors) => errors == SslPolicyErrors.None || options.SkipsVerification;
         if (options.CaFile is { } cas && FileContent.Read(cas).ToCertificates() is var trusted && !options.SkipsVerification)
         {

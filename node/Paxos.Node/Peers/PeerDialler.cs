@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using Grpc.Core;
+using Paxos.Api.Network;
 using Paxos.Node.Settings;
 using Paxos.Node.Tls;
 
@@ -70,27 +71,10 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(timeout);
-        var file = certificates.Options.HasPeerSockets ? new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString)) : null;
-        var socket = file is null
-            ? new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true }
-            : new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        try
-        {
-            if (file is null && certificates.Options.LocalAddress is { } local)
-            {
-                socket.Bind(new IPEndPoint(local, 0));
-            }
-
-            // The system's resolver cannot be cancelled, so the wait for it has the limit too.
-            var opening = file is null ? socket.ConnectAsync(uri.IdnHost, uri.Port, limit.Token) : socket.ConnectAsync(file, limit.Token);
-            await opening.AsTask().WaitAsync(limit.Token);
-            return new NetworkStream(socket, ownsSocket: true);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
+        EndPoint target = certificates.Options.HasPeerSockets
+            ? new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString))
+            : new DnsEndPoint(uri.IdnHost, uri.Port);
+        return await SocketDialler.ConnectAsync(target, certificates.Options.LocalAddress, limit.Token);
     }
 
     /// <returns>Null if the other end answers, but not in TLS.</returns>

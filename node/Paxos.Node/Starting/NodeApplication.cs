@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Options;
 using Paxos.Api;
+using Paxos.Api.Threading;
 using Paxos.Node.Archiving;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Browsing;
@@ -111,6 +112,7 @@ internal static partial class NodeApplication
         }
 
         LogMemory(logger, options.MemoryLimit);
+        LogWorkers(logger, Environment.ProcessorCount, WorkerThreads.Count);
         var runtime = OpenDataFolder(app.Services, options, restored);
         UseRouting(app, options);
         MapEndpoints(app, options);
@@ -295,6 +297,9 @@ internal static partial class NodeApplication
 
     [LoggerMessage(3219, LogLevel.Information, "The memory limit is {Limit}.")]
     private static partial void LogMemory(ILogger logger, MemoryLimit limit);
+
+    [LoggerMessage(3225, LogLevel.Information, "Processors: {Processors}, worker threads: {Workers}.")]
+    private static partial void LogWorkers(ILogger logger, int processors, int workers);
 
     [LoggerMessage(3221, LogLevel.Information, "The node listens on {Ports}.")]
     private static partial void LogPorts(ILogger logger, string ports);

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Paxos.Api.Certificates;
+using Paxos.Api.Network;
 using Paxos.Node.Logging;
 using Paxos.Node.Settings;
 
@@ -12,6 +13,9 @@ namespace Paxos.Node.Tls;
 /// <summary>The handshake of a connection that a port has accepted. The rules of all ports are here, so that none lacks one.</summary>
 internal sealed class CallerHandshake(NodeCertificates certificates, NodeListener listener) : Handshake
 {
+    // Its own, so that the names in callers' certificates cannot use up the lookups that this node's links need.
+    private static readonly HostResolver Resolver = new(Dns.GetHostAddresses);
+
     private readonly TlsOptions tls = certificates.Options.Tls;
     private readonly PairOptions rules = certificates.Options.Tls.PairOf(listener.Kind)!;
     private X509Certificate2? shown;
@@ -57,7 +61,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         // At the same time, so that a name without an answer does not use up the time of the others.
         var names = hosts.Where(host => Uri.CheckHostName(host) == UriHostNameType.Dns);
         var lookups = names.Select(async name =>
-            (await Dns.GetHostAddressesAsync(name, cancellationToken)).Any(found => AuditLog.From(found) == from));
+            (await Resolver.ResolveAsync(name, cancellationToken)).Any(found => AuditLog.From(found) == from));
         async Task<bool> ReverseAsync() => !hosts.All(host => IPAddress.IsValid(host)) && IPAddress.TryParse(from, out var caller)
             && (await new AddressNames().FindAsync(caller, cancellationToken)).Any(shown.IsValidFor);
         await foreach (var lookup in Task.WhenEach(lookups.Append(ReverseAsync())).WithCancellation(cancellationToken))

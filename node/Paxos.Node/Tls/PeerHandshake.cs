@@ -32,7 +32,7 @@ internal sealed class PeerHandshake : Handshake
         // Only etcd's flags can leave out the CAs, and there that means the system's.
         if (certificates.PeerCas is null)
         {
-            Options.CertificateChainPolicy.TrustMode = X509ChainTrustMode.System;
+            Options.CertificateChainPolicy = CertificateChain.CreateSystemPolicy();
         }
     }
 

@@ -15,15 +15,17 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
     /// <summary>bcrypt ignores what follows.</summary>
     public const int PasswordBytesMax = 72;
 
-    public const int RunningMax = 2;
     public const int WaitingMax = 64;
 
     /// <summary>A comparison at this cost takes seconds, and each step doubles that.</summary>
     private const int GivenCostMax = 15;
 
-    /// <summary>So many hashes at once are a crowd, which gets this share of a busy node's processors.</summary>
-    private const int CrowdSize = 8;
+    /// <summary>So many times the hashes that may run are a crowd, which gets this share of a busy node's processors.</summary>
+    private const int CrowdFactor = 4;
     private const double CrowdShare = 0.02;
+
+    /// <summary>A quarter of the processors, so that logins leave the others to the store.</summary>
+    private static readonly int RunningMax = Math.Clamp(Environment.ProcessorCount / 4, 2, WaitingMax / CrowdFactor);
 
     private static readonly TimeSpan WaitTimeMax = TimeSpan.FromSeconds(7);
 
@@ -108,7 +110,7 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
     // A pause instead of a low priority: a collection would wait for a thread that gets no processor.
     private async Task ReleaseAsync(TimeSpan took, bool wasBusy)
     {
-        if (wasBusy && Volatile.Read(ref count) >= CrowdSize)
+        if (wasBusy && Volatile.Read(ref count) >= CrowdFactor * RunningMax)
         {
             var pause = took * Math.Max(0, (RunningMax / (CrowdShare * Environment.ProcessorCount)) - 1);
             await Task.Delay(pause < WaitTimeMax ? pause : WaitTimeMax, timeProvider);

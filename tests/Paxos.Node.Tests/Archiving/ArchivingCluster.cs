@@ -22,10 +22,11 @@ internal static class ArchivingCluster
     public static async Task UntilArchivedAsync(this ProcessCluster cluster)
     {
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var learner = cluster.Of("learner")[0];
         var status = await cluster.ControlAsync("endpoint", "status", "-w", "json");
         var slot = (ulong)JsonNode.Parse(status.Output)![0]!["Status"]!["raftIndex"]!;
         await cluster.UntilAsync($"the archive has slot {slot}", async () =>
-            JsonNode.Parse(await http.GetStringAsync(new Uri($"http://127.0.0.1:{cluster.Nodes[0].WebPort}/status.json")))!["archive"]
+            JsonNode.Parse(await http.GetStringAsync(new Uri($"http://127.0.0.1:{learner.WebPort}/status.json")))!["archive"]
                 is { } archive && (bool)archive["healthy"]! && (ulong)archive["archivedSlot"]! >= slot);
     }
 }

@@ -23,6 +23,10 @@ internal sealed class FaultyGateway : IAsyncDisposable
         application.StartAsync().GetAwaiter().GetResult();
     }
 
+    /// <summary>One without a server behind it.</summary>
+    public FaultyGateway(RequestDelegate always)
+        : this(target: 0) => Always = always;
+
     public string Endpoint => application.Urls.Single();
 
     /// <summary>What answers the next requests, one each.</summary>

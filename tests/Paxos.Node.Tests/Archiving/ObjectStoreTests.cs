@@ -51,6 +51,9 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         gateway.Next.Enqueue(gateway.CutAsync);
         Assert.Equal(content, store.Read("busy"));
 
+        gateway.Next.Enqueue(gateway.CutAsync);
+        Assert.Contains("busy", store.List(""));
+
         gateway.Always = gateway.CutAsync;
         Assert.Throws<BackupException>(() => store.Read("busy"));
     }
@@ -104,6 +107,55 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         var verified = await CommandLine.RunAsync("backup", "verify", "--archive", url, "--archive-credentials", server.CredentialsFile);
         Assert.StartsWith("The archive is good. Revisions replayed: 3,", verified.Output, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task A_node_verifies_and_restores_2000_objects_and_serves_while_it_lists_as_many()
+    {
+        const int Count = 2_000;
+        using var store = Open();
+        var revision = WriteOldArchive(store, "old/", Count);
+
+        var verified = await NodeRun.ToEndAsync(
+            NodeUnderTest.Path, "--verify-archive", "--archive", UrlOf("old"), "--archive-credentials", server.CredentialsFile);
+        Assert.Contains("The archive is good.", verified.Output, StringComparison.Ordinal);
+
+        await using var cluster = await CombinedCluster.StartAsync(
+            1,
+            $"beginFrom: {UrlOf("old")}",
+            "bumpRevision: 0",
+            $"archive: {UrlOf("new")}",
+            "archiveInterval: 1s",
+            $"archiveCredentials: {server.CredentialsFile}");
+        Assert.Equal(revision, await cluster.Clients[0].ReadRevisionAsync());
+        await cluster.ControlAsync("backup", "now", "--wait");
+        await cluster.Nodes[0].StopAsync();
+
+        // These names sort behind every segment, so the listing before each upload has them all.
+        var log = $"new/{store.List("new/").Single()}log/";
+        Upload(store, Enumerable.Range(0, Count).Select(number => ($"{log}other-{number}", new byte[1])));
+        cluster.SetVariables(RuntimeVariables.NoSpareThreads);
+        cluster.StartMissing();
+        await cluster.UntilReadyAsync();
+        Assert.Equal(revision + 1, await cluster.Clients[0].PutAsync("colour", "blue"));
+        await cluster.UntilArchivedAsync();
+
+        string UrlOf(string folder) => $"s3://{S3Server.Bucket}/p/{folder}?endpoint=http://127.0.0.1:{server.Port}";
+    }
+
+    // Returns the last revision.
+    private static long WriteOldArchive(S3Store store, string folder, int segments)
+    {
+        using var objects = new MemoryObjects();
+        var learner = new ScriptedLearner { Options = new() { Interval = TimeSpan.FromSeconds(1) } };
+        using var archiver = learner.NewArchiver(() => objects.Open());
+        learner.Write(segments, archiver);
+        Assert.InRange(objects.Objects.Count, segments, segments + 10);
+        Upload(store, objects.Objects.Select(pair => (folder + pair.Key, pair.Value)));
+        return learner.Store.Revision;
+    }
+
+    private static void Upload(S3Store store, IEnumerable<(string Name, byte[] Content)> objects) =>
+        Parallel.ForEach(objects, new ParallelOptions { MaxDegreeOfParallelism = 4 }, entry => store.Write(entry.Name, entry.Content));
 
     private static async Task<WebApplication> StartUntrustedAsync()
     {

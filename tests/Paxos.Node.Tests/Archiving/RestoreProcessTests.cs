@@ -69,7 +69,7 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
             && reason.Contains("cannot load the state to begin from", StringComparison.Ordinal));
     }
 
-    [Fact]
+    [LongFact]
     public async Task Undo_brings_back_10000_compacted_keys_beside_a_writer_and_leaves_one_that_has_changed_since()
     {
         await using var cluster = await ArchivingCluster.StartAsync(3, archive.Path);

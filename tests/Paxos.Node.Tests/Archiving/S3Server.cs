@@ -67,16 +67,18 @@ public sealed class S3Server : IAsyncLifetime, IDisposable
     {
         var config = new AmazonS3Config { ServiceURL = $"http://127.0.0.1:{Port}", ForcePathStyle = true, MaxErrorRetry = 0 };
         using var client = new AmazonS3Client(new BasicAWSCredentials("writer", Secret), config);
-        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(100))
+        await Wait.UntilAsync("SeaweedFS listens", TryCreateAsync, interval: TimeSpan.FromMilliseconds(100));
+
+        async Task<bool> TryCreateAsync()
         {
             try
             {
                 await client.PutBucketAsync(Bucket);
-                return;
+                return true;
             }
-            catch (HttpRequestException) when (clock.Elapsed < ProcessCluster.Timeout && !process!.HasExited)
+            catch (HttpRequestException) when (!process!.HasExited)
             {
-                // It does not listen yet.
+                return false;
             }
         }
     }

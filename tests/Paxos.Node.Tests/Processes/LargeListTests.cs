@@ -3,7 +3,6 @@ using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Cli;
-using Paxos.Node.Tests.Disk;
 using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;
@@ -20,10 +19,9 @@ public sealed class LargeListTests
     [Fact]
     public async Task Lists_flow_through_a_small_client_node_and_outlast_a_lost_learner_and_a_compaction()
     {
-        using var scratch = new ScratchFolder();
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 2, 1));
         var front = cluster["client1"];
-        front.Program = await SmallHeap.WriteProgramAsync(scratch, mebibytes: 96);
+        front.Variables = RuntimeVariables.HeapLimit(mebibytes: 96);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         var endpoint = $"{front.Host}:{front.ClientPort}";

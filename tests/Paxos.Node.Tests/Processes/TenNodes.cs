@@ -3,7 +3,7 @@ using Paxos.Processes.Load;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>The documented ten nodes, shared by the tests whose faults the cluster gets over.</summary>
+/// <summary>The documented ten nodes with many workers, shared by the tests whose faults the cluster gets over.</summary>
 public sealed class TenNodes : IAsyncLifetime
 {
     // Enough to have writes under way at every moment, and little enough to be read back and replayed quickly.
@@ -11,6 +11,8 @@ public sealed class TenNodes : IAsyncLifetime
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
 
     private int loads;
+
+    public TenNodes() => Cluster.SetVariables(RuntimeVariables.ManyWorkers);
 
     // Tests bring back the disks that they take away, so none may be replaced meanwhile.
     internal ProcessCluster Cluster { get; } = new(NodeUnderTest.Path, new ClusterShape(), "replaceAfterSeconds: 0");

@@ -1,0 +1,65 @@
+using Amazon.Runtime;
+using Paxos.Api.Certificates;
+using Paxos.Api.Network;
+
+namespace Paxos.Backup.Storage;
+
+/// <summary>
+/// HTTP for the S3 library, which parses a response with blocking reads on whichever thread completed the request. In a node that would be
+/// a socket thread, which then waits for bytes that only it can receive. So the library gets whole responses, on a thread of their own.
+/// </summary>
+/// <param name="connectTimeout">An attempt to connect outlives the request that began it, so it needs a limit of its own.</param>
+internal sealed class S3Transport(TimeSpan connectTimeout) : HttpClientFactory, IDisposable
+{
+    /// <summary>For a listing or an error. A page of a thousand keys of S3's greatest length has under 2 MiB.</summary>
+    private const int DocumentBytesMax = 8 << 20;
+
+    private readonly HttpClient client = new(new BufferingHandler(connectTimeout)) { Timeout = Timeout.InfiniteTimeSpan };
+
+    public override HttpClient CreateHttpClient(IClientConfig clientConfig) => client;
+
+    public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => false;
+
+    public override bool DisposeHttpClientsAfterUse(IClientConfig clientConfig) => false;
+
+    public void Dispose() => client.Dispose();
+
+    private sealed class BufferingHandler(TimeSpan connectTimeout) : DelegatingHandler(new SocketsHttpHandler
+    {
+        // The library follows redirects itself, because each needs a new signature.
+        AllowAutoRedirect = false,
+        UseCookies = false,
+        ConnectTimeout = connectTimeout,
+        ConnectCallback = SocketDialler.ConnectAsync,
+        SslOptions = { CertificateChainPolicy = CertificateChain.CreateSystemPolicy() },
+    })
+    {
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
+            ReceiveAsync(request, cancellationToken)
+                .ContinueWith(received => received, CancellationToken.None, TaskContinuationOptions.LongRunning, TaskScheduler.Default)
+                .Unwrap();
+
+        // The library passes an object on unread, so a buffer would only double its memory.
+        private static bool IsObject(HttpRequestMessage request, HttpResponseMessage response) =>
+            response.IsSuccessStatusCode && request.Method == HttpMethod.Get && request.RequestUri!.Query.Length == 0;
+
+        private async Task<HttpResponseMessage> ReceiveAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var response = await base.SendAsync(request, cancellationToken);
+            try
+            {
+                if (!IsObject(request, response))
+                {
+                    await response.Content.LoadIntoBufferAsync(DocumentBytesMax, cancellationToken);
+                }
+
+                return response;
+            }
+            catch
+            {
+                response.Dispose();
+                throw;
+            }
+        }
+    }
+}
