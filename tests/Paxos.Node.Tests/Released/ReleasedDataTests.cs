@@ -1,6 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using Grpc.Net.Client;
+using Paxos.Node.Tests.Archiving;
 using Paxos.Node.Tests.Processes;
 using Paxos.Processes;
 
@@ -10,23 +11,41 @@ namespace Paxos.Node.Tests.Released;
 [Trait("Area", "node")]
 public sealed class ReleasedDataTests
 {
+    private const string ArchiveFolder = "archive";
+
+    private static readonly Version FirstWithArchive = new(0, 5, 0);
+
     public static TheoryData<string> Versions => ReleasedVersion.All;
 
     [Theory]
     [MemberData(nameof(Versions))]
     public async Task Data_that_a_released_version_wrote_opens_whole_and_takes_writes(string version)
     {
-        var archive = ReleasedVersion.PathOf(version, "data.tar.gz");
+        var tarFile = ReleasedVersion.PathOf(version, "data.tar.gz");
         var contents = ReleasedVersion.PathOf(version, "data.txt");
         if (ReleasedVersion.IsBeingReleased(version))
         {
-            await WriteAsync(archive, contents);
+            await WriteAsync(tarFile, contents);
         }
 
         await using var cluster = Place();
-        await UnpackAsync(archive, cluster);
+        await UnpackAsync(tarFile, cluster);
+        if (Version.Parse(version) >= FirstWithArchive)
+        {
+            Assert.All(cluster.Of("learner"), learner => Assert.NotEmpty(LargeValues.FilesOf(learner)));
+            await using var restored = await CombinedCluster.StartAsync(1, $"beginFrom: {ArchiveOf(cluster)}", "bumpRevision: 0");
+            await AssertHoldsAsync(restored, contents);
+        }
+
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
+        await AssertHoldsAsync(cluster, contents);
+        await cluster.ControlAsync("backup", "now", "--wait");
+        await cluster.ControlAsync("backup", "verify", "--archive", ArchiveOf(cluster));
+    }
+
+    private static async Task AssertHoldsAsync(ProcessCluster cluster, string contents)
+    {
         using var channel = Connect(cluster);
         var store = new SampleStore(channel);
 
@@ -35,59 +54,67 @@ public sealed class ReleasedDataTests
         await cluster.UntilReadyAsync();
     }
 
-    private static async Task WriteAsync(string archive, string contents)
+    private static async Task WriteAsync(string tarFile, string contents)
     {
-        await using var cluster = Place();
+        // Without a cache, even a small store has value files.
+        await using var cluster = Place("valueCacheMebibytes: 0");
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         using var channel = Connect(cluster);
         var store = new SampleStore(channel);
         await store.FillAsync();
-        await cluster.UntilAsync("every learner has a snapshot", async () =>
-        {
-            var facts = await Task.WhenAll(cluster.Of("learner").Select(learner => learner.LookAsync()));
-            return facts.All(fact => fact!.SnapshotSlot > 0);
-        });
+        await cluster.ControlAsync("quota", "set", "user/", "1MiB");
+        await cluster.UntilAsync("every learner has value files", () =>
+            Task.FromResult(cluster.Of("learner").All(learner => LargeValues.FilesOf(learner).Length > 0)));
         await store.FillAsync();
+        await Task.WhenAll(cluster.Of("learner").Select(learner => LargeValues.UntilSavedAsync(cluster, learner)));
+        await cluster.ControlAsync("backup", "now", "--wait");
+        await store.FillAsync();
+        await cluster.UntilArchivedAsync();
         await File.WriteAllTextAsync(contents, await store.DescribeAsync());
         await Task.WhenAll(cluster.Nodes.Select(node => node.KillAsync()));
-        await PackAsync(cluster, archive);
+        await PackAsync(cluster, tarFile);
     }
 
     // One node with all roles and one for each role with a disk, for a node with several roles keeps each in a folder of its own.
-    private static ProcessCluster Place()
+    private static ProcessCluster Place(params string[] settings)
     {
         const string AllRoles = "proposer,acceptor,learner,client";
         var nodes = new ClusterShape(Proposers: 1, Acceptors: 2, Learners: 1, Clients: 1).Place()
             .Where(node => node.Roles != "proposer")
             .Select(node => node.Roles == "client" ? node with { Name = "node1", Roles = AllRoles, HasDisk = true } : node);
+        var folder = Directory.CreateTempSubdirectory("paxos-released-").FullName;
         return new ProcessCluster(
-            Directory.CreateTempSubdirectory("paxos-released-").FullName,
+            folder,
             [.. nodes.Select(node => new NodePlace(node, "127.0.0.1", NodeUnderTest.Path))],
-            "journalSegmentMebibytes: 4",
-            "snapshotMebibytes: 1");
+            ["journalSegmentMebibytes: 4", "snapshotMebibytes: 1", $"archive: {folder}/{ArchiveFolder}", .. settings]);
     }
+
+    // It has a folder for each node, and the archive.
+    private static string DataOf(ProcessCluster cluster) => Path.GetDirectoryName(cluster.Nodes[0].DataFolder)!;
+
+    private static string ArchiveOf(ProcessCluster cluster) => Path.Combine(DataOf(cluster), ArchiveFolder);
 
     private static GrpcChannel Connect(ProcessCluster cluster) => GrpcChannel.ForAddress($"http://{cluster.Clients[0].Endpoint}");
 
-    private static async Task PackAsync(ProcessCluster cluster, string archive)
+    private static async Task PackAsync(ProcessCluster cluster, string tarFile)
     {
-        await using var file = File.Create(archive);
+        await using var file = File.Create(tarFile);
         await using var compressed = new GZipStream(file, CompressionLevel.SmallestSize);
         await using var entries = new TarWriter(compressed);
-        foreach (var node in cluster.Nodes)
+        foreach (var folder in cluster.Nodes.Select(node => node.DataFolder).Append(ArchiveOf(cluster)))
         {
-            foreach (var path in Directory.EnumerateFiles(node.DataFolder, "*", SearchOption.AllDirectories))
+            foreach (var path in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
             {
-                await entries.WriteEntryAsync(path, Path.Combine(node.Name, Path.GetRelativePath(node.DataFolder, path)));
+                await entries.WriteEntryAsync(path, Path.GetRelativePath(DataOf(cluster), path));
             }
         }
     }
 
-    private static async Task UnpackAsync(string archive, ProcessCluster cluster)
+    private static async Task UnpackAsync(string tarFile, ProcessCluster cluster)
     {
-        await using var file = File.OpenRead(archive);
+        await using var file = File.OpenRead(tarFile);
         await using var compressed = new GZipStream(file, CompressionMode.Decompress);
-        await TarFile.ExtractToDirectoryAsync(compressed, Path.GetDirectoryName(cluster.Nodes[0].DataFolder)!, overwriteFiles: false);
+        await TarFile.ExtractToDirectoryAsync(compressed, DataOf(cluster), overwriteFiles: false);
     }
 }

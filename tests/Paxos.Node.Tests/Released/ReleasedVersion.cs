@@ -1,3 +1,5 @@
+using Paxos.Processes;
+
 namespace Paxos.Node.Tests.Released;
 
 /// <summary>
@@ -22,6 +24,13 @@ internal static class ReleasedVersion
             return [.. Directory.GetDirectories(Folder).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
         }
     }
+
+    /// <summary>The newest of them.</summary>
+    public static string Last => Directory.GetDirectories(Folder).Select(folder => Path.GetFileName(folder)).MaxBy(Version.Parse)!;
+
+    /// <summary>The path of its <c>paxos-node</c>, built from the commit in <c>commit.txt</c>.</summary>
+    public static async Task<string> BuildNodeAsync(string version) =>
+        (await Command.RunAsync(Repository.Root, "bash", "tests/Shared/released-node.sh", version)).Trim();
 
     /// <summary>Whether its files are to be written before they are read.</summary>
     public static bool IsBeingReleased(string version) => version == BeingReleased;

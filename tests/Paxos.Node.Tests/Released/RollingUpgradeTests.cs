@@ -1,4 +1,6 @@
 using Grpc.Core;
+using Paxos.Node.Tests.Archiving;
+using Paxos.Node.Tests.Disk;
 using Paxos.Node.Tests.Processes;
 using Paxos.Processes;
 using Paxos.Processes.Load;
@@ -10,33 +12,39 @@ namespace Paxos.Node.Tests.Released;
 [Trait("Area", "node")]
 public sealed class RollingUpgradeTests(ITestOutputHelper output)
 {
-    private const string FirstNode = "FIRST_NODE";
-    private const string LastNode = "LAST_NODE";
+    private const string First = "0.1.0";
+    private const string LastWithoutValueFiles = "0.4.0";
 
-    private static readonly string Older = Environment.GetEnvironmentVariable(FirstNode) ?? "";
-    private static readonly string Last = Environment.GetEnvironmentVariable(LastNode) ?? "";
     private static readonly string[] Moved = ["acceptor1", "acceptor2", "acceptor4"];
 
-    [ReleasedNodeFact(LastNode)]
+    [Fact]
     public async Task An_upgrade_from_the_last_release_fails_no_call_and_can_be_undone()
     {
-        await using var cluster = new ProcessCluster(Last, new ClusterShape(), "journalSegmentMebibytes: 4");
+        const int Count = 50;
+        var last = await ReleasedVersion.BuildNodeAsync(ReleasedVersion.Last);
+        using var archive = new ScratchFolder();
+        await using var cluster = new ProcessCluster(
+            last, new ClusterShape(), "journalSegmentMebibytes: 4", "valueCacheMebibytes: 0", $"archive: {archive.Path}");
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
+        await LargeValues.WriteAsync(cluster.Clients[0], Count, round: 1);
 
         // First a new client node meets old learners, and on the way back an old one meets new learners.
         await RollBesideLoadAsync(cluster, "first", cluster.Clients[1], NodeUnderTest.Path, ["client1"]);
         string[] rest = [.. cluster.Nodes.Select(node => node.Name).Where(name => name != "client1")];
         await RollBesideLoadAsync(cluster, "up", cluster.Clients[0], NodeUnderTest.Path, rest);
-        await RollBesideLoadAsync(cluster, "last", cluster.Clients[1], Last, ["client1"]);
-        await RollBesideLoadAsync(cluster, "down", cluster.Clients[0], Last, rest);
+        await RollBesideLoadAsync(cluster, "last", cluster.Clients[1], last, ["client1"]);
+        await RollBesideLoadAsync(cluster, "down", cluster.Clients[0], last, rest);
+
+        await LargeValues.CheckAsync(cluster.Clients[0], Count, round: 1);
+        await cluster.ControlAsync("backup", "verify", "--archive", archive.Path);
     }
 
-    [ReleasedNodeFact(LastNode)]
+    [LongFact]
     public async Task A_large_store_is_converted_after_the_last_node_was_upgraded_and_a_kill_meanwhile_loses_nothing()
     {
         const int Count = 6_000;
-        await using var cluster = new ProcessCluster(Last, new ClusterShape());
+        await using var cluster = new ProcessCluster(await ReleasedVersion.BuildNodeAsync(LastWithoutValueFiles), new ClusterShape());
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         await LargeValues.WriteAsync(cluster.Clients[0], Count, round: 1);
@@ -62,10 +70,11 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         }
     }
 
-    [ReleasedNodeFact(FirstNode)]
+    [LongFact]
     public async Task An_upgrade_under_load_loses_nothing_and_can_be_undone_until_the_acceptors_change()
     {
-        await using var cluster = new ProcessCluster(Older, new ClusterShape(), "journalSegmentMebibytes: 4");
+        var older = await ReleasedVersion.BuildNodeAsync(First);
+        await using var cluster = new ProcessCluster(older, new ClusterShape(), "journalSegmentMebibytes: 4");
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         await using var load = ClientLoad.Start("load", cluster.Clients, writers: 4, readers: 2, TimeSpan.FromMilliseconds(10));
@@ -81,7 +90,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
 
         await RollAsync(cluster, load, NodeUnderTest.Path, "acceptor1", "learner1", "proposer1", "proposer2", "proposer3");
         await RollAsync(cluster, load, NodeUnderTest.Path, "acceptor2", "acceptor3", "learner2");
-        await RollAsync(cluster, load, Older, "acceptor1", "learner1");
+        await RollAsync(cluster, load, older, "acceptor1", "learner1");
         var fourth = cluster.NewAcceptor("acceptor4");
         fourth.Program = NodeUnderTest.Path;
         fourth.Start();
@@ -93,8 +102,8 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await admin.UntilAsync("no node is older", state => state.OlderNodes.Count == 0);
         await admin.ChangeAsync(0, Moved);
         await admin.UntilCompleteAsync(1);
-        await AssertOlderRefusesAsync(cluster, cluster["acceptor1"]);
-        await AssertOlderRefusesAsync(cluster, cluster["learner1"]);
+        await AssertOlderRefusesAsync(older, cluster, cluster["acceptor1"]);
+        await AssertOlderRefusesAsync(older, cluster, cluster["learner1"]);
 
         await load.UntilAcknowledgedAsync(50, load.Now);
         await load.FinishAsync();
@@ -104,10 +113,11 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         Assert.Equal(failed, load.Recorder.Failures.Values.Sum());
     }
 
-    [ReleasedNodeFact(FirstNode)]
+    [LongFact]
     public async Task A_cluster_of_an_older_version_moves_to_tls_without_a_failed_request()
     {
-        await using var cluster = new ProcessCluster(Older, new ClusterShape(), hasTls: true, "journalSegmentMebibytes: 4");
+        var older = await ReleasedVersion.BuildNodeAsync(First);
+        await using var cluster = new ProcessCluster(older, new ClusterShape(), hasTls: true, "journalSegmentMebibytes: 4");
         cluster.Nodes.ToList().ForEach(node => cluster.Configure(node, certificates: null));
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
@@ -178,10 +188,10 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         Assert.Equal("AllUpgraded", refusal.Trailers.GetValue("paxos-rule"));
     }
 
-    private async Task AssertOlderRefusesAsync(ProcessCluster cluster, ClusterNode node)
+    private async Task AssertOlderRefusesAsync(string older, ProcessCluster cluster, ClusterNode node)
     {
         await node.StopAsync();
-        node.Program = Older;
+        node.Program = older;
         node.Start();
 
         var exitCode = await node.UntilEndedAsync();
@@ -192,12 +202,5 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         node.Program = NodeUnderTest.Path;
         node.Start();
         await cluster.UntilReadyAsync(node);
-    }
-
-    private sealed class ReleasedNodeFactAttribute : FactAttribute
-    {
-        public ReleasedNodeFactAttribute(string variable) => Skip = Environment.GetEnvironmentVariable(variable) is { Length: > 0 }
-            ? null
-            : $"{variable} names no released paxos-node; './test.sh --all' builds it.";
     }
 }

@@ -18,6 +18,7 @@ internal sealed class SampleStore(GrpcChannel channel)
     private readonly KV.KVClient keys = new(channel);
     private readonly Lease.LeaseClient leases = new(channel);
     private readonly Protos.Store.StoreClient values = new(channel);
+    private readonly Protos.Usage.UsageClient usage = new(channel);
 
     private static CallOptions Options => new(deadline: DateTime.UtcNow.AddMinutes(1));
 
@@ -54,7 +55,7 @@ internal sealed class SampleStore(GrpcChannel channel)
         await keys.CompactAsync(new CompactionRequest { Revision = revision - RevisionsKept }, Options);
     }
 
-    /// <summary>What each of the last revisions changed, and every key with its value, revisions and lease.</summary>
+    /// <summary>What each of the last revisions changed, every key with its value, revisions and lease, and the quotas.</summary>
     public async Task<string> DescribeAsync()
     {
         var text = new StringBuilder();
@@ -68,6 +69,11 @@ internal sealed class SampleStore(GrpcChannel channel)
                 text.Append(CultureInfo.InvariantCulture, $" created {pair.CreateRevision} modified {pair.ModRevision}");
                 text.Append(CultureInfo.InvariantCulture, $" version {pair.Version}{await DescribeAsync(pair.Lease)}\n");
             }
+        }
+
+        foreach (var quota in (await usage.ListQuotasAsync(new(), Options)).Quotas)
+        {
+            text.Append(CultureInfo.InvariantCulture, $"quota {Readable(quota.Prefix)} of {quota.LimitBytes} bytes\n");
         }
 
         return text.ToString();
