@@ -1,17 +1,20 @@
 #!/usr/bin/env bash
-# Runs the quick tests or those of some areas, and ends with the line "N passed, N failed". A suite that leaves no result counts as one
-# failed. The exit code is 0 only when something passed and nothing failed.
+# Runs tiers of tests, and ends with the line "N passed, N failed". A suite that leaves no result counts as one failed. The exit code is 0
+# only when something passed and nothing failed.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit
 
-readonly USAGE='Usage: ./test.sh [--install] [--all | AREA…]
-  without an area   linters, a build, the tests within one process, simulated clusters, and real nodes under kills; needs the .NET SDK
-  node              real processes, disks, memory limits and networks; the web page in a browser; chaos
+readonly USAGE='Usage: ./test.sh [--install] [--long] [--all | TIER…]
+Without a tier it runs text and quick, which need only the .NET SDK. It stops after the first tier that fails.
+  text              linters, the limits of the code, and the links of the manual; builds nothing
+  quick             a build, the tests within one process, simulated clusters, and real nodes under kills
+  node              real processes, disks, memory limits and networks; the web page in a browser; chaos; a rolling upgrade
   etcd              the same requests and commands to a real etcd and to this store; the samples, the README and the tutorial
   kubernetes        the operator, the chart and the plugin on a real control plane
   swarm             the stack on a real Docker engine
   packages          every package, installed and used
-  --all             all of these, and what takes too long for every change
+  --long            adds the long tests, fresh seeds and the limits on durations, and goes on after a failure; PAXOS_SEED=N repeats a run
+  --all             every tier with --long
   --install         installs the programs that are missing, as root on Debian or Ubuntu; so does CI=true'
 readonly AREAS=(node etcd kubernetes swarm packages)
 readonly RESULTS=artifacts/test-results
@@ -20,21 +23,27 @@ tiers=()
 installs=${CI:-}
 for word in "$@"; do
   if [[ $word == --all ]]; then
-    tiers+=(quick "${AREAS[@]}")
-    export PAXOS_EVERY_CRASH=1 PAXOS_LONG_TESTS=1
+    tiers+=(text quick "${AREAS[@]}")
+    export PAXOS_LONG_TESTS=1
+  elif [[ $word == --long ]]; then
+    export PAXOS_LONG_TESTS=1
   elif [[ $word == --install ]]; then
     installs=true
   elif [[ $word == --help || $word == -h ]]; then
     echo "$USAGE"
     exit
-  elif [[ $word != *' '* && " ${AREAS[*]} " == *" $word "* ]]; then
+  elif [[ $word != *' '* && " text quick ${AREAS[*]} " == *" $word "* ]]; then
     tiers+=("$word")
   else
-    printf "'%s' is no area and no option.\n%s\n" "$word" "$USAGE" >&2
+    printf "'%s' is no tier and no option.\n%s\n" "$word" "$USAGE" >&2
     exit 2
   fi
 done
-[[ ${#tiers[@]} -gt 0 ]] || tiers=(quick)
+[[ ${#tiers[@]} -gt 0 ]] || tiers=(text quick)
+if [[ ! ${PAXOS_SEED:-1} =~ ^[1-9][0-9]{0,8}$ ]]; then
+  echo "PAXOS_SEED must be a number from 1 to 999999999. It is '$PAXOS_SEED'." >&2
+  exit 2
+fi
 
 # Compilers and tests run too briefly to gain from being compiled a third time, and no core is free for threads that spin.
 export DOTNET_TieredPGO=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
@@ -45,11 +54,6 @@ source tests/Shared/tiers.sh
 
 : "${HOME:=$PWD/artifacts/home}"
 export HOME
-if ! find_dotnet; then
-  fail_suite "no .NET SDK"
-  report
-fi
-export_dotnet_root
 mkdir -p "$RESULTS" "$HOME"
 trap 'kill "${running[@]}" 2> /dev/null; end_compiler "$COMPILER"' EXIT
 [[ -z $installs ]] || install_needs "${tiers[@]}"

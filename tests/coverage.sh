@@ -23,7 +23,7 @@ rm -rf "$REPORT"
 failed=()
 for suite in "$@"; do
   "$DOTNET" test "tests/Paxos.$suite.Tests" --configuration Release --verbosity quiet --logger 'console;verbosity=minimal' \
-    -p:RunAnalyzers=false --filter 'Area!=node&Area!=kubernetes' --settings tests/coverage.runsettings \
+    -p:RunAnalyzers=false --settings tests/coverage.runsettings \
     --results-directory "$REPORT/suites/$suite" || failed+=("$suite")
 done
 

@@ -8,7 +8,7 @@ public sealed class CrashingVersionTests : TestbedTests
 {
     private const string Name = "orders";
 
-    [Fact]
+    [LongFact]
     public async Task A_version_that_crashes_stops_its_roll_and_another_edit_meanwhile_repairs_it()
     {
         var cluster = new TestCluster(Testbed, Name);

@@ -42,7 +42,7 @@ public sealed class OperatorAwayTests : TestbedTests
         await RepairsAsync(cluster);
     }
 
-    [LocalFact]
+    [LocalFact(isLong: true)]
     public async Task Nodes_serve_and_pods_restart_without_operator_and_API_server_and_what_broke_is_repaired_afterwards()
     {
         var cluster = await ReadyAsync();

@@ -5,14 +5,17 @@
 needs_of() {
   local name linker='clang|gcc gcc libc6-dev' engine=('dockerd docker.io' 'iptables iptables' 'curl curl' 'jq jq')
   case $1 in
-    quick) printf '%s\n' 'shellcheck shellcheck' 'yamllint yamllint' 'node nodejs' 'npm npm' 'helm artifacts' ;;
+    text)
+      printf '%s\n' 'shellcheck shellcheck' 'yamllint yamllint' 'python3 python3' 'mypy mypy' 'flake8 flake8' 'node nodejs' 'npm npm' \
+        {helm,actionlint}' artifacts'
+      ;;
     node)
       printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
         'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' 'weed artifacts' 'node nodejs' 'npm npm'
       ;;
     etcd)
       printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,pg_controldata}' artifacts' \
-        'go golang-go' 'node nodejs' 'npm npm' 'mypy mypy' 'flake8 flake8'
+        'psql postgresql-client' 'go golang-go' 'node nodejs' 'npm npm' 'mypy mypy' 'flake8 flake8'
       # The samples' libraries have no programs, so their packages' names stand for them.
       for name in golang-etcd-server-dev python3-etcd3; do
         [[ $(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null) == installed ]] || echo "$name $name"
@@ -42,7 +45,7 @@ needs_of() {
 # Prints the lines of needs_of whose programs are missing. Arguments: the tiers.
 missing_needs() {
   local tier line programs
-  local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin:artifacts/seaweedfs/bin
+  local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin:artifacts/seaweedfs/bin:artifacts/actionlint/bin
   folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin:artifacts/promtool/usr/bin:artifacts/postgresql/bin
   for tier in "$@"; do
     needs_of "$tier"
@@ -52,11 +55,11 @@ missing_needs() {
   done
 }
 
-# Names each missing program, and fails if there is one. The quick tier needs only linters, which name themselves.
+# Names each missing program, and fails if there is one. The text tier needs only linters, which name themselves.
 check_needs() {
   local tier areas=() programs packages status=0
   for tier in "$@"; do
-    [[ $tier == quick ]] || areas+=("$tier")
+    [[ $tier == text || $tier == quick ]] || areas+=("$tier")
   done
   if [[ $(id -u) -ne 0 && " ${areas[*]} " =~ \ (node|kubernetes|swarm|packages)\  ]]; then
     fail_suite "the area ${BASH_REMATCH[1]} makes network namespaces and control groups; run it as root"
@@ -107,6 +110,9 @@ install_needs() {
   fi
   if grep -q '^pg_controldata ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh postgresql postgresql=15.18
+  fi
+  if grep -q '^actionlint ' <<< "$missing"; then
+    bounded 900 build/install-from-conda.sh actionlint actionlint=1.7.12
   fi
   if grep -q '^weed ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh seaweedfs seaweedfs=4.18

@@ -11,6 +11,9 @@ result_files=()
 omissions=()
 # Precedes the command of each suite, such as 'nice'.
 priority=()
+# Ends a suite that hangs. It includes the wait in a queue.
+SUITE_SECONDS_MAX=2400
+[[ ${PAXOS_LONG_TESTS:-} != 1 ]] || SUITE_SECONDS_MAX=7200
 
 say() {
   printf '[%4d s] %s\n' "$SECONDS" "$*"
@@ -133,7 +136,7 @@ start() {
   : > "$RESULTS/$name.txt"
   # The suite notes its own start, because it may have to wait for its turn.
   # shellcheck disable=SC2016 # The inner shell expands them.
-  timeout --kill-after=30 2400 "${priority[@]}" sh -c 'date +%s > "$0" && exec "$@"' "$RESULTS/$name.start" "$@" \
+  timeout --kill-after=30 "$SUITE_SECONDS_MAX" "${priority[@]}" sh -c 'date +%s > "$0" && exec "$@"' "$RESULTS/$name.start" "$@" \
     < /dev/null >> "$RESULTS/$name.txt" 2>&1 &
   running[$name]=$!
 }

@@ -1,6 +1,6 @@
 # Sourced by test.sh: what each tier builds and runs, and what runs beside what. A test with the trait Area belongs to that area, and any
 # other to the quick tier.
-# shellcheck disable=SC2034,SC2153,SC2154 # tiers and RESULTS are test.sh's, PROGRAMS is programs.sh's, and priority is for suites.sh.
+# shellcheck disable=SC2034,SC2153,SC2154 # test.sh, programs.sh and suites.sh have the other variables.
 
 readonly SOLUTION=PaxosOperator.sln
 readonly COMPILER=paxos-$$-tests
@@ -13,11 +13,29 @@ has_tier() {
 }
 
 has_area() {
-  [[ ${tiers[*]} != quick ]]
+  local area
+  for area in "${AREAS[@]}"; do
+    ! has_tier "$area" || return 0
+  done
+  return 1
 }
 
 is_long() {
   [[ ${PAXOS_LONG_TESTS:-} == 1 ]]
+}
+
+# A long run is there to find all that it can. Any other ends after the first tier that fails.
+goes_on() {
+  [[ $failed -eq 0 ]] || is_long
+}
+
+# The gate always has the same seeds, so that it fails only for the change under test.
+choose_seed() {
+  if is_long; then
+    export PAXOS_SEED=${PAXOS_SEED:-$((1 + (RANDOM * 32768 + RANDOM) % 999999999))}
+    say "PAXOS_SEED=$PAXOS_SEED repeats the seeds of this run."
+  fi
+  : "${PAXOS_SEED:=1}"
 }
 
 # Prints the solution, or a filter of it with the projects that the areas run.
@@ -72,15 +90,18 @@ assembly_of() {
   echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
-# Arguments: how many times 32 seeds, and the tier.
+# Each kind of simulation has a million seeds. Arguments: how many times 32 seeds, and the tier.
 start_seeds() {
-  local simulator=("$DOTNET" "$(assembly_of Paxos.Simulator)")
-  start "$2-simulator" "${simulator[@]}" --seeds $(($1 * 10))
-  start "$2-simulator-changes" "${simulator[@]}" --seeds $(($1 * 10)) --first-seed 1000001
-  start "$2-simulator-users" "${simulator[@]}" --seeds $(($1 * 4)) --first-seed 2000001
-  start "$2-simulator-views" "${simulator[@]}" --seeds $(($1 * 2)) --first-seed 3000001
-  start "$2-simulator-quotas" "${simulator[@]}" --seeds $(($1 * 2)) --first-seed 4000001
-  start "$2-simulator-values" "${simulator[@]}" --seeds $(($1 * 4)) --first-seed 5000001
+  local kind first=$((1 + (PAXOS_SEED - 1) % 900000))
+  for kind in faults:10 changes:10 users:4 views:2 quotas:2 values:4; do
+    start "$2-simulator-${kind%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" --seeds $(($1 * ${kind#*:})) --first-seed "$first"
+    first=$((first + 1000000))
+  done
+}
+
+# Arguments: the suite's name, and options.
+run_chaos() {
+  run "$1" "$DOTNET" "$(assembly_of Paxos.Chaos)" --seed "$PAXOS_SEED" "${@:2}"
 }
 
 # The suites that are started next run at a low priority, one after another. Argument: the name of their queue.
@@ -100,7 +121,7 @@ test_quick() {
   start_seeds 2 quick
   start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   priority=()
-  run quick-chaos "$DOTNET" "$(assembly_of Paxos.Chaos)" --duration 30s --topology combined --signals-only
+  run_chaos quick-chaos --duration 15s --topology combined --signals-only
   for name in Node Parsers Swarm Operator.Runtime; do
     run_tests quick "Paxos.$name.Tests" "$WITHOUT_AREA"
   done
@@ -108,21 +129,22 @@ test_quick() {
 }
 
 test_node() {
-  if is_long && ! { LAST_NODE=$(released_node 0.4.0) && FIRST_NODE=$(released_node 0.1.0) && export LAST_NODE FIRST_NODE; }; then
-    fail_suite "the released versions could not be built"
-  fi
   run_tests node Paxos.Node.Tests Area=node
-  run chaos "$DOTNET" "$(assembly_of Paxos.Chaos)" --duration 1m
-  run chaos-no-cache "$DOTNET" "$(assembly_of Paxos.Chaos)" --duration 30s --topology combined --no-cache
-  run chaos-planted-bugs "$DOTNET" "$(assembly_of Paxos.Chaos)" --planted-bugs
+  run_chaos chaos-apart --duration 30s --topology apart
+  run_chaos chaos-workers --duration 30s --topology combined --no-cache --workers 16
+  if is_long; then
+    run_chaos chaos-long --duration 4m
+    run_chaos chaos-long-workers --duration 2m --workers 16
+    run chaos-planted-bugs "$DOTNET" "$(assembly_of Paxos.Chaos)" --planted-bugs
+  fi
 }
 
 test_etcd() {
-  run sample-linters tests/samples/lint.sh
-  run manual tests/applications/manual.sh
   start patroni tests/applications/patroni.sh
-  run_tests etcd Paxos.Etcd.Tests
+  start_tests etcd Paxos.Etcd.Tests
   finish patroni
+  run manual tests/applications/manual.sh
+  finish_all
 }
 
 test_kubernetes() {
@@ -134,60 +156,59 @@ test_kubernetes() {
   run_tests kubernetes Paxos.Operator.EndToEnd.Tests
 }
 
-# Prints the path of a released version's node, which it builds from this repository's history unless it has done so before.
-released_node() {
-  local commit folder=$PWD/artifacts/released/$1
-  commit=$(< "tests/Paxos.Node.Tests/Released/$1/commit.txt")
-  if [[ ! -d $folder ]]; then
-    say "Building version $1" >&2
-    rm -rf "$folder.sources" && mkdir -p "$folder.sources" || return 1
-    if ! git archive "$commit" | tar -x -C "$folder.sources"; then
-      echo "This clone lacks commit $commit, which is version $1. Get it by: git fetch --unshallow" >&2
-      return 1
-    fi
-    bounded 900 "$DOTNET" build "$folder.sources/node/Paxos.Node" --configuration Release --nologo -v quiet -p:RunAnalyzers=false \
-      -p:UseSharedCompilation=false >&2 && mv "$folder.sources/node/Paxos.Node/bin/Release/net10.0" "$folder" || return 1
-    rm -rf "$folder.sources"
-  fi
-  echo "$folder/paxos-node"
-}
-
-# The stack on a real engine mostly waits for its nodes. So the packages are compiled, and more seeds are simulated, in the time that it
-# leaves idle. All other suites have real processes, networks and disks, and need the machine to themselves.
-test_areas() {
-  local area
-  build_programs "$PWD"
-  export NODE_UNDER_TEST=$PROGRAMS/paxos-node/paxos-node
-  ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
-  priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
-  ! has_tier packages || start packaging tests/packages/prepare.sh
-  queue_in first
-  ! has_tier node || start_seeds 30 node
-  ! has_tier node || start_tests node Paxos.Simulator.Tests Area=node
-  priority=()
-  finish_all
-  for area in node etcd kubernetes; do
-    ! has_tier "$area" || "test_$area"
-  done
-  ! has_tier packages || run packages tests/packages/packages.sh
+# Its core has run in prepare_areas.
+test_swarm() {
   if is_long; then
-    run operator-image tests/operator/image.sh
     run swarm-acceptors tests/swarm/acceptors.sh
     run swarm-hosts tests/swarm/hosts.sh
     run swarm-tls tests/swarm/tls.sh
   fi
 }
 
+test_packages() {
+  run packages tests/packages/packages.sh
+  ! is_long || run operator-image tests/operator/image.sh
+}
+
+# The stack on a real engine mostly waits for its nodes. So whatever the areas have to compile or simulate runs in the time that it leaves
+# idle. All other suites have real processes, networks and disks, and need the machine to themselves.
+prepare_areas() {
+  local last_release seeds=20
+  ! is_long || seeds=300
+  build_programs "$PWD"
+  export NODE_UNDER_TEST=$PROGRAMS/paxos-node/paxos-node
+  ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
+  priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
+  ! has_tier packages || start packaging tests/packages/prepare.sh
+  queue_in first
+  ! has_tier etcd || start sample-linters tests/samples/lint.sh
+  if has_tier node; then
+    last_release=$(basename --multiple tests/Paxos.Node.Tests/Released/*/ | sort --version-sort | tail -n 1)
+    start last-release sh -c "tests/Shared/released-node.sh $last_release && echo '1 passed, 0 failed'"
+    start_seeds "$seeds" node
+    start_tests node Paxos.Simulator.Tests Area=node
+  fi
+  priority=()
+  finish_all
+}
+
 run_tiers() {
-  local built
-  ! has_tier quick || start checks tests/checks/checks.sh
-  build
-  built=$?
-  ! has_tier quick || finish checks
-  if [[ $built -ne 0 ]]; then
+  local area
+  ! has_tier text || run text tests/checks/checks.sh
+  { has_tier quick || has_area; } && goes_on || return 0
+  if ! { find_dotnet && export_dotnet_root && build; }; then
     fail_suite "the build"
     return
   fi
+  choose_seed
   ! has_tier quick || test_quick
-  ! has_area || test_areas
+  has_area && goes_on || return 0
+  prepare_areas
+  for area in "${AREAS[@]}"; do
+    if has_tier "$area" && goes_on; then
+      "test_$area"
+    elif has_tier "$area"; then
+      omissions+=("The tier $area was cut short, because an earlier one has failed.")
+    fi
+  done
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks everything that is code and that the compiler of C# does not see: shell scripts, the web page's scripts, the chart and other YAML.
+# The checks that need no build: the limits of the code, the manual, scripts of all kinds, the chart, the workflows and other YAML.
 # A failure names file, line and rule. The last line is "N passed, N failed".
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
@@ -16,7 +16,8 @@ shell_scripts() {
 }
 
 check_shell_scripts() {
-  shell_scripts | xargs shellcheck --shell=bash --external-sources --source-path=SCRIPTDIR --source-path=. --format=gcc
+  shell_scripts | xargs --max-procs "$(nproc)" --max-args 8 \
+    shellcheck --shell=bash --external-sources --source-path=SCRIPTDIR --source-path=. --format=gcc
 }
 
 check_page_scripts() {
@@ -37,6 +38,12 @@ has() {
   command -v "$1" > /dev/null || ! echo "skipped: $1 is missing; get it by apt-get install $2, or by ./test.sh --install"
 }
 
+if has python3 python3; then
+  check "the limits of the code, and the protocol's rules" python3 -B "$HERE/tidy.py"
+  check "the manual's links, indexes and excerpts" python3 -B "$HERE/manual.py"
+fi
+has flake8 flake8 && check "these checks (flake8)" flake8 --max-line-length 140 "$HERE"/*.py
+has mypy mypy && check "the types of these checks (mypy)" mypy --strict --cache-dir artifacts/mypy "$HERE"/*.py
 has shellcheck shellcheck && check "shell scripts (shellcheck)" check_shell_scripts
 if has npm npm; then
   check "the page's tools are installed (npm)" install_npm_packages "$HERE"
@@ -47,6 +54,11 @@ if helm=$(kubernetes_tool "$PWD" helm 2>&1); then
   check "the chart (helm lint)" "$helm" lint --strict charts/paxos-operator
 else
   echo "skipped: $helm"
+fi
+if actionlint=$(PATH=$PATH:artifacts/actionlint/bin type -P actionlint); then
+  check "the workflows (actionlint)" "$actionlint" .github/workflows/*
+else
+  echo "skipped: actionlint is missing; put it on the PATH, or get it by ./test.sh --install"
 fi
 has yamllint yamllint && check "YAML files (yamllint)" check_yaml
 if [[ $((passed + failed)) -eq 0 ]]; then

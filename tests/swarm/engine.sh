@@ -92,7 +92,7 @@ leader_dies() {
 # --- Writes during an upgrade.
 
 finds_data() {
-  remove_stack "$STACK" && control swarm deploy -f "$LARGER" && nothing_lost && grep -q 'novo valor' "$work/read"
+  remove_stack "$STACK" && control swarm deploy -f "$resource" && nothing_lost && grep -q 'novo valor' "$work/read"
 }
 
 takes_another_image() {
@@ -102,7 +102,7 @@ takes_another_image() {
 prepare
 sed "s/version: \"$VERSION\"/version: \"$VERSION-second\"/" "$RESOURCE" > "$UPGRADED"
 perl -0pe 's/(  proposers:.*?memory: )512Mi/${1}640Mi/s' "$UPGRADED" > "$LARGER"
-resource=$LARGER
+resource=$UPGRADED
 accepts_golden_stacks
 build_programs "$root" && build_writers || exit 1
 started=$SECONDS
@@ -120,16 +120,19 @@ docker tag "$FIRST" "$SECOND"
 started=$SECONDS
 check "an upgrade under load" under_load control swarm upgrade --stack "$STACK" --image "$SECOND"
 echo "The upgrade took $((SECONDS - started)) s."
-check "during the upgrade every write was answered, and soon" load_went_well
+check "during the upgrade every write was answered" load_went_well
 cat "$work/load.log"
 check "no write was lost" nothing_lost
 check "the older image is not deployed over the newer one" takes_another_image
 check "the resource with the new version leaves nothing to do" has_nothing_to_do "$UPGRADED"
-check "a new memory limit under load" under_load control swarm deploy -f "$LARGER"
-check "meanwhile every write was answered, and soon" load_went_well
-check "no write was lost then either" nothing_lost
-check_under_load "three acceptors become five and three again, and nobody restarts" without_restart grows_and_shrinks
-check "a third learner restarts nobody" without_restart control swarm scale learners=3 -f "$LARGER"
+if [[ ${PAXOS_LONG_TESTS:-} == 1 ]]; then
+  resource=$LARGER
+  check "a new memory limit under load" under_load control swarm deploy -f "$resource"
+  check "meanwhile every write was answered, and soon" load_went_well
+  check "no write was lost then either" nothing_lost
+  check_under_load "three acceptors become five and three again, and nobody restarts" without_restart grows_and_shrinks
+fi
+check "a third learner restarts nobody" without_restart control swarm scale learners=3 -f "$resource"
 check "the status has eleven rows" has_rows 11
 check "a stack that was removed finds its data again" finds_data
 check "the stack goes without a trace" remove_stack "$STACK"

@@ -15,7 +15,8 @@ internal static class RecordedLoad
         Usage: Paxos.Bench recorded HOST:PORT,HOST:PORT FILE [--cacert CA --cert CERTIFICATE --key KEY]
                runs the recorded workload through these client nodes, or members of an etcd, until it is told to end (SIGTERM). It compacts.
                FILE exists as soon as it writes, and gets the acknowledged values that are never replaced or deleted, a line each.
-        Exit code: 0 when every call was answered, writes soon, and the judge accepts the history; 1 when not; 2 for wrong arguments.
+        Exit code: 0 when every call was answered and the judge accepts the history; 1 when not; 2 for wrong arguments.
+        With PAXOS_LONG_TESTS=1 it is also 1 when writes have paused for too long.
         """;
 
     // An upgrade may interrupt writes for as long as the loss of a leader does, which is a second; the rest allows for a machine that is
@@ -70,10 +71,11 @@ internal static class RecordedLoad
             .Where(put => put.Key.Span.StartsWith(records.Span)).Select(put => ModelStore.Text(put.Value)));
         Console.WriteLine(Audit.Describe(load));
         Console.WriteLine($"The slowest call took {answered.Max(call => call.ReturnedAt - call.InvokedAt) / 1_000} ms. "
-            + $"No write was answered for {pauses.Longest.TotalSeconds:0.00} s at most, and {PauseSecondsMax} are allowed; "
+            + $"No write was answered for {pauses.Longest.TotalSeconds:0.00} s at most, and a long run allows {PauseSecondsMax}; "
             + $"the machine stood still for {pauses.StoodStill.TotalSeconds:0.00} s beside that.");
         load.Recorder.Failures.Take(20).ToList().ForEach(failure => Console.WriteLine($"{failure.Value} failed: {failure.Key}"));
         Console.WriteLine($"The history: {verdict}");
-        return load.Recorder.Failures.Count == 0 && pauses.Longest.TotalSeconds <= PauseSecondsMax && verdict.IsLinearizable ? 0 : 1;
+        var isInTime = !TestRun.IsLong || pauses.Longest.TotalSeconds <= PauseSecondsMax;
+        return load.Recorder.Failures.Count == 0 && isInTime && verdict.IsLinearizable ? 0 : 1;
     }
 }

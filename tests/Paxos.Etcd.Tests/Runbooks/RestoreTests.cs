@@ -121,7 +121,7 @@ public sealed class RestoreTests : IDisposable
         }
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_snapshot_of_etcd_with_100000_keys_leases_users_and_history_gives_the_same_keys_and_the_same_watch()
     {
         await using var etcd = await EtcdServer.StartForUsersAsync(isNode: false);

@@ -47,7 +47,7 @@ public sealed class LeaseSampleTests : IClassFixture<SampleLanguages>, IAsyncLif
         await AssertOneAtATimeAsync();
     }
 
-    [Fact]
+    [LongFact]
     public async Task Who_was_paused_beyond_the_lease_says_so_and_writes_nothing_more()
     {
         RunningSample[] paused = [.. leaders, .. lockers, .. instances];
@@ -85,7 +85,7 @@ public sealed class LeaseSampleTests : IClassFixture<SampleLanguages>, IAsyncLif
         await AssertOneAtATimeAsync();
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_leader_that_cannot_renew_its_lease_stops_leading_and_one_leads_again_afterwards()
     {
         await Task.WhenAll(cluster.Nodes.Nodes.Skip(1).Select(node => node.KillAsync()));

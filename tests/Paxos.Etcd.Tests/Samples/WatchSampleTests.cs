@@ -49,7 +49,7 @@ public sealed class WatchSampleTests : IClassFixture<SampleLanguages>
         Assert.All(watchers, one => Assert.Equal(["listed 1", $"listed {revision}", .. keys.Select(key => $"has {key} olá")], one.Lines));
     }
 
-    [Fact]
+    [LongFact]
     public async Task They_connect_with_TLS_and_a_password_and_stop_where_the_user_has_no_right()
     {
         await using var cluster = await SampleCluster.StartAsync(hasTls: true);
@@ -68,7 +68,7 @@ public sealed class WatchSampleTests : IClassFixture<SampleLanguages>
             Task.FromResult(one.ExitCode > 0 && $"{one}".Contains("permission denied", StringComparison.Ordinal)));
     }
 
-    [Fact]
+    [LongFact]
     public async Task Options_reload_after_restarts_and_after_a_value_that_cannot_be_bound()
     {
         await using var cluster = await SampleCluster.StartAsync();

@@ -39,7 +39,7 @@ public sealed class AbsentNodeTests
         Assert.All(cluster.Of("acceptor"), acceptor => Assert.True(acceptor.IsRunning));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_leader_outlasts_a_frozen_acceptor_and_a_frozen_learner_and_both_take_part_again()
     {
         await using var cluster = await StartedAsync();
@@ -56,7 +56,7 @@ public sealed class AbsentNodeTests
         Assert.Equal("last\n", await GetAsync(cluster));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_rescue_takes_votes_that_are_only_in_a_journal()
     {
         const int writes = 30;

@@ -97,7 +97,7 @@ public sealed class LargeStoreTests : IDisposable
         await CheckAsync(cluster.Clients[0], count: 100, round: 2);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_store_larger_than_the_memory_is_backed_up_verified_saved_and_restored_from_both()
     {
         const int Count = 6_000;

@@ -46,7 +46,7 @@ public sealed class MemoryTests : IDisposable
     }
 
     // With its data it runs out on the thread that starts it; without, on those that receive from other nodes.
-    [Theory]
+    [LongTheory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_node_that_runs_out_of_memory_ends_with_1_and_names_its_limit(bool keepsData)
@@ -72,7 +72,7 @@ public sealed class MemoryTests : IDisposable
         Assert.Contains("the node stops. Its limit is 40 MiB (DOTNET_GCHeapHardLimit)", learner.Log, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [LongFact]
     public async Task While_a_learner_is_away_every_node_says_when_the_acceptors_disk_is_full()
     {
         await using var cluster = new ProcessCluster(

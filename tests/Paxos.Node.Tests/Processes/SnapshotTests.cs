@@ -40,7 +40,7 @@ public sealed class SnapshotTests
     }
 
     // A restarted learner begins with its own snapshot, and a damaged one of two makes no difference to anybody.
-    [Fact]
+    [LongFact]
     public async Task A_learner_with_a_damaged_snapshot_reports_it_and_serves_every_value()
     {
         await using var cluster = await StartedAsync();
@@ -67,7 +67,7 @@ public sealed class SnapshotTests
         Assert.Equal(Enumerable.Range(0, 60).Select(Value), values.Select(value => value.Value));
     }
 
-    [Fact]
+    [LongFact]
     public async Task Disk_use_stays_bounded_under_writes_that_go_on()
     {
         await using var cluster = await StartedAsync();

@@ -11,11 +11,11 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     private const int CrashStep = 20;
 
     /// <summary>
-    /// The first write after which an operator dies; it dies after each 20th from there on. With PAXOS_EVERY_CRASH=1 in the environment
+    /// The first write after which an operator dies; it dies after each 20th from there on. In a long run
     /// that makes every write.
     /// </summary>
     public static TheoryData<int> FirstCrashes =>
-        [.. Enumerable.Range(1, Environment.GetEnvironmentVariable("PAXOS_EVERY_CRASH") == "1" ? CrashStep : 1)];
+        [.. Enumerable.Range(1, TestRun.IsLong ? CrashStep : 1)];
 
     [Fact]
     public async Task An_applied_resource_becomes_ready_and_then_nothing_is_written_any_more()
