@@ -30,6 +30,8 @@ export_dotnet_root() {
   fi
   # MSBuild's helper processes would stay, and keep inherited files open, such as a lock.
   export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_USE_MSBUILD_SERVER=0 MSBUILDDISABLENODEREUSE=1
+  # The runtime optimises a method after 30 calls, which keeps a core busy during a whole build or start. This is 8,192, in hexadecimal.
+  export DOTNET_TC_CallCountThreshold=2000
 }
 
 # .NET compiles the programs to machine code, and calls clang or gcc to link them.
