@@ -54,13 +54,14 @@ internal sealed class PeriodHistory
         }
     }
 
-    /// <summary>The periods that have ended. They are not written any more.</summary>
+    /// <summary>Copies of the periods that have ended. Another worker may still count a request for one.</summary>
     public IReadOnlyList<Period> Read(DateTimeOffset now)
     {
         lock (gate)
         {
             var current = NumberAt(now);
-            return [.. periods.OfType<Period>().Where(period => period.Number < current && period.Number >= current - Count)];
+            var ended = periods.OfType<Period>().Where(period => period.Number < current && period.Number >= current - Count);
+            return [.. ended.Select(period => period.Clone())];
         }
     }
 

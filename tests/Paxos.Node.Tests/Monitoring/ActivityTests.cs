@@ -47,6 +47,19 @@ public sealed class ActivityTests
     }
 
     [Fact]
+    public void A_request_that_is_counted_late_does_not_change_a_report_that_is_being_sent()
+    {
+        var history = new PeriodHistory();
+        history.Add(Start, isWrite: true, isDone: true, TimeSpan.Zero);
+        var reported = Assert.Single(history.Read(Start.AddSeconds(5)));
+        var size = reported.CalculateSize();
+
+        history.Add(Start, isWrite: true, isDone: true, TimeSpan.FromSeconds(1));
+
+        Assert.Equal(size, reported.CalculateSize());
+    }
+
+    [Fact]
     public void Rates_are_added_and_the_p99_is_that_of_all_writes_together()
     {
         var (fast, slow, now) = (new PeriodHistory(), new PeriodHistory(), Start.AddSeconds(5));

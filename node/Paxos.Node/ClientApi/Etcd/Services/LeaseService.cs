@@ -75,23 +75,33 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         IServerStreamWriter<LeaseKeepAliveResponse> responses,
         CancellationToken ended)
     {
+        using var reading = CancellationTokenSource.CreateLinkedTokenSource(ended);
         var renewals = new Queue<Task<LeaseKeepAliveResponse>>();
-        var next = requests.MoveNext(ended);
-        while (!ended.IsCancellationRequested)
+        var next = requests.MoveNext(reading.Token);
+        try
         {
-            if (renewals.Count > 0 && (renewals.Count == RenewalsMax || !next.IsCompletedSuccessfully || !await next))
+            while (!ended.IsCancellationRequested)
             {
-                await responses.WriteAsync(await renewals.Dequeue(), ended);
+                if (renewals.Count > 0 && (renewals.Count == RenewalsMax || !next.IsCompletedSuccessfully || !await next))
+                {
+                    await responses.WriteAsync(await renewals.Dequeue(), ended);
+                }
+                else if (await next)
+                {
+                    renewals.Enqueue(RenewAsync(credentials, requests.Current.ID, ended));
+                    next = requests.MoveNext(reading.Token);
+                }
+                else
+                {
+                    return;
+                }
             }
-            else if (await next)
-            {
-                renewals.Enqueue(RenewAsync(credentials, requests.Current.ID, ended));
-                next = requests.MoveNext(ended);
-            }
-            else
-            {
-                return;
-            }
+        }
+        finally
+        {
+            // The web server gives the call's pipe to another call afterwards, so nothing may read from it any more.
+            await reading.CancelAsync();
+            await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -26,10 +26,11 @@ internal sealed class WatchService(WatchRegistry watches, LeaderRequirement lead
             }
             finally
             {
-                // The web server gives the call's pipe to another call afterwards, so nothing may write to it any more.
+                // The web server gives the call's pipes to another call afterwards, so nothing may use them any more.
                 stream.Close();
                 await ending.CancelAsync();
                 await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await stream.Reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         });
 }

@@ -18,11 +18,14 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
     private Task? reporting;
     private bool isClosed;
 
+    /// <summary>Completes when the caller's requests are no longer being read.</summary>
+    public Task Reading { get; private set; } = Task.CompletedTask;
+
     /// <summary>Handles the caller's requests until there are no more or the stream ends.</summary>
     public async Task HandleAsync(IAsyncStreamReader<WatchRequest> requests)
     {
         var arrived = Channel.CreateBounded<WatchRequest>(RequestsMax);
-        var reading = ReadAsync(requests, arrived.Writer);
+        Reading = ReadAsync(requests, arrived.Writer);
 
         // The channel ends with the stream, without an exception.
         while (await arrived.Reader.WaitToReadAsync(CancellationToken.None))
@@ -44,7 +47,7 @@ internal sealed class WatchStream(WatchRegistry registry, WatchOutbox outbox, Cr
             }
         }
 
-        await reading;
+        await Reading;
     }
 
     /// <summary>Ends all watches.</summary>
