@@ -58,4 +58,5 @@ mkdir -p "$RESULTS" "$HOME"
 trap 'kill "${running[@]}" 2> /dev/null; end_compiler "$COMPILER"' EXIT
 [[ -z $installs ]] || install_needs "${tiers[@]}"
 check_needs "${tiers[@]}" && run_tiers
+goes_on || say "A tier has failed, so no later one was started."
 report

@@ -58,7 +58,7 @@ public sealed class BadInputTests : TestbedTests
         await cluster.UntilEventAsync("Normal", "ClaimNotBound", Next);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_resource_that_is_deleted_while_it_forms_leaves_only_claims_and_forms_when_it_is_made_again()
     {
         var cluster = new TestCluster(Testbed, Name);
@@ -73,7 +73,7 @@ public sealed class BadInputTests : TestbedTests
         await cluster.UntilReadyAsync();
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_name_of_forty_characters_works_and_a_longer_one_is_refused_with_the_rule()
     {
         var longest = new string('a', 40);
@@ -98,7 +98,7 @@ public sealed class BadInputTests : TestbedTests
         Assert.Empty(await cluster.KubectlAsync("get", "pods,sts,svc", "-l", $"paxos.dev/cluster={Name}", "-o", "name"));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_paused_cluster_is_left_as_it_is_and_its_changes_are_made_afterwards()
     {
         var cluster = await ReadyAsync();

@@ -39,7 +39,7 @@ public sealed class PodTests
         Assert.Empty(await calling);
     }
 
-    [LocalFact]
+    [LocalFact(isLong: true)]
     public async Task A_node_beyond_its_memory_limit_is_killed_and_reported_and_runs_with_a_larger_one()
     {
         await using var testbed = await LocalTestbed.StartAsync();
@@ -67,7 +67,7 @@ public sealed class PodTests
     }
 
     // The operator gives nodes before 0.3.0 the address 0.0.0.0.
-    [LocalFact]
+    [LocalFact(isLong: true)]
     public async Task Where_there_is_IPv6_alone_nobody_reaches_nodes_that_listen_on_IPv4()
     {
         await using var testbed = await LocalTestbed.StartAsync(isIpv6: true);

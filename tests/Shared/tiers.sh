@@ -128,7 +128,33 @@ test_quick() {
   finish_all
 }
 
+# A long run has limits on durations, so what it tests next needs the machine to itself.
+wait_if_long() {
+  ! is_long || finish_all
+}
+
+# Whatever the areas have to compile or simulate takes the time that real nodes leave idle.
+start_computing() {
+  local last_release seeds=20
+  ! is_long || seeds=300
+  priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
+  ! has_tier packages || start packaging tests/packages/prepare.sh
+  if has_tier node; then
+    last_release=$(basename --multiple tests/Paxos.Node.Tests/Released/*/ | sort --version-sort | tail -n 1)
+    start last-release sh -c "tests/Shared/released-node.sh $last_release && echo '1 passed, 0 failed'"
+  fi
+  queue_in first
+  ! has_tier etcd || start sample-linters tests/samples/lint.sh
+  if has_tier node; then
+    start_seeds "$seeds" node
+    start_tests node Paxos.Simulator.Tests Area=node
+  fi
+  priority=()
+}
+
 test_node() {
+  # A container that starts meanwhile would keep a copy of each disk that the tests have mounted.
+  priority=(unshare --mount --propagation private)
   run_tests node Paxos.Node.Tests Area=node
   run_chaos chaos-apart --duration 30s --topology apart
   run_chaos chaos-workers --duration 30s --topology combined --no-cache --workers 16
@@ -137,63 +163,60 @@ test_node() {
     run_chaos chaos-long-workers --duration 2m --workers 16
     run chaos-planted-bugs "$DOTNET" "$(assembly_of Paxos.Chaos)" --planted-bugs
   fi
+  priority=()
 }
 
-test_etcd() {
-  start patroni tests/applications/patroni.sh
-  start_tests etcd Paxos.Etcd.Tests
-  finish patroni
-  run manual tests/applications/manual.sh
-  finish_all
-}
-
-test_kubernetes() {
-  run alerts tests/applications/alerts.sh
-  start control-plane tests/applications/control-plane.sh
-  run_tests kubernetes Paxos.Operator.Tests Area=kubernetes
-  finish control-plane
-  run_tests kubernetes Paxos.Operator.Runtime.Tests Area=kubernetes
-  run_tests kubernetes Paxos.Operator.EndToEnd.Tests
-}
-
-# Its core has run in prepare_areas.
-test_swarm() {
-  if is_long; then
+test_node_and_swarm() {
+  start_computing
+  ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
+  wait_if_long
+  ! has_tier node || test_node
+  if has_tier swarm && is_long; then
     run swarm-acceptors tests/swarm/acceptors.sh
     run swarm-hosts tests/swarm/hosts.sh
     run swarm-tls tests/swarm/tls.sh
   fi
 }
 
-test_packages() {
-  run packages tests/packages/packages.sh
-  ! is_long || run operator-image tests/operator/image.sh
+test_etcd_and_kubernetes() {
+  if has_tier kubernetes; then
+    priority=(flock --close "$RESULTS/first.queue")
+    start alerts tests/applications/alerts.sh
+    start control-plane tests/applications/control-plane.sh
+    start_tests kubernetes Paxos.Operator.Tests Area=kubernetes
+    start_tests kubernetes Paxos.Operator.Runtime.Tests Area=kubernetes
+    priority=()
+  fi
+  wait_if_long
+  if has_tier etcd; then
+    start patroni tests/applications/patroni.sh
+    run_tests etcd Paxos.Etcd.Tests
+    run manual tests/applications/manual.sh
+  fi
 }
 
-# The stack on a real engine mostly waits for its nodes. So whatever the areas have to compile or simulate runs in the time that it leaves
-# idle. All other suites have real processes, networks and disks, and need the machine to themselves.
-prepare_areas() {
-  local last_release seeds=20
-  ! is_long || seeds=300
+test_pods_and_packages() {
+  ! has_tier kubernetes || start_tests kubernetes Paxos.Operator.EndToEnd.Tests
+  wait_if_long
+  if has_tier packages; then
+    run packages tests/packages/packages.sh
+    ! is_long || run operator-image tests/operator/image.sh
+  fi
+}
+
+# Real nodes mostly wait, so the areas run in pairs that share no fixed port and no Docker engine.
+test_areas() {
+  local pair
   build_programs "$PWD"
   export NODE_UNDER_TEST=$PROGRAMS/paxos-node/paxos-node
-  ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
-  priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
-  ! has_tier packages || start packaging tests/packages/prepare.sh
-  queue_in first
-  ! has_tier etcd || start sample-linters tests/samples/lint.sh
-  if has_tier node; then
-    last_release=$(basename --multiple tests/Paxos.Node.Tests/Released/*/ | sort --version-sort | tail -n 1)
-    start last-release sh -c "tests/Shared/released-node.sh $last_release && echo '1 passed, 0 failed'"
-    start_seeds "$seeds" node
-    start_tests node Paxos.Simulator.Tests Area=node
-  fi
-  priority=()
-  finish_all
+  for pair in node_and_swarm etcd_and_kubernetes pods_and_packages; do
+    goes_on || break
+    "test_$pair"
+    finish_all
+  done
 }
 
 run_tiers() {
-  local area
   ! has_tier text || run text tests/checks/checks.sh
   { has_tier quick || has_area; } && goes_on || return 0
   if ! { find_dotnet && export_dotnet_root && build; }; then
@@ -203,12 +226,5 @@ run_tiers() {
   choose_seed
   ! has_tier quick || test_quick
   has_area && goes_on || return 0
-  prepare_areas
-  for area in "${AREAS[@]}"; do
-    if has_tier "$area" && goes_on; then
-      "test_$area"
-    elif has_tier "$area"; then
-      omissions+=("The tier $area was cut short, because an earlier one has failed.")
-    fi
-  done
+  test_areas
 }

@@ -217,9 +217,11 @@ has_cached_reports() {
 check "kubeadm makes three machines" make_machines
 check "the control plane runs on etcd" begin_on_etcd
 check "it moves in with all its objects and versions" move_to node
-check "the first member does not serve an empty folder, and joins again" first_member_joins_again
-check "a deleted namespace is back after a restore to the second before, and controllers go on" deleted_namespace_comes_back
-check "a custom resource fills its quota, while Leases and Pods are written on" custom_resource_fills_only_its_quota
-[[ $IS_LONG != 1 ]] || check "its caches fill from a store larger than the members' memory" caches_fill_from_large_store
+if [[ $IS_LONG == 1 ]]; then
+  check "the first member does not serve an empty folder, and joins again" first_member_joins_again
+  check "a deleted namespace is back after a restore to the second before, and controllers go on" deleted_namespace_comes_back
+  check "a custom resource fills its quota, while Leases and Pods are written on" custom_resource_fills_only_its_quota
+  check "its caches fill from a store larger than the members' memory" caches_fill_from_large_store
+fi
 check "it moves back to etcd" move_to etcd
 end_checks

@@ -62,7 +62,7 @@ public sealed class AccidentTests : IDisposable
         Assert.Equal("green", await members.GetAsync(0, "colour"));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_dead_member_keeps_its_urls_when_the_others_restart()
     {
         await members.ServeAsync(All, members.InitialCluster(All));
@@ -80,7 +80,7 @@ public sealed class AccidentTests : IDisposable
         Assert.Contains("Peer URLs already exists", again.Error, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_cold_start_does_not_wait_for_the_election_timeout()
     {
         // No test waits that long for a member.

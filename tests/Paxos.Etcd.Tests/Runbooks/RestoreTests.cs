@@ -71,7 +71,7 @@ public sealed class RestoreTests : IDisposable
         Assert.Contains("member/ from a restore", await members.RefusalOfAsync(0), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_restore_of_one_member_after_another_names_the_rest_and_ends_with_the_backup()
     {
         await SaveAsync(All);

@@ -6,7 +6,7 @@ namespace Paxos.Etcd.Tests.Samples;
 /// <summary>The samples that write and watch, in all languages at once.</summary>
 public sealed class WatchSampleTests : IClassFixture<SampleLanguages>
 {
-    [Fact]
+    [LongFact]
     public async Task Each_change_is_seen_once_through_a_killed_leader_and_a_rolling_restart()
     {
         await using var cluster = await SampleCluster.StartAsync();

@@ -7,7 +7,7 @@ namespace Paxos.Operator.Runtime.Tests.Clusters;
 [Trait("Area", "kubernetes")]
 public sealed class OtherWriterTests
 {
-    [Fact]
+    [LongFact]
     public async Task Webhooks_that_add_and_change_things_neither_keep_the_operator_busy_nor_stop_an_upgrade()
     {
         await using var simulation = await SimulatedKubernetes.StartAsync();
