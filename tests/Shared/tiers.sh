@@ -195,10 +195,10 @@ test_etcd_and_kubernetes() {
   fi
 }
 
+# One after the other: the pods of several clusters take both cores, and the packages' checks expect a status that is current.
 test_pods_and_packages() {
-  ! has_tier kubernetes || start_tests kubernetes Paxos.Operator.EndToEnd.Tests
-  wait_if_long
-  if has_tier packages; then
+  ! has_tier kubernetes || run_tests kubernetes Paxos.Operator.EndToEnd.Tests
+  if has_tier packages && goes_on; then
     run packages tests/packages/packages.sh
     ! is_long || run operator-image tests/operator/image.sh
   fi
