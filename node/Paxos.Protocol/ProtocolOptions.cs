@@ -1,8 +1,8 @@
 namespace Paxos.Protocol;
 
 /// <summary>
-/// Every duration, size and bound of the roles, each with its reason. The defaults suit a local network. Only some durations are offered as
-/// settings. Durations are in milliseconds.
+/// Every duration, size and bound of the roles, each with its reason. The time-outs are those for a local network and fast disks; the
+/// roles add what they measure (rule Q2). Only some durations are offered as settings. Durations are in milliseconds.
 /// </summary>
 public sealed record ProtocolOptions
 {
@@ -86,6 +86,24 @@ public sealed record ProtocolOptions
     /// </summary>
     public int InFlightSlotsMax { get; init; } = 4;
 
+    /// <summary>
+    /// A new leader fills so many slots behind those that phase 1 found with no-ops, before its first command (rule C2). It is no setting:
+    /// it must be at least the <see cref="InFlightSlotsMax"/> of every leader before, also one of a neighbouring version. 32.
+    /// </summary>
+    public int FenceSlots { get; init; } = 32;
+
+    /// <summary>
+    /// Cluster time stands still while the oldest slot in flight has taken this much longer than three usual commits (rule C4). Default
+    /// 500.
+    /// </summary>
+    public int OverdueMilliseconds { get; init; } = 500;
+
+    /// <summary>
+    /// A candidate waits this long for acceptors that answer it and still write their promise to disk. Default 30,000: then a disk hangs,
+    /// and another candidate may reach other acceptors.
+    /// </summary>
+    public int PromiseSyncMilliseconds { get; init; } = 30_000;
+
     /// <summary>The maximum size of the commands in a batch, not counting the first, which may be as large as a value. 1 MiB.</summary>
     public int BatchBytesMax { get; init; } = 1 << 20;
 
@@ -162,10 +180,10 @@ public sealed record ProtocolOptions
     public int WatchResendMilliseconds { get; init; } = 10_000;
 
     /// <summary>
-    /// While there are leases, a batch is chosen at least this often, even if nothing else happens. Default 120,000. Cluster time
-    /// continues from the last batch, so a change of leader extends a lease by at most this time.
+    /// While there are leases, a batch is chosen at least this often, even if nothing else happens. Default 500. Cluster time continues
+    /// from the last batch, so a change of leader extends a lease by at most this time (rule C3).
     /// </summary>
-    public int PassTimeMilliseconds { get; init; } = 120_000;
+    public int PassTimeMilliseconds { get; init; } = 500;
 
     /// <summary>
     /// While the memory of compacted revisions is being freed, which continues with each batch, a batch is chosen at least this often.

@@ -262,6 +262,33 @@ internal sealed class Counters
     /// <summary>Times that a learner had all values again, after others had sent some.</summary>
     public long ValuesFetched { get; set; }
 
+    /// <summary>Requests to a settled cluster that is slow for good.</summary>
+    public long SlowRequests { get; set; }
+
+    /// <summary>Restarts of such a cluster as a whole.</summary>
+    public long SlowRestarts { get; set; }
+
+    /// <summary>Emptied learners in such a cluster.</summary>
+    public long SlowCatchUps { get; set; }
+
+    /// <summary>Changes of its acceptors.</summary>
+    public long SlowChanges { get; set; }
+
+    /// <summary>Stalls of processes that get too little processor time.</summary>
+    public long Stalls { get; set; }
+
+    /// <summary>Leases whose life was compared with true time.</summary>
+    public long LeasesJudged { get; set; }
+
+    /// <summary>Outages that such leases lived through.</summary>
+    public long Outages { get; set; }
+
+    /// <summary>Times in which no disk finished a call.</summary>
+    public long DiskStalls { get; set; }
+
+    /// <summary>Leaders whose last slots reached only one acceptor.</summary>
+    public long OrphanedSlots { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -283,7 +310,7 @@ internal sealed class Counters
         string[] firsts =
         [
             Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), nameof(ValuesRead),
-            "",
+            nameof(SlowRequests), nameof(LeasesJudged), "",
         ];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])
@@ -298,7 +325,7 @@ internal sealed class Counters
             yield return $"in {seeds} seeds there was no {property.Name}.";
         }
 
-        if (RunsWithLeaderChange * 2 < seeds)
+        if (kind != RunKind.Slow && RunsWithLeaderChange * 2 < seeds)
         {
             yield return $"only {RunsWithLeaderChange} of {seeds} seeds had a leader change; half must.";
         }

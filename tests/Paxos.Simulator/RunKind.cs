@@ -20,4 +20,10 @@ internal enum RunKind
 
     /// <summary>As a run with views, but most values are large, and learners keep them in files.</summary>
     Values,
+
+    /// <summary>Links, disks or processors are slow for good, and the timings are the defaults.</summary>
+    Slow,
+
+    /// <summary>The cluster is old and quiet, and leases live through outages.</summary>
+    Leases,
 }

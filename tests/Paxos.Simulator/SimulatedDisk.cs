@@ -186,7 +186,8 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
     }
 
     /// <summary>The time that the next call to the disk takes.</summary>
-    public long DrawMilliseconds() => world.Faults.DrawSyncMilliseconds(world.Random);
+    public long DrawMilliseconds() =>
+        world.Faults.DrawSyncMilliseconds(world.Random) + (world.Conditions?.SyncMilliseconds(role.Name) ?? 0);
 
     /// <summary>These records are on the disk.</summary>
     public void ReportDurable(IReadOnlyList<DurableRecord> records)

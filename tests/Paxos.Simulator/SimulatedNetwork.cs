@@ -94,6 +94,7 @@ internal sealed class SimulatedNetwork
             envelope = envelope with { Message = reported with { Hash = new ChainHash(~reported.Hash.Value) } };
         }
 
+        envelope = WithAge(envelope);
         var bytes = MessageCodec.Encode(envelope.Message);
         world.Note(TraceKind.Send, envelope.From, envelope.To, bytes, envelope.Message);
         if (world.Find(envelope.To.Name) is not { } target || world.Find(envelope.From.Name) is not { } source)
@@ -133,6 +134,12 @@ internal sealed class SimulatedNetwork
         target.Arrive(parcel.Envelope with { Message = MessageCodec.Decode(parcel.Bytes) });
     }
 
+    // No run can last for weeks. So until something is chosen, proposers hear of the cluster time of an old cluster.
+    private Envelope WithAge(Envelope envelope) =>
+        envelope.Message is ProgressReport report && world.Faults.AgeMilliseconds > 0 && world.Checkers.Log.Count == 0
+            ? envelope with { Message = report with { ClusterTime = world.Faults.AgeMilliseconds } }
+            : envelope;
+
     private void Dispatch(Parcel parcel)
     {
         var faults = world.Faults;
@@ -152,6 +159,7 @@ internal sealed class SimulatedNetwork
         {
             var delay = Math.Max(
                 faults.DrawDelayMilliseconds(world.Random), cloggedUntil[parcel.Source, parcel.Target] - world.Agenda.Now);
+            delay = world.Conditions?.AddTransit(parcel, delay) ?? delay;
             var isAnswer = message is Accepted or Confirmed or ReadIndexResponse or Promise;
             if (world.Random.Chance(faults.Hold + (isAnswer ? faults.HoldAnswers : 0)))
             {

@@ -5,6 +5,7 @@ using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Timing;
 using Paxos.Simulator.Disks;
 
 namespace Paxos.Simulator;
@@ -27,6 +28,7 @@ internal sealed class SimulatedProcess
     private long frozenFor;
     private bool isClockRepaired;
     private Instant newest;
+    private RoleClock? roleClock;
 
     // Most events of a run are one of these two, so they are made once for each incarnation.
     private Action? tick;
@@ -102,10 +104,11 @@ internal sealed class SimulatedProcess
         var random = new Prng(world.Random.NextBits());
         var bootNonce = random.NextBits() & 0xFFFF_FFFF_FFFF;
         bornAt = world.Agenda.Now;
-        clockOffset = random.Next(0, 1_000_000_000);
+        clockOffset = random.Next(0, 1_000_000_000) + world.Faults.AgeMilliseconds;
         clockRate = world.Faults.DrawClockRate(world.Random);
-        tickMilliseconds = world.Random.Next(5, 15);
+        tickMilliseconds = world.Conditions is null ? world.Random.Next(5, 15) : 50;
         (pausedUntil, frozenFor, newest, Slowness) = (0, 0, default, 1);
+        roleClock = world.Conditions is null ? null : new RoleClock(ReadClock());
         isStepPlanned = false;
         var incarnation = Incarnation;
         (tick, step) = (() => Tick(incarnation), () => Step(incarnation));
@@ -305,9 +308,10 @@ internal sealed class SimulatedProcess
         }
 
         isStepPlanned = false;
+        newest = roleClock?.Read(ReadClock()) ?? newest;
         foreach (var host in roles)
         {
-            host.Drain();
+            host.Drain(newest);
         }
     }
 
@@ -328,7 +332,7 @@ internal sealed class SimulatedProcess
             return;
         }
 
-        var reported = ReadClock();
+        var reported = roleClock?.Tick(ReadClock()) ?? ReadClock();
         newest = reported.HasReached(newest) ? reported : newest;
         foreach (var host in roles)
         {

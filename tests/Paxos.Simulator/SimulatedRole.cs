@@ -22,7 +22,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
     public void Enqueue(Envelope envelope) => inbox.Enqueue(envelope);
 
     /// <summary>Takes everything that waits, then does what it asks for.</summary>
-    public void Drain()
+    public void Drain(Instant now)
     {
         while (inbox.TryDequeue(out var envelope))
         {
@@ -31,6 +31,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
             node.Receive(envelope);
         }
 
+        node.AdvanceClock(now);
         Flush();
     }
 
@@ -67,6 +68,11 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
         foreach (var record in effects.Records)
         {
             world.Checkers.RecordAsked(Id, record);
+        }
+
+        if (effects.Records.Count > 0 && node is Protocol.Roles.Learner learner)
+        {
+            world.Applies(learner);
         }
 
         if (disk is not null)

@@ -29,6 +29,15 @@ internal sealed record Topology(IReadOnlyList<ProcessPlan> Processes)
         return formed.WithSpares((int)random.Next(1, 3));
     }
 
+    /// <summary>Draws one of those that people run: three processes with all roles, the ten, or a variant with fewer processes.</summary>
+    public static Topology DrawLasting(Prng random) => random.Next(1, 6) switch
+    {
+        1 => Apart(3, 3, 2, 2),
+        2 => Apart(2, 3, 1, 1),
+        3 => Paired(3, 3, 2),
+        _ => Together(3),
+    };
+
     /// <summary>The processes with a role.</summary>
     public IReadOnlyList<string> NamesOf(Role role) =>
         [.. Processes.Where(process => process.Has(role)).Select(process => process.Name)];

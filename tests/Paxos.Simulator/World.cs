@@ -59,6 +59,9 @@ internal sealed class World
     /// <summary>Called when an acceptor is about to read votes from its journal.</summary>
     public event Action<SimulatedProcess>? ReadingJournal;
 
+    /// <summary>Called when a learner may have applied further slots.</summary>
+    public event Action<Learner>? Applied;
+
     /// <summary>For the processes that have a state to begin from, what their host answers to a learner's request.</summary>
     public Dictionary<string, Func<LoadOrigin, Message>> Origins { get; } = [];
 
@@ -88,6 +91,9 @@ internal sealed class World
 
     /// <summary>The faults in force.</summary>
     public FaultRates Faults { get; set; } = FaultRates.None;
+
+    /// <summary>What is slow for good; null in a run whose faults all end. With it, processes keep time as real nodes do.</summary>
+    public LastingConditions? Conditions { get; set; }
 
     /// <summary>Whether learners keep large values apart.</summary>
     public bool HasValueFiles { get; init; }
@@ -212,6 +218,9 @@ internal sealed class World
 
     /// <summary>An acceptor's journal is about to be read.</summary>
     public void ReadsJournal(SimulatedProcess process) => ReadingJournal?.Invoke(process);
+
+    /// <summary>A learner has asked for records.</summary>
+    public void Applies(Learner learner) => Applied?.Invoke(learner);
 
     /// <summary>A disk failed: its process ends, as in production.</summary>
     public void DiskFailed(string name, Exception failure)

@@ -71,7 +71,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, TimeProvider ti
         if (Archiver is not null)
         {
             // Another tick shows the last slots.
-            await Task.Delay(NodeHost.TickStepMax, time);
+            await Task.Delay(2 * NodeHost.TickIntervalMax, time);
             isFinishing = true;
             await Task.WhenAny(ended.Task, Task.Delay(FinishTimeout, time));
             await stopping.CancelAsync();

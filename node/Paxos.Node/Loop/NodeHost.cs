@@ -1,5 +1,6 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Timing;
 
 namespace Paxos.Node.Loop;
 
@@ -38,18 +39,13 @@ internal sealed class NodeHost(
     /// </summary>
     public static readonly TimeSpan TickIntervalMax = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>
-    /// How far one tick moves time at most. After a longer gap this process itself stood still, for lack of processor time or because it
-    /// was stopped by a signal. The others' messages may still wait to be read, so their silence means nothing.
-    /// </summary>
-    public static readonly TimeSpan TickStepMax = TimeSpan.FromMilliseconds(100);
-
     private readonly Dictionary<Role, HostedRole> hostedByRole = roles.ToDictionary(hosted => hosted.Role.Id.Role);
     private readonly List<Envelope> messages = new(MessagesPerRunMax);
     private readonly long tickMilliseconds = (long)Math.Min(heartbeat.TotalMilliseconds / 2, TickIntervalMax.TotalMilliseconds);
     private readonly long startedAt = timeProvider.GetTimestamp();
-    private Instant tickedAt;
-    private long stoodStillMilliseconds;
+    private readonly RoleClock clock = new(start: default);
+
+    // By the monotonic clock, because every thread may ask whether it is due.
     private long nextTick;
     private int ownership;
 
@@ -96,12 +92,17 @@ internal sealed class NodeHost(
             Dispatch(envelope);
         }
 
-        var now = Now();
-        var isTick = now.Milliseconds >= nextTick;
+        var monotonic = Now();
+        var isTick = monotonic.Milliseconds >= nextTick;
+        var now = isTick ? clock.Tick(monotonic) : clock.Read(monotonic);
+        for (var index = 0; index < roles.Count; index++)
+        {
+            roles[index].Role.AdvanceClock(now);
+        }
+
         if (isTick)
         {
-            now = WithoutStandstill(now);
-            Volatile.Write(ref nextTick, now.Milliseconds + tickMilliseconds);
+            Volatile.Write(ref nextTick, monotonic.Milliseconds + tickMilliseconds);
             foreach (var hosted in roles)
             {
                 hosted.Role.Tick(now);
@@ -166,14 +167,5 @@ internal sealed class NodeHost(
         }
     }
 
-    private Instant WithoutStandstill(Instant now)
-    {
-        var excess = Math.Max(0, now.Since(tickedAt) - (long)TickStepMax.TotalMilliseconds);
-        stoodStillMilliseconds += excess;
-        tickedAt = now.Plus(-excess);
-        return tickedAt;
-    }
-
-    private Instant Now() =>
-        new((long)timeProvider.GetElapsedTime(startedAt).TotalMilliseconds - stoodStillMilliseconds);
+    private Instant Now() => new((long)timeProvider.GetElapsedTime(startedAt).TotalMilliseconds);
 }

@@ -10,16 +10,21 @@ namespace Paxos.Protocol.Accepting;
 /// </summary>
 internal sealed class LeaderContact(BaseNode node, VoteLog votes)
 {
+    private readonly SilenceTimeout timeout = new(node, node.Options.ElectionMinimumMilliseconds);
     private Instant? lastContact;
     private string name = string.Empty;
     private Ballot ballot;
     private ulong counter;
+    private Instant heardAt;
+    private (Ballot Ballot, Instant HeardAt)? deposed;
     private NominateSuccessor? nomination;
     private Instant nominationEndsAt;
 
     /// <summary>The leader's name; empty if there was no contact for the longest time until an election.</summary>
     public string Name =>
-        lastContact is { } last && node.Now.Since(last) < node.Options.ElectionMaximumMilliseconds ? name : string.Empty;
+        lastContact is { } last && node.Now.Since(last) < NameMilliseconds ? name : string.Empty;
+
+    private long NameMilliseconds => Math.Max(node.Options.ElectionMaximumMilliseconds, timeout.Milliseconds);
 
     /// <summary>Counts as contact for one more election time: a candidate that was promised a ballot gets the time to use it.</summary>
     public void Record(string leader)
@@ -36,10 +41,35 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
             return;
         }
 
+        if (leaderBallot == ballot)
+        {
+            timeout.Observe(node.Now.Since(heardAt));
+        }
+        else
+        {
+            deposed = (ballot, heardAt);
+        }
+
+        heardAt = node.Now;
         counter = leaderBallot == ballot ? Math.Max(counter, messageCounter) : messageCounter;
         ballot = leaderBallot;
         votes.RaiseChosenTo(chosenTo);
         Record(leader);
+    }
+
+    /// <summary>A message below the promise has come. If it is of the leader before, that was only slow, and not dead.</summary>
+    public void OnRejected(Ballot rejected)
+    {
+        if (rejected == ballot)
+        {
+            timeout.Observe(node.Now.Since(heardAt));
+            heardAt = node.Now;
+        }
+        else if (deposed is { } former && former.Ballot == rejected)
+        {
+            timeout.Observe(node.Now.Since(former.HeardAt));
+            deposed = null;
+        }
     }
 
     /// <summary>
@@ -70,7 +100,7 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     {
         var isNominated = nomination is { } nominated && nominated.Ballot == promised && nominated.Successor == request.Owner
             && !node.Now.HasReached(nominationEndsAt);
-        var patience = name.Length == 0 ? node.Options.FirstElectionMilliseconds : node.Options.ElectionMinimumMilliseconds;
+        var patience = name.Length == 0 ? node.Options.FirstElectionMilliseconds : timeout.Milliseconds;
         var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= patience;
         var response = new PreElectionResponse(request.Nonce, disk, isNominated || isLeaderless, promised);
         node.SendAtOnce(from, response);

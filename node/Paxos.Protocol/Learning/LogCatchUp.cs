@@ -13,15 +13,18 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     // One acceptor, and all acceptors at once; the other sources are learners.
     private const int AcceptorSources = 2;
 
+    private readonly SourceTimeouts timeouts = new(node);
     private SlotRange? missing;
     private Instant missingSince;
     private Instant nextRequest;
     private int firstAcceptor;
 
-    // The request that is under way. The votes are collected when it went to all acceptors.
-    private bool isRequestPending;
-    private NodeId requestedFrom;
+    // The votes for the last request to all acceptors. They are collected beyond its time-out (rule Q1).
     private VoteCollector? votes;
+
+    // The request that is under way; one to all acceptors is from nobody.
+    private bool isRequestPending;
+    private NodeId? requestedFrom;
     private Slot appliedAtRequest;
     private int nextSource;
     private int failedRequests;
@@ -47,6 +50,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
 
     public void OnFetchResponse(NodeId from, FetchResponse response)
     {
+        timeouts.OnAnswer(from);
         if (missing is not null)
         {
             AddChosen(response.First, response.Batches);
@@ -61,6 +65,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
             return;
         }
 
+        timeouts.OnAnswer(from);
         window.AddTrimmed(response.TrimmedTo);
         if (missing is null)
         {
@@ -75,7 +80,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
         AddChosen(response.Covers.First, votes?.Add(response) ?? []);
 
         // When all acceptors were asked, the request ends as soon as their votes let this learner advance; it does not wait for the others.
-        OnResponse(votes is null ? from : requestedFrom, votes is null ? response.IsLast : state.AppliedTo > appliedAtRequest);
+        OnResponse(requestedFrom is null ? null : from, requestedFrom is null ? state.AppliedTo > appliedAtRequest : response.IsLast);
     }
 
     public void RequestMissing()
@@ -108,8 +113,8 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
                 EndRequest();
             }
 
-            nextRequest = node.Now.Plus(node.Options.ResendMilliseconds);
             Request(slots, node.Context.OthersWith(Role.Learner));
+            nextRequest = node.Now.Plus(FindTimeout());
         }
     }
 
@@ -128,7 +133,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
         applier.Advance();
     }
 
-    private void OnResponse(NodeId from, bool isComplete)
+    private void OnResponse(NodeId? from, bool isComplete)
     {
         if (!isRequestPending || from != requestedFrom)
         {
@@ -137,7 +142,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
 
         if (!isComplete)
         {
-            nextRequest = votes is null ? node.Now.Plus(node.Options.ResendMilliseconds) : nextRequest;
+            nextRequest = from is null ? nextRequest : node.Now.Plus(FindTimeout());
             return;
         }
 
@@ -153,7 +158,6 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     private void EndRequest()
     {
         isRequestPending = false;
-        votes = null;
         if (state.AppliedTo > appliedAtRequest)
         {
             failedRequests = 0;
@@ -179,26 +183,52 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
         var source = nextSource % sources;
         if (source < learners.Count)
         {
-            requestedFrom = learners[source];
-            node.SendAtOnce(requestedFrom, new FetchRequest(slots, node.Options.FetchResponsesMax));
+            Ask(learners[source], new FetchRequest(slots, node.Options.FetchResponsesMax));
         }
         else if (source == learners.Count && isRecent)
         {
             // One acceptor is enough for slots that the present leader has proposed (rule L5).
             var acceptors = (node.Configurations!.Find(window.Ballot.Epoch) ?? node.Configuration!).Acceptors;
-            requestedFrom = new NodeId(acceptors[(firstAcceptor + (nextSource / sources)) % acceptors.Count].Name, Role.Acceptor);
-            node.SendAtOnce(requestedFrom, new VotesRequest(node.Random.NextBits(), slots, node.Options.FetchResponsesMax));
+            var acceptor = new NodeId(acceptors[(firstAcceptor + (nextSource / sources)) % acceptors.Count].Name, Role.Acceptor);
+            Ask(acceptor, new VotesRequest(node.Random.NextBits(), slots, node.Options.FetchResponsesMax));
         }
         else
         {
-            requestedFrom = default;
-            votes = new VoteCollector(node.Random.NextBits(), slots, node.Configurations!, state.Machine.Reconfiguration);
-            node.SendToAcceptors(node.Configurations!.Acceptors, votes.Request);
+            AskAllAcceptors(slots);
         }
 
         if (failedRequests == 0)
         {
-            node.Report(new CatchUpStarted(slots, votes is null ? requestedFrom.Name : "the acceptors"));
+            node.Report(new CatchUpStarted(slots, requestedFrom?.Name ?? "the acceptors"));
         }
     }
+
+    private void Ask(NodeId source, Message request)
+    {
+        requestedFrom = source;
+        timeouts.OnRequest(source);
+        node.SendAtOnce(source, request);
+    }
+
+    private void AskAllAcceptors(SlotRange slots)
+    {
+        if (votes?.IsFor(slots.First, node.Configurations!, state.Machine.Reconfiguration) != true)
+        {
+            votes = new VoteCollector(node.Random.NextBits(), slots, node.Configurations!, state.Machine.Reconfiguration);
+        }
+
+        foreach (var acceptor in AllAcceptors())
+        {
+            Ask(acceptor, votes.Request);
+        }
+
+        requestedFrom = null;
+    }
+
+    private IEnumerable<NodeId> AllAcceptors() =>
+        node.Configurations!.Acceptors.Select(acceptor => new NodeId(acceptor.Name, Role.Acceptor)).Distinct();
+
+    private long FindTimeout() => requestedFrom is { } source
+        ? timeouts.Stretch(source, node.Options.ResendMilliseconds)
+        : AllAcceptors().Max(acceptor => timeouts.Stretch(acceptor, node.Options.ResendMilliseconds));
 }

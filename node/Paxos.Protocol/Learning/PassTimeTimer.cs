@@ -5,8 +5,9 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Cluster time moves only with batches. When no batch comes and a lease should have expired by this learner's own clock, it asks the
-/// leader for an empty one. The time that the leader writes on that batch decides, and nothing else (rule M3).
+/// Cluster time moves only with batches. While there are leases and no batch comes, a learner asks the leader for an empty one: when a
+/// lease should have expired by its own clock, and regularly before, because a new leader continues from the last batch (rule C3). The time
+/// that the leader writes on that batch decides, and nothing else (rule M3).
 /// </summary>
 internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotWriter snapshots)
 {
@@ -42,9 +43,9 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
     {
         var store = state.Machine.Store;
         var needsSlot = store.IsSweeping || snapshots.NeedsSlot;
-        var longest = needsSlot ? node.Options.SweepMilliseconds : node.Options.PassTimeMilliseconds;
-        return store.FirstLeaseEnd is { } end ? Math.Clamp(end - clusterTime, 0, longest)
-            : needsSlot ? longest
-            : null;
+        long? forSlot = needsSlot ? node.Options.SweepMilliseconds : null;
+        return store.FirstLeaseEnd is { } end
+            ? Math.Clamp(end - clusterTime, 0, Math.Min(node.Options.PassTimeMilliseconds, forSlot ?? long.MaxValue))
+            : forSlot;
     }
 }

@@ -8,15 +8,15 @@ using Paxos.Protocol.Store.Codecs;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Answers reads. A linearizable one first waits for a read index of the leader, and then until the slot named there is applied. A read
-/// that arrives after a request was sent waits for the next request. A repeated request has a new nonce, so that a response to the earlier
-/// one, made before a later write, is not taken for the response to the new one (etcd issue 21399).
+/// Answers reads. A linearizable one first waits for a read index that was requested after it had arrived, and then until the slot named
+/// there is applied.
 /// </summary>
 internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponder responder)
 {
-    private readonly List<(NodeId Client, Query Query)> arrived = [];
-    private readonly SortedDictionary<ulong, (List<(NodeId Client, Query Query)> Reads, Instant SentAt)> requested = [];
+    private readonly ReadIndexAttempts attempts = new(node);
+    private readonly Queue<(NodeId Client, Query Query)> waiting = new();
     private readonly List<(Slot Slot, List<(NodeId Client, Query Query)> Reads)> released = [];
+    private long lastRead;
     private int count;
 
     /// <summary>Takes a linearizable read. Beyond the bound it is dropped, and its client node repeats it.</summary>
@@ -25,7 +25,8 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
         if (count < node.Options.WaitingReadsMax)
         {
             count++;
-            arrived.Add((client, query));
+            lastRead++;
+            waiting.Enqueue((client, query));
         }
     }
 
@@ -48,36 +49,31 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
         }
     }
 
-    /// <summary>Takes the leader's read index; one whose request was given up is ignored.</summary>
+    /// <summary>Takes a leader's read index, however late it comes.</summary>
     public void OnReadIndexResponse(ReadIndexResponse response)
     {
-        if (requested.Remove(response.Nonce, out var request))
+        var later = lastRead - attempts.OnAnswer(response.Nonce);
+        var reads = new List<(NodeId Client, Query Query)>();
+        while (waiting.Count > later)
         {
-            released.Add((response.Slot, request.Reads));
+            reads.Add(waiting.Dequeue());
+        }
+
+        if (reads.Count > 0)
+        {
+            released.Add((response.Slot, reads));
         }
     }
 
-    /// <summary>Gives up the requests sent before <paramref name="limit"/>; their reads go into the next one.</summary>
-    public void RetryBefore(Instant limit)
-    {
-        foreach (var (nonce, (reads, sentAt)) in requested.ToArray())
-        {
-            if (!sentAt.HasReached(limit))
-            {
-                arrived.InsertRange(0, reads);
-                requested.Remove(nonce);
-            }
-        }
-    }
+    /// <inheritdoc cref="ReadIndexAttempts.OnLeaderChanged"/>
+    public void OnLeaderChanged() => attempts.OnLeaderChanged();
 
     /// <summary>Requests one read index for all reads that arrived, and answers those whose slot is applied.</summary>
     public void Flush(NodeId? leader)
     {
-        if (leader is { } known && arrived.Count > 0 && requested.Count < node.Options.ReadIndexesInFlightMax)
+        if (leader is { } known && waiting.Count > 0 && attempts.IsDue(lastRead))
         {
-            var nonce = node.Random.NextBits();
-            requested.Add(nonce, ([.. arrived], node.Now));
-            arrived.Clear();
+            var nonce = attempts.Add(lastRead);
             node.SendAtOnce(known, new ReadIndexRequest(nonce) { Confirmation = node.Context.LocalRoles.Confirm() });
         }
 

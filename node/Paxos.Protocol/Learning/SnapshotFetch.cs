@@ -20,6 +20,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
 
     // Chunks that arrived before an earlier one; no more than are requested at a time.
     private readonly SortedDictionary<int, SnapshotChunk> early = [];
+    private readonly SourceTimeouts timeouts = new(node);
     private ulong nextSource;
 
     public SnapshotManifest Manifest => manifest;
@@ -29,6 +30,8 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
 
     /// <summary>Chunks received without gaps from the first one on.</summary>
     public int ReceivedCount => decoder.NextIndex;
+
+    private int WindowEnd => Math.Min(manifest.Chunks.Count, decoder.NextIndex + node.Options.ChunksInFlightMax);
 
     public void AddSource(NodeId source) => sources.Add(source);
 
@@ -47,7 +50,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     {
         foreach (var (source, sentAt) in requested.Values.ToArray())
         {
-            if (node.Now.Since(sentAt) >= node.Options.ChunkTimeoutMilliseconds)
+            if (node.Now.Since(sentAt) >= timeouts.Stretch(source, node.Options.ChunkTimeoutMilliseconds))
             {
                 DropSource(source);
             }
@@ -57,8 +60,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
     /// <summary>Requests the next chunks, from each source in turn.</summary>
     public void RequestChunks()
     {
-        var end = Math.Min(manifest.Chunks.Count, decoder.NextIndex + node.Options.ChunksInFlightMax);
-        for (var index = decoder.NextIndex; index < end && sources.Count > 0; index++)
+        for (var index = decoder.NextIndex; index < WindowEnd && sources.Count > 0; index++)
         {
             if (requested.ContainsKey(index) || early.ContainsKey(index))
             {
@@ -67,15 +69,26 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
 
             var source = sources.ElementAt((int)(nextSource++ % (ulong)sources.Count));
             requested[index] = (source, node.Now);
+            timeouts.OnRequest(source);
             node.SendAtOnce(source, new ChunkRequest(manifest.Id, index));
         }
     }
 
-    /// <summary>Takes a chunk, in any order; returns whether it was new.</summary>
+    /// <summary>A source has sent a chunk. On a narrow link its others have waited behind that one, so their time begins now.</summary>
+    public void OnAnswer(NodeId source)
+    {
+        timeouts.OnAnswer(source);
+        foreach (var (index, _) in requested.Where(request => request.Value.Source == source).ToArray())
+        {
+            requested[index] = (source, node.Now);
+        }
+    }
+
+    /// <summary>Takes a chunk, in any order and also after its time-out (rule Q1); returns whether it was new.</summary>
     /// <exception cref="EncodingException">It is not the chunk that the manifest names.</exception>
     public bool Add(int index, ReadOnlyMemory<byte> bytes)
     {
-        if (index < decoder.NextIndex || early.ContainsKey(index) || !requested.ContainsKey(index))
+        if (index < decoder.NextIndex || index >= WindowEnd || early.ContainsKey(index))
         {
             return false;
         }

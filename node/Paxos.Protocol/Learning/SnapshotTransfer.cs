@@ -131,6 +131,7 @@ internal sealed class SnapshotTransfer(
             return null;
         }
 
+        fetch.OnAnswer(from);
         if (Add(fetch, response) is { Length: > 0 } reason)
         {
             node.Report(new SnapshotRefused(from.Name, reason));

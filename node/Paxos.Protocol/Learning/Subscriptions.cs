@@ -20,6 +20,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     private readonly SortedDictionary<NodeId, (SubscribeRequest Request, Instant ReceivedAt)> clients = [];
     private readonly Dictionary<SessionId, NodeId> clientsBySession = [];
     private readonly SortedDictionary<NodeId, List<CommandResponse>> responses = [];
+    private readonly Queue<(SessionId Session, NodeId Client, Instant At)> openings = new();
 
     /// <summary>Takes a subscription, and sends every response again that the sessions have kept for a new one.</summary>
     public void OnSubscribeRequest(NodeId client, SubscribeRequest request, string leader)
@@ -48,6 +49,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
         {
             case SessionOpenedResult opened when FindClientByNonce(opened.Nonce) is { } client:
                 clientsBySession[opened.Session] = client;
+                openings.Enqueue((opened.Session, client, node.Now));
                 node.SendAtOnce(client, new SessionOpened(opened.Nonce, opened.Session));
                 break;
             case CommandAppliedResult applied when clientsBySession.TryGetValue(applied.Response.Key.Session, out var client):
@@ -112,7 +114,21 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
             Release(client, request.Sessions);
         }
 
+        ReleaseUnusedSessions();
         return [.. silent.Select(client => client.Key)];
+    }
+
+    // A session that a repeated command has opened in vain stands in no subscription, so nothing else would release it.
+    private void ReleaseUnusedSessions()
+    {
+        while (openings.TryPeek(out var oldest) && node.Now.Since(oldest.At) >= TimeoutMilliseconds)
+        {
+            openings.Dequeue();
+            if (!clients.TryGetValue(oldest.Client, out var client) || client.Request.Sessions.All(used => used.Session != oldest.Session))
+            {
+                Release(oldest.Client, [new SubscribedSession(oldest.Session, AckedBelow: 0)]);
+            }
+        }
     }
 
     private void Respond(NodeId client, SubscribeRequest request, string leader) => node.SendAtOnce(
@@ -132,12 +148,15 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     private SubscribedSession[] Update(NodeId client, SubscribeRequest request)
     {
         var isKnown = clients.TryGetValue(client, out var before);
-        if ((isKnown && request.Generation < before.Request.Generation) || (!isKnown && clients.Count >= ClientsMax))
+
+        // A client node that has restarted counts its generations from 1 again.
+        var isSameIncarnation = isKnown && request.IncarnationId == before.Request.IncarnationId;
+        if ((isSameIncarnation && request.Generation < before.Request.Generation) || (!isKnown && clients.Count >= ClientsMax))
         {
             return [];
         }
 
-        var isSame = isKnown && request.Generation == before.Request.Generation;
+        var isSame = isSameIncarnation && request.Generation == before.Request.Generation;
         var fresh = request.Sessions.Where(session => !isSame || !IsClientOf(client, session.Session)).ToArray();
         clients[client] = (request, node.Now);
         foreach (var session in request.Sessions)

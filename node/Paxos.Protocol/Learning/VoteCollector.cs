@@ -17,6 +17,10 @@ internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations
 
     public VotesRequest Request => new(nonce, slots, ResponsesMax: 1);
 
+    /// <summary>Whether a new attempt would be this one again, and so may count its answers.</summary>
+    public bool IsFor(Slot first, Configurations present, ReconfigurationState presentApplied) =>
+        first == slots.First && ReferenceEquals(present, known) && ReferenceEquals(presentApplied, applied);
+
     /// <summary>Takes the votes of one acceptor; returns the chosen batches, from the first slot on, that a quorum now shows.</summary>
     public IReadOnlyList<Batch> Add(VotesResponse response)
     {

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Nodes;
 
 /// <summary>
 /// What every role shares: one entrance for messages, the cluster's identity, its part in the process's gossip, and the order of effects.
-/// Three inputs (<see cref="Recover"/>, <see cref="Receive"/>, <see cref="Tick"/>), one output (<see cref="TakeEffects"/>). Synchronous and
+/// Its inputs are <see cref="Recover"/>, <see cref="Receive"/> and time, and its output is <see cref="TakeEffects"/>. Synchronous and
 /// single-threaded, without a clock, disk, network or thread of its own: the same object runs in production and in the simulator. The parts
 /// of a role take this class to send, persist and report.
 /// </summary>
@@ -47,7 +47,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>This role's own randomness.</summary>
     protected internal Prng Random { get; } = random;
 
-    /// <summary>The time of the newest <see cref="Tick"/>.</summary>
+    /// <summary>The time of the newest <see cref="Tick"/> or <see cref="AdvanceClock"/>.</summary>
     protected internal Instant Now { get; private set; }
 
     /// <summary>Restores one record of an earlier incarnation. All of them come first, in order.</summary>
@@ -102,14 +102,24 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <param name="now">Not earlier than the last one.</param>
     public void Tick(Instant now)
     {
-        Invariant.Check(now.HasReached(Now), $"N2: {Id}'s clock went back from {Now.Milliseconds} to {now.Milliseconds}");
-        Now = now;
+        AdvanceClock(now);
         if (carriesGossip)
         {
             Membership.Tick(now);
         }
 
         OnTick();
+    }
+
+    /// <summary>
+    /// Moves time forward between two ticks, and fires no timer. Called after the messages and before <see cref="TakeEffects"/>, so that
+    /// no batch bears a time from before its commands arrived, which would end a lease early (rule C2).
+    /// </summary>
+    /// <param name="now">Not earlier than the last one.</param>
+    public void AdvanceClock(Instant now)
+    {
+        Invariant.Check(now.HasReached(Now), $"N2: {Id}'s clock went back from {Now.Milliseconds} to {now.Milliseconds}");
+        Now = now;
     }
 
     /// <summary>What the host must do for the inputs since the last call.</summary>
@@ -203,6 +213,12 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>Sends at once to whichever process has the acceptor's name.</summary>
     protected internal void SendToAcceptor(ConfiguredAcceptor acceptor, Message message) =>
         SendAtOnce(new NodeId(acceptor.Name, Role.Acceptor), message);
+
+    /// <summary>Milliseconds in which a majority of the acceptors can answer this role.</summary>
+    protected internal long FindQuorumRoundTrip() => Configuration!.Acceptors
+        .Select(acceptor => Membership.RoundTripTo(acceptor.Name))
+        .Order()
+        .ElementAt(Configuration.Phase1Quorum - 1);
 
     /// <summary>Sends a message to the process around this role.</summary>
     protected internal void SendToHost(Message message) => atOnce.Add(new Envelope(Id, NodeId.Host, 0, 0, message));

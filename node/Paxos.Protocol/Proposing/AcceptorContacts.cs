@@ -5,20 +5,27 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>Whether a leader reaches a phase-2 quorum of acceptors, and whether a quorum has disk space.</summary>
-internal sealed class AcceptorContacts(BaseNode node, Configuration own)
+internal sealed class AcceptorContacts(BaseNode node, Configuration own, SilenceTimeout timeout)
 {
     private readonly Instant[] lastContacts = [.. own.Acceptors.Select(_ => node.Now)];
+    private AcceptorSet answered;
     private AcceptorSet fullDisks;
 
     public bool HasQuorumSpace => lastContacts.Length - fullDisks.Count >= own.Phase2Quorum;
 
-    public bool HaveTimedOut =>
-        lastContacts.Count(last => node.Now.Since(last) < node.Options.QuorumTimeoutMilliseconds) < own.Phase2Quorum;
+    public bool HaveTimedOut => Enumerable.Range(0, lastContacts.Length).Count(IsInContact) < own.Phase2Quorum;
 
     /// <summary>The acceptor at <paramref name="index"/> of the configuration has answered.</summary>
     /// <returns>Whether the quorum has just lost its disk space.</returns>
     public bool Record(int index, bool hasSpace)
     {
+        // The wait for the first answer is a round trip, and no stall.
+        if (answered.Contains(index))
+        {
+            timeout.Observe(node.Now.Since(lastContacts[index]));
+        }
+
+        answered = answered.With(index);
         lastContacts[index] = node.Now;
         var hadQuorumSpace = HasQuorumSpace;
         fullDisks = hasSpace ? fullDisks.Without(index) : fullDisks.With(index);
@@ -29,4 +36,8 @@ internal sealed class AcceptorContacts(BaseNode node, Configuration own)
 
         return hadQuorumSpace && !HasQuorumSpace;
     }
+
+    private bool IsInContact(int index) => node.Now.Since(lastContacts[index]) < timeout.Milliseconds + (2 * RoundTripTo(index));
+
+    private long RoundTripTo(int index) => node.Membership.RoundTripTo(own.Acceptors[index].Name);
 }

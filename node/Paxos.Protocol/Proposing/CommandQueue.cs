@@ -15,8 +15,8 @@ internal sealed class CommandQueue(ProtocolOptions options)
     private readonly HashSet<CommandKey> known = [];
     private FairQueue<(NodeId From, Command Command)> waiting = new();
 
-    // One PassTime command is enough, whichever learner sent it.
-    private bool isPassTimeQueued;
+    // One PassTime command is enough, whichever learner sent it, until it is chosen.
+    private bool hasPassTime;
 
     public int Count => waiting.Count;
 
@@ -30,7 +30,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
     public bool Contains(Command command) => command switch
     {
         Execute execute => known.Contains(new CommandKey(execute.Session, execute.Sequence)),
-        PassTime => isPassTimeQueued,
+        PassTime => hasPassTime,
         _ => false,
     };
 
@@ -53,7 +53,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
             known.Add(new CommandKey(added.Session, added.Sequence));
         }
 
-        isPassTimeQueued |= command is PassTime;
+        hasPassTime |= command is PassTime;
         waiting.Enqueue(flow, (from, command), size);
         return true;
     }
@@ -68,7 +68,6 @@ internal sealed class CommandQueue(ProtocolOptions options)
         {
             size += next.Bytes;
             taken.Add(waiting.Dequeue().Command);
-            isPassTimeQueued &= taken[^1] is not PassTime;
         }
 
         return taken;
@@ -77,6 +76,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
     /// <summary>The commands of a batch are chosen. The leader takes a copy that arrives from now on for a new command.</summary>
     public void Forget(Batch batch)
     {
+        hasPassTime = hasPassTime && !batch.Commands.Any(command => command is PassTime);
         foreach (var key in FindKeys(batch.Commands))
         {
             known.Remove(key);
@@ -84,7 +84,11 @@ internal sealed class CommandQueue(ProtocolOptions options)
     }
 
     /// <summary>The ballot ends: what is in flight may never be chosen, so a copy of it is a new command.</summary>
-    public void ForgetInFlight() => known.IntersectWith(FindKeys(waiting.Items().Select(entry => entry.Command)));
+    public void ForgetInFlight()
+    {
+        known.IntersectWith(FindKeys(waiting.Items().Select(entry => entry.Command)));
+        hasPassTime = false;
+    }
 
     /// <summary>Empties the queue.</summary>
     /// <returns>What waited, by sender.</returns>
@@ -93,7 +97,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
         var drained = waiting.Items().GroupBy(entry => entry.From, entry => entry.Command).ToArray();
         known.ExceptWith(FindKeys(drained.SelectMany(commands => commands)));
         waiting = new();
-        isPassTimeQueued = false;
+        hasPassTime = false;
         return drained;
     }
 

@@ -18,6 +18,13 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
     /// <summary>Whether a successor is nominated: then the leader takes no new commands.</summary>
     public bool IsPending => successor != 0;
 
+    /// <summary>
+    /// How long a transfer between this proposer and another may take: for the nomination, the pre-election, phase 1, and the rejection by
+    /// which the leader learns of it.
+    /// </summary>
+    public static long FindTimeout(BaseNode proposer, string other) => proposer.Options.LeadershipTransferMilliseconds
+        + (4 * (proposer.FindQuorumRoundTrip() + proposer.Membership.RoundTripTo(other)));
+
     /// <summary>Nominates a successor.</summary>
     /// <param name="name">The proposer that should lead next; empty: any other one.</param>
     public void Start(string name)
@@ -33,7 +40,7 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
         node.Report(new HandOverStarted(wanted));
         target = wanted;
         successor = NodeContext.ToBallotOwner(wanted, member.IncarnationId);
-        endsAt = node.Now.Plus(node.Options.LeadershipTransferMilliseconds);
+        endsAt = node.Now.Plus(FindTimeout(node, wanted));
         Nominate();
     }
 

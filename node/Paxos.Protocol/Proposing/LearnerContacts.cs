@@ -38,6 +38,7 @@ internal sealed class LearnerContacts(BaseNode node)
             dueSince = node.Now;
         }
 
-        return node.Now.Since(dueSince) >= node.Options.LearnerTimeoutMilliseconds;
+        var overdue = node.Now.Since(dueSince) - node.Options.LearnerTimeoutMilliseconds;
+        return overdue >= 0 && Reachable().All(learner => overdue >= 2 * node.Membership.RoundTripTo(learner.Name));
     }
 }

@@ -2,6 +2,7 @@ using Paxos.Protocol.Electing;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Timing;
 
 namespace Paxos.Protocol.Proposing;
 
@@ -9,8 +10,16 @@ namespace Paxos.Protocol.Proposing;
 /// Phase 2 of one leadership: sends batches to acceptors and learners, each slot under this ballot only, counts votes, and moves the
 /// watermark.
 /// </summary>
+/// <param name="electionMilliseconds">How long the election took, which had a round trip and a sync as every commit has.</param>
 internal sealed class Phase2(
-    BaseNode node, Ballot ballot, Configuration own, RecoveryPlan plan, ReadIndexes reads, LogTrimming trimming, LearnerContacts learners)
+    BaseNode node,
+    Ballot ballot,
+    Configuration own,
+    RecoveryPlan plan,
+    ReadIndexes reads,
+    LogTrimming trimming,
+    LearnerContacts learners,
+    long electionMilliseconds)
 {
     /// <summary>Bytes that travel and reach a disk within one resend interval, even on a busy machine.</summary>
     private const int BytesPerResendInterval = 1 << 20;
@@ -19,6 +28,7 @@ internal sealed class Phase2(
     private const int TransferIntervalsMax = 8;
 
     private readonly SlotMap<InFlightSlot> inFlight = new();
+    private readonly LatencyEstimate commits = new(electionMilliseconds);
     private long inFlightBytes;
     private ChainHash hash;
     private Slot reportedChosenTo = plan.Base;
@@ -30,6 +40,10 @@ internal sealed class Phase2(
 
     /// <summary>How many slots are proposed and above the watermark.</summary>
     public int InFlightCount => inFlight.Count;
+
+    /// <summary>Whether the oldest slot in flight has taken far longer than commits usually do here.</summary>
+    public bool IsOverdue => inFlight.Find(ChosenTo.Next) is { } oldest
+        && node.Now.Since(oldest.ProposedAt) > node.Options.OverdueMilliseconds + (3 * commits.Milliseconds);
 
     /// <summary>Whether learners have been sent the present watermark.</summary>
     public bool IsChosenToReported => reportedChosenTo == ChosenTo;
@@ -63,7 +77,7 @@ internal sealed class Phase2(
         foreach (var (slot, entry) in inFlight.From(ChosenTo.Next))
         {
             var intervals = (1L << Math.Min(entry.Resends, 3)) + entry.TransferIntervals;
-            if (node.Now.Since(entry.SentAt) < intervals * node.Options.ResendMilliseconds)
+            if (node.Now.Since(entry.SentAt) < (intervals * node.Options.ResendMilliseconds) + (2 * commits.Milliseconds))
             {
                 continue;
             }
@@ -105,6 +119,7 @@ internal sealed class Phase2(
         }
 
         ChosenTo = slot;
+        commits.Add(entry.ProposedAt, node.Now);
         hash = hash.With(slot, entry.Batch);
         inFlight.Remove(slot);
         inFlightBytes -= entry.Batch.Bytes.Length;
@@ -133,6 +148,8 @@ internal sealed class Phase2(
         public long TransferIntervals { get; } = transferIntervals;
 
         public AcceptorSet Votes { get; set; }
+
+        public Instant ProposedAt { get; } = sentAt;
 
         public Instant SentAt { get; set; } = sentAt;
 

@@ -1,6 +1,7 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Timing;
 
 namespace Paxos.Protocol.Reconfiguring;
 
@@ -11,17 +12,22 @@ namespace Paxos.Protocol.Reconfiguring;
 internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration own)
 {
     private readonly SortedDictionary<string, IdentityResponse> identities = new(StringComparer.Ordinal);
+
+    // An answer waits for the acceptor's disk, so how long it counts follows how long answers take (rule Q1).
+    private readonly SortedDictionary<string, LatencyEstimate> latencies = new(StringComparer.Ordinal);
     private readonly Contact[] contacts = [.. own.Acceptors.Select(_ => new Contact(node.Now, CanVote: false))];
 
     // A nonce is this number plus the time of its request, so that an answer that was held back does not pass for a fresh one.
     private readonly ulong firstNonce = ballot.Owner + (ballot.Round << 40);
+    private readonly Instant began = node.Now;
     private Instant nextRequest;
 
     /// <summary>The fresh answers, by name.</summary>
-    public IEnumerable<KeyValuePair<string, IdentityResponse>> Identities => identities.Where(identity => IsFresh(identity.Value));
+    public IEnumerable<KeyValuePair<string, IdentityResponse>> Identities => identities.Where(each => IsFresh(each.Key, each.Value));
 
     /// <summary>What the acceptor of this name has just said; null if it has not answered.</summary>
-    public IdentityResponse? Find(string name) => identities.TryGetValue(name, out var identity) && IsFresh(identity) ? identity : null;
+    public IdentityResponse? Find(string name) =>
+        identities.TryGetValue(name, out var identity) && IsFresh(name, identity) ? identity : null;
 
     /// <summary>The disk under this name, if it may join. One that was taken out may not: it may be deleted at any moment.</summary>
     public DiskId? FindBlank(string name)
@@ -40,7 +46,12 @@ internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration
 
     public void OnIdentityResponse(NodeId from, IdentityResponse response)
     {
-        if (IsFresh(response) && (Find(from.Name) is not { } known || AgeOf(response) <= AgeOf(known)))
+        if (AgeOf(response) <= (ulong)node.Now.Since(began) && latencies.TryGetValue(from.Name, out var latency))
+        {
+            latency.Add(node.Now.Plus(-(long)AgeOf(response)), node.Now);
+        }
+
+        if (IsFresh(from.Name, response) && (Find(from.Name) is not { } known || AgeOf(response) <= AgeOf(known)))
         {
             identities[from.Name] = response;
         }
@@ -66,15 +77,22 @@ internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration
         var known = node.Configurations!;
         var isSwitchDue = known.Epoch > own.Epoch;
         nextRequest = node.Now.Plus(isSwitchDue ? node.Options.ResendMilliseconds : node.Options.IdentityRequestMilliseconds);
-        foreach (var (name, _) in identities.Where(identity => !IsFresh(identity.Value)).ToArray())
+        foreach (var (name, _) in identities.Where(identity => !IsFresh(identity.Key, identity.Value)).ToArray())
         {
             identities.Remove(name);
         }
 
         var members = isSwitchDue ? known.Acceptors : own.Acceptors.Where(member => IsSilent(member.Disk));
         var others = node.Membership.AliveWith(Role.Acceptor).Where(name => own.Find(name) is null);
-        foreach (var name in members.Select(member => member.Name).Union(others))
+        var asked = members.Select(member => member.Name).Union(others).ToArray();
+        foreach (var name in latencies.Keys.Except(asked).ToArray())
         {
+            latencies.Remove(name);
+        }
+
+        foreach (var name in asked)
+        {
+            latencies.TryAdd(name, new LatencyEstimate());
             node.RequestIdentity(new NodeId(name, Role.Acceptor), firstNonce + (ulong)node.Now.Milliseconds);
         }
     }
@@ -83,7 +101,8 @@ internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration
 
     private ulong AgeOf(IdentityResponse response) => firstNonce + (ulong)node.Now.Milliseconds - response.Nonce;
 
-    private bool IsFresh(IdentityResponse response) => AgeOf(response) < (ulong)node.Options.ElectionMaximumMilliseconds;
+    private bool IsFresh(string name, IdentityResponse response) =>
+        AgeOf(response) < (ulong)(node.Options.ElectionMaximumMilliseconds + (2 * (latencies.GetValueOrDefault(name)?.Milliseconds ?? 0)));
 
     private readonly record struct Contact(Instant At, bool CanVote);
 }

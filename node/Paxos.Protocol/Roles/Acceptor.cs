@@ -179,6 +179,7 @@ public sealed class Acceptor : BaseNode
     {
         if (FindBallot(message) is { } ballot && ballot < Promised)
         {
+            leader.OnRejected(ballot);
             SendAtOnce(from, new Nack(ballot, Promised, Disk.Id));
             return;
         }

@@ -15,8 +15,8 @@ internal sealed class Leading : ProposerState
     private readonly Ballot ballot;
     private readonly Configuration own;
     private readonly Slot recoveredTo;
-    private readonly Instant began;
-    private readonly long clusterTimeAtStart;
+    private readonly Slot fencedTo;
+    private readonly ClusterClock clock;
     private readonly ReadIndexes reads;
     private readonly AcceptorContacts acceptors;
     private readonly LearnerContacts learners;
@@ -30,19 +30,20 @@ internal sealed class Leading : ProposerState
         this.ballot = ballot;
         this.own = own;
         recoveredTo = plan.RecoveredTo;
-        began = proposer.Now;
-        clusterTimeAtStart = plan.Batches.Select(batch => batch.ClusterTime)
-            .Append(proposer.BestProgress?.ClusterTime ?? 0)
-            .Append(kept is null ? 0 : kept.ClusterTime + began.Since(electionBegan))
-            .Max();
+
+        // The clock stands until the first slot is chosen, so an empty log needs no fence.
+        fencedTo = recoveredTo == Slot.None ? Slot.None : recoveredTo.Plus((ulong)proposer.Options.FenceSlots);
+        clock = new ClusterClock(plan.Batches.Select(batch => batch.ClusterTime).Append(proposer.BestProgress?.ClusterTime ?? 0).Max());
         Queue = kept?.Queue ?? new CommandQueue(proposer.Options);
         reads = new ReadIndexes(own.Acceptors.Count, own.Phase2Quorum, proposer.Options.WaitingReadsMax, recoveredTo);
-        acceptors = new AcceptorContacts(proposer, own);
+        acceptors = new AcceptorContacts(proposer, own, proposer.QuorumTimeout);
         learners = new LearnerContacts(proposer);
         Trimming = new LogTrimming(proposer, ballot, own, learners);
         transfer = new LeadershipTransfer(proposer, ballot);
-        Phase2 = new Phase2(proposer, ballot, own, plan, reads, Trimming, learners);
-        Reconfiguration = new Reconfiguration(proposer, ballot, own, Phase2, Trimming, command => Propose([command]));
+        Phase2 = new Phase2(proposer, ballot, own, plan, reads, Trimming, learners, proposer.Now.Since(electionBegan));
+
+        // These commands wait for no free slot, so they may lie beyond the next leader's fence. Therefore they bear no time.
+        Reconfiguration = new Reconfiguration(proposer, ballot, own, Phase2, Trimming, command => Propose(clusterTime: 0, [command]));
         Reconfiguration.OnProgress(proposer.BestProgress);
 
         proposer.LastElectionMilliseconds = proposer.Now.Since(electionBegan);
@@ -63,9 +64,6 @@ internal sealed class Leading : ProposerState
     public Phase2 Phase2 { get; }
     public LogTrimming Trimming { get; }
     public Reconfiguration Reconfiguration { get; }
-
-    // No wall clock: cluster time continues from the batches of the last leader, by the milliseconds counted here.
-    private long ClusterTime => clusterTimeAtStart + Proposer.Now.Since(began);
 
     public override void OnMessage(NodeId from, Message message)
     {
@@ -88,6 +86,7 @@ internal sealed class Leading : ProposerState
                 Trimming.Tracker.OnSnapshotStatus(from, response);
                 break;
             case ProgressReport progress:
+                clock.RaiseTo(progress.ClusterTime);
                 learners.OnProgress(from, progress);
                 Reconfiguration.OnProgress(progress);
                 break;
@@ -119,6 +118,7 @@ internal sealed class Leading : ProposerState
         transfer.Tick();
         if (acceptors.HaveTimedOut)
         {
+            Proposer.QuorumTimeout.Observe(Proposer.QuorumTimeout.Milliseconds);
             StepDown("no phase-2 quorum of acceptors answers", campaignFrom: default);
         }
         else if (learners.HaveTimedOut(Phase2.ChosenTo))
@@ -135,9 +135,11 @@ internal sealed class Leading : ProposerState
 
     public override void OnFlush()
     {
-        while (Phase2.InFlightCount < Proposer.Options.InFlightSlotsMax && Queue.IsBatchDue && acceptors.HasQuorumSpace)
+        // C4: while nothing can be chosen no lease can be renewed, so that time must not count against it.
+        clock.Advance(Proposer.Now, isRunning: Phase2.ChosenTo > Slot.None && acceptors.HasQuorumSpace && !Phase2.IsOverdue);
+        if (Queue.IsBatchDue && acceptors.HasQuorumSpace)
         {
-            Propose(Queue.TakeBatch());
+            ProposeQueued();
         }
 
         if (!Phase2.IsChosenToReported)
@@ -151,14 +153,30 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    private void Propose(IReadOnlyList<Command> commands) => Phase2.Propose(Phase2.NextSlot, [Batch.Of(ClusterTime, commands)]);
+    // C2: a former leader may have left batches with a later time at acceptors that phase 1 did not ask. If a later leader found them
+    // behind this one's commands, cluster time would jump. So no-ops are chosen in their slots first.
+    private void ProposeQueued()
+    {
+        if (Phase2.NextSlot <= fencedTo)
+        {
+            Phase2.Propose(Phase2.NextSlot, [.. Enumerable.Repeat(Batch.Noop, (int)(fencedTo.Next.Number - Phase2.NextSlot.Number))]);
+        }
+
+        while (Phase2.ChosenTo >= fencedTo && Phase2.InFlightCount < Proposer.Options.InFlightSlotsMax && Queue.IsBatchDue)
+        {
+            Propose(clock.Milliseconds, Queue.TakeBatch());
+        }
+    }
+
+    private void Propose(long clusterTime, IReadOnlyList<Command> commands) =>
+        Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands)]);
 
     private void SwitchEpoch()
     {
         // Learners apply the batches of this ballot only by its own watermark (rule L4); without it they would have to fetch them.
         Phase2.ReportChosenTo();
         Queue.ForgetInFlight();
-        var kept = new EpochSwitch(ballot, Phase2.ChosenTo, ClusterTime, Queue, [.. reads.Unreleased]);
+        var kept = new EpochSwitch(ballot, Phase2.ChosenTo, Queue, [.. reads.Unreleased]);
         Proposer.Become(new Preparing(Proposer, ballot.Epoch + 1, Proposer.Now, kept));
     }
 

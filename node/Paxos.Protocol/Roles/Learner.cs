@@ -245,7 +245,6 @@ public sealed partial class Learner : AdoptingNode
         leader.DropSilent();
         catchUp.RequestMissing();
         passTime.Tick(leader.Node);
-        reads.RetryBefore(Now.Plus(-Options.ResendMilliseconds));
         foreach (var client in subscriptions.RemoveSilent())
         {
             watches.RemoveAll(client);
@@ -294,8 +293,7 @@ public sealed partial class Learner : AdoptingNode
 
         if (leader.Confirm(from, learn.Ballot))
         {
-            // The old leader will not respond, so its read indexes are requested from the new one.
-            reads.RetryBefore(Now.Plus(1));
+            reads.OnLeaderChanged();
             subscriptions.AnnounceLeader(Leader);
         }
 

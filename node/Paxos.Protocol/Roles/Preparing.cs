@@ -16,6 +16,9 @@ internal sealed class Preparing : ProposerState
     private readonly Ballot ballot;
     private readonly Slot from;
     private readonly SortedDictionary<DiskId, PromiseCollector> collectors = [];
+
+    // When each acceptor last said that it has taken the ballot. Its promise follows when its disk has it.
+    private readonly SortedDictionary<DiskId, Instant> syncing = [];
     private EpochSwitch? kept;
     private Instant nextPrepare;
     private Slot reportedWait;
@@ -38,12 +41,17 @@ internal sealed class Preparing : ProposerState
 
     private DiskId[] Promised => [.. collectors.Where(each => each.Value.Complete is not null).Select(each => each.Key)];
 
+    private IEnumerable<ConfiguredAcceptor> Awaited => Electorate!.Acceptors.ExceptBy(Promised, acceptor => acceptor.Disk);
+
     public override void OnMessage(NodeId from, Message message)
     {
         switch (message)
         {
             case Promise promise when promise.Ballot == ballot:
                 OnPromise(promise);
+                break;
+            case PreElectionResponse response when response.Promised == ballot && Proposer.Configurations!.Contains(response.Acceptor):
+                syncing[response.Acceptor] = Proposer.Now;
                 break;
             case ProgressReport:
                 Evaluate();
@@ -78,8 +86,7 @@ internal sealed class Preparing : ProposerState
             EndKeptLeadership();
         }
 
-        if (Electorate is not { } electorate
-            || (!electorate.IsQuorum(Promised) && Proposer.Now.Since(began) > 2L * Proposer.Options.ElectionMaximumMilliseconds))
+        if (Electorate is not { } electorate || HasTimedOut(electorate))
         {
             // Another candidate may reach a quorum: it should not have to compete with this ballot.
             ReturnToStandby();
@@ -87,13 +94,25 @@ internal sealed class Preparing : ProposerState
         else if (Proposer.Now.HasReached(nextPrepare))
         {
             SendPrepare();
+
+            // Its answer names the acceptor's promise and waits for no disk, so it tells a slow disk from a lost acceptor.
+            Proposer.SendToAcceptors(Awaited, new PreElectionRequest(Nonce: 0, Proposer.Owner));
         }
+    }
+
+    private bool HasTimedOut(Electorate electorate)
+    {
+        var timeout = 2 * (Proposer.Options.ElectionMaximumMilliseconds + Proposer.FindQuorumRoundTrip());
+        var expected = syncing.Where(each => Proposer.Now.Since(each.Value) <= timeout).Select(each => each.Key).Union(Promised);
+        var waited = Proposer.Now.Since(began);
+        return waited > timeout && !electorate.IsQuorum(Promised)
+            && (waited > Proposer.Options.PromiseSyncMilliseconds || !electorate.IsQuorum([.. expected]));
     }
 
     private void SendPrepare()
     {
         nextPrepare = Proposer.Now.Plus(Proposer.Options.ResendMilliseconds);
-        Proposer.SendToAcceptors(Electorate!.Acceptors.ExceptBy(Promised, acceptor => acceptor.Disk), new Prepare(ballot, from));
+        Proposer.SendToAcceptors(Awaited, new Prepare(ballot, from));
         Proposer.RequestProgress();
     }
 

@@ -32,6 +32,7 @@ public sealed class Proposer : AdoptingNode
         : base(Role.Proposer, context, random, carriesGossip)
     {
         Owner = NodeContext.ToBallotOwner(context.Name, context.IncarnationId);
+        QuorumTimeout = new SilenceTimeout(this, Options.QuorumTimeoutMilliseconds);
         state = new Standby(this, campaignFrom: default);
     }
 
@@ -83,6 +84,9 @@ public sealed class Proposer : AdoptingNode
 
     /// <summary>The learners' report that is furthest in the log: what is certainly chosen, and cluster time there.</summary>
     internal ProgressReport? BestProgress { get; private set; }
+
+    /// <summary>How long it waits for acceptors while it leads. It outlasts a leadership, so that the next one is more patient.</summary>
+    internal SilenceTimeout QuorumTimeout { get; }
 
     internal Slot ReportedChosenTo { get; set; }
 

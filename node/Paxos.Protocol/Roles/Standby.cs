@@ -1,6 +1,7 @@
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Proposing;
 
 namespace Paxos.Protocol.Roles;
 
@@ -72,7 +73,8 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         }
     }
 
-    // Proposers that gossip believes alive wait longer the later their name comes, so that usually one moves first.
+    // Proposers that gossip believes alive wait longer the later their name comes, so that usually one moves first. One that is
+    // far from the acceptors waits longer still: its pre-election needs the time, and a nearer one would make the faster leader.
     private long NextElectionDelay()
     {
         var (minimum, maximum) = (Proposer.Options.ElectionMinimumMilliseconds, Proposer.Options.ElectionMaximumMilliseconds);
@@ -83,7 +85,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
             random = random * Math.Min(minimum, (long)Proposer.Options.FirstElectionMilliseconds << Math.Min(missedTimeouts, 8)) / minimum;
         }
 
-        return random + (random * Rank() / 4);
+        return random + (random * Rank() / 4) + (5 * Proposer.FindQuorumRoundTrip());
     }
 
     private int Rank() => Proposer.Membership.AliveWith(Role.Proposer).TakeWhile(name => name != Proposer.Id.Name).Count();
@@ -97,7 +99,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         isSuspected = false;
 
         // A leader that transfers its leadership continues its heartbeats, so they do not end the pre-election that it asked for.
-        if (nonce != nominationNonce || Proposer.Now.Since(preElectionStartedAt) >= Proposer.Options.LeadershipTransferMilliseconds)
+        if (nonce != nominationNonce || Proposer.Now.Since(preElectionStartedAt) >= LeadershipTransfer.FindTimeout(Proposer, from.Name))
         {
             nonce = 0;
         }
@@ -121,12 +123,16 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     private void OnLeaderDisconnected()
     {
         isSuspected = true;
-        deadline = Proposer.Now.Plus((Rank() * Proposer.Options.ResendMilliseconds) + Proposer.Random.Next(0, 50));
+        var roundTrip = Proposer.FindQuorumRoundTrip();
+        var headStarts = Rank() * (Proposer.Options.ResendMilliseconds + roundTrip);
+        deadline = Proposer.Now.Plus(headStarts + roundTrip + Proposer.Random.Next(0, 50));
     }
 
     private void StartPreElection(string reason)
     {
-        nonce = Proposer.Random.NextBits() | 1;
+        // Until a leader is heard again the nonce stays, so that late grants count (rule Q1).
+        nonce = nonce != 0 ? nonce : Proposer.Random.NextBits() | 1;
+        nominationNonce = 0;
         grants.Clear();
         preElectionStartedAt = Proposer.Now;
         Proposer.Report(new PreElectionStarted(reason));
@@ -138,7 +144,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     {
         // A rejection counts too: it names the ballot to beat.
         Proposer.RecordBallot(response.Promised);
-        if (response.Nonce == nonce && response.Granted)
+        if (nonce != 0 && response.Nonce == nonce && response.Granted)
         {
             grants.Add(response.Acceptor);
             CountGrants();

@@ -43,10 +43,11 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 {
     // One in use, and one that waits for a late response.
     private const int UrgentSessionsMax = 2;
+    private const int DoublingsMax = 3;
 
     // Lists, because they are short and every tick walks them, for which a tree allocates a stack.
     private readonly SortedList<SessionId, ClientSession> sessions = [];
-    private readonly SortedList<ulong, (Instant At, bool IsUrgent)> opening = [];
+    private readonly SortedList<ulong, Opening> opening = [];
     private ulong openedCount;
 
     public int Count => sessions.Count;
@@ -84,13 +85,6 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
     /// <summary>Opens, keeps and gives up sessions. None is opened before a learner can report its id.</summary>
     public void Tick()
     {
-        var patience = 5L * node.Options.ResendMilliseconds;
-        foreach (var (nonce, _) in opening.Where(entry => node.Now.Since(entry.Value.At) >= patience).ToArray())
-        {
-            // If the command opens a session after all, that expires unused.
-            opening.Remove(nonce);
-        }
-
         if (routes.Leader.Length > 0)
         {
             if (routes.Learner.Length > 0 && opening.Count == 0)
@@ -99,6 +93,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
                 OpenIfNeeded(isUrgent: true, WantsUrgent ? UrgentSessionsMax : 0);
             }
 
+            RepeatOpening();
             KeepAlive();
         }
 
@@ -129,9 +124,29 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         if (countMax > 0 && FindOpen(isUrgent) is null && sessions.Values.Count(session => session.IsUrgent == isUrgent) < countMax)
         {
             var nonce = (node.Context.IncarnationId << 16) | (++openedCount & 0xFFFF);
-            opening.Add(nonce, (node.Now, isUrgent));
-            routes.Submit([new OpenSession(nonce)]);
+            Open(nonce, isUrgent, repeats: 0);
         }
+    }
+
+    // The nonce stays, so that the answer to any copy counts (rule Q1). The sessions that the other copies open expire unused.
+    private void RepeatOpening()
+    {
+        for (var index = 0; index < opening.Count; index++)
+        {
+            var (nonce, asked) = (opening.GetKeyAtIndex(index), opening.GetValueAtIndex(index));
+            var isSameRoute = asked.Leader == routes.Leader && asked.Learner == routes.Learner;
+            var timeout = (5L * node.Options.ResendMilliseconds) << Math.Min(asked.Repeats, DoublingsMax);
+            if (!isSameRoute || node.Now.Since(asked.SentAt) >= timeout)
+            {
+                Open(nonce, asked.IsUrgent, isSameRoute ? asked.Repeats + 1 : 0);
+            }
+        }
+    }
+
+    private void Open(ulong nonce, bool isUrgent, int repeats)
+    {
+        opening[nonce] = new Opening(isUrgent, node.Now, repeats, routes.Leader, routes.Learner);
+        routes.Submit([new OpenSession(nonce)]);
     }
 
     private void KeepAlive()
@@ -145,4 +160,6 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
             }
         }
     }
+
+    private readonly record struct Opening(bool IsUrgent, Instant SentAt, int Repeats, string Leader, string Learner);
 }

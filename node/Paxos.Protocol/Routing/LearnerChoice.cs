@@ -17,7 +17,8 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
     /// <summary>Replaces a silent learner, and repeats the subscription when that is due.</summary>
     public void Tick()
     {
-        if (routes.Learner.Length == 0 || node.Now.Since(lastContact) >= node.Options.LearnerSwitchMilliseconds)
+        var timeout = node.Options.LearnerSwitchMilliseconds + (2 * node.Membership.RoundTripTo(routes.Learner));
+        if (routes.Learner.Length == 0 || node.Now.Since(lastContact) >= timeout)
         {
             Choose();
         }

@@ -112,12 +112,13 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
             {
                 // The learner ends the watch a little before the deadline, so that its response arrives in time.
                 Schedule(query, node.Now.Plus(node.Options.WatchResendMilliseconds));
-                var wait = query.Deadline.Since(node.Now) - (2L * node.Options.ResendMilliseconds);
+                var margin = 2 * (node.Options.ResendMilliseconds + node.Membership.RoundTripTo(routes.Learner));
+                var wait = query.Deadline.Since(node.Now) - margin;
                 routes.Query(routes.Learner, query.Request, RequestKind.Watch, Math.Max(wait, 0));
             }
             else if (reads.ContainsKey(query.Request.RequestId))
             {
-                query.CountSend(node.Now, node.Options);
+                readTimer.OnSent(query);
                 routes.Query(routes.Learner, query.Request, query.Request.Kind);
             }
         }

@@ -22,20 +22,23 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
     /// <summary>Whether the newest copy was rejected.</summary>
     public bool IsRejected { get; set; }
 
+    public Instant FirstSentAt { get; private set; }
+
     public int Sends { get; private set; }
 
     /// <summary>Whether no leader has proposed it: it was never sent, or its only copy was rejected.</summary>
     public bool WasNeverProposed => Sends == 0 || (Sends == 1 && IsRejected);
 
     /// <summary>
-    /// How long to wait for a response: three times what it usually takes, and twice as long after each of the first three repetitions.
+    /// How long to wait for a response on a local network: three resend intervals, and twice as long after each of three repetitions.
     /// </summary>
     public static long RetryDelay(ProtocolOptions options, int sends) => 3L * options.ResendMilliseconds << Math.Min(sends, 3);
 
-    public void CountSend(Instant now, ProtocolOptions options)
+    public void CountSend(Instant now, long retryDelay)
     {
         IsRejected = false;
-        SendAt = now.Plus(RetryDelay(options, Sends));
+        FirstSentAt = Sends == 0 ? now : FirstSentAt;
+        SendAt = now.Plus(retryDelay);
         Sends++;
     }
 }

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Timing;
 
 namespace Paxos.Protocol.Routing;
 
@@ -8,17 +9,26 @@ namespace Paxos.Protocol.Routing;
 /// </summary>
 internal sealed class ResendTimer(BaseNode node)
 {
+    private readonly LatencyEstimate latency = new();
     private ulong lastNumber;
     private (ulong Number, Instant At)? lastAnswer;
 
     /// <summary>The place of a new request in the order.</summary>
     public ulong NextNumber() => ++lastNumber;
 
-    public void OnAnswered(PendingRequest request) => lastAnswer = (request.Number, node.Now);
+    public void OnSent(PendingRequest request) => request.CountSend(node.Now, FindDelay(request.Sends));
+
+    public void OnAnswered(PendingRequest request)
+    {
+        lastAnswer = (request.Number, node.Now);
+        latency.Add(request.FirstSentAt, node.Now);
+    }
 
     public bool IsLate(PendingRequest request) => node.Now.HasReached(request.SendAt) && !IsQueued(request);
 
     private bool IsQueued(PendingRequest request) => lastAnswer is { } answer
         && answer.Number < request.Number
-        && node.Now.Since(answer.At) < PendingRequest.RetryDelay(node.Options, sends: 0);
+        && node.Now.Since(answer.At) < FindDelay(sends: 0);
+
+    private long FindDelay(int sends) => PendingRequest.RetryDelay(node.Options, sends) + (2 * latency.Milliseconds);
 }

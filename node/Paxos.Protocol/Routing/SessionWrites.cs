@@ -243,7 +243,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
             commands.Add(new Execute(session.Id, sequence, session.AckedBelow, write.Request.Operation));
             bytes += size;
             session.SentAt = node.Now;
-            write.CountSend(node.Now, node.Options);
+            timer.OnSent(write);
         }
 
         if (commands.Count > 0)

@@ -48,13 +48,17 @@ public sealed class CommandQueueTests
 
     // Every learner may send PassTime. One command is enough.
     [Fact]
-    public void PassTime_waits_once()
+    public void PassTime_is_queued_once_until_it_is_chosen()
     {
         var queue = new CommandQueue(new ProtocolOptions());
         Assert.True(queue.TryAdd(LearnerNode, new PassTime()));
         Assert.True(queue.TryAdd(new NodeId("learner2", Role.Learner), new PassTime()));
-        Assert.Single(queue.TakeBatch());
+        var batch = Batch.Of(0, queue.TakeBatch());
+        Assert.Single(batch.Commands);
+        Assert.True(queue.TryAdd(LearnerNode, new PassTime()));
+        Assert.Equal(0, queue.Count);
 
+        queue.Forget(batch);
         Assert.True(queue.TryAdd(LearnerNode, new PassTime()));
         Assert.Equal(1, queue.Count);
         queue.Drain();

@@ -180,24 +180,6 @@ public sealed class LearnerTests
         Assert.Equal(1UL, Assert.Single(learner.Sent<QueryResponse>()).RequestId);
     }
 
-    // etcd issue 21399: a response to a request that was given up must not be taken for the response to the repeated one.
-    [Fact]
-    public void Read_index_of_a_request_that_was_given_up_is_ignored()
-    {
-        var learner = Ready();
-        learner.Receive(Leader, Learned(1, 1, Opening));
-        learner.Receive(ClientNode, new Query(1, RequestKind.LinearizableRead, ReadAll()));
-        var first = Assert.Single(learner.Sent<ReadIndexRequest>());
-        learner.Tick(new Instant(200));
-        var second = Assert.Single(learner.Sent<ReadIndexRequest>());
-
-        learner.Receive(Leader, new ReadIndexResponse(first.Nonce, At(1)));
-        Assert.Empty(learner.Sent<QueryResponse>());
-        learner.Receive(Leader, new ReadIndexResponse(second.Nonce, At(1)));
-
-        Assert.Single(learner.Sent<QueryResponse>());
-    }
-
     // If they still differ after that, the learner stops.
     [Fact]
     [Trait("Rule", "L4")]

@@ -31,10 +31,11 @@ public sealed class PassTimeTimerTests
     {
         var learner = new LearnerHarness();
         learner.Do(1_000, new GrantLeaseOperation(7, 5));
-        learner.PassWithLeader(4_900);
+        learner.Run(5_700, new PassTime());
+        learner.PassWithLeader(300);
         Assert.Empty(Requests(learner));
 
-        learner.PassWithLeader(200);
+        learner.PassWithLeader(100);
         Assert.Single(Requests(learner));
         learner.PassWithLeader(1_000);
         Assert.Equal(2, Requests(learner).Count);
@@ -51,7 +52,7 @@ public sealed class PassTimeTimerTests
         var second = new LearnerHarness(new NodeId("learner0", Role.Learner));
         second.Do(1_000, new GrantLeaseOperation(7, 5));
 
-        second.PassWithLeader(5_100);
+        second.PassWithLeader(600);
         Assert.Empty(Requests(second));
         second.PassWithLeader(100);
 
@@ -60,6 +61,7 @@ public sealed class PassTimeTimerTests
 
     // A new leader's time continues from the last batch, so a lease lives longer by the time since then.
     [Fact]
+    [Trait("Rule", "C3")]
     public void Batch_is_requested_regularly_while_a_lease_lives()
     {
         var learner = new LearnerHarness();
@@ -67,9 +69,9 @@ public sealed class PassTimeTimerTests
         Assert.Empty(Requests(learner));
         learner.Do(1_000, new GrantLeaseOperation(7, 1_000_000));
 
-        learner.PassWithLeader(119_000);
+        learner.PassWithLeader(500);
         Assert.Empty(Requests(learner));
-        learner.PassWithLeader(1_200);
+        learner.PassWithLeader(100);
 
         Assert.Single(Requests(learner));
     }

@@ -171,6 +171,39 @@ internal sealed record FaultRates
     /// <summary>Whether processes start with the names of the first acceptors, however those have changed.</summary>
     public bool FirstSettings { get; init; }
 
+    /// <summary>The longest round trip between two sites, for good.</summary>
+    public long RoundTripMilliseconds { get; init; }
+
+    /// <summary>What the slowest disk adds to each call, for good.</summary>
+    public long LastingSyncMilliseconds { get; init; }
+
+    /// <summary>What a link between two sites carries; 0 for no limit.</summary>
+    public long LinkBytesPerMillisecond { get; init; }
+
+    /// <summary>The longest of the stalls that every process has every few seconds, for good.</summary>
+    public long StallMilliseconds { get; init; }
+
+    /// <summary>How old the cluster and its processes' clocks are when the run begins.</summary>
+    public long AgeMilliseconds { get; init; }
+
+    /// <summary>Draws what is slow for good. Each thing is as often near its worst as it is of any lower order of magnitude.</summary>
+    public static FaultRates DrawSlow(Prng random) => new()
+    {
+        RoundTripMilliseconds = Magnitude(random, 600),
+        LastingSyncMilliseconds = Magnitude(random, 2_000),
+        LinkBytesPerMillisecond = Interval(random, 0.2, 20, 200),
+        StallMilliseconds = Interval(random, 0.15, 300, 1_200),
+    };
+
+    /// <summary>Draws an old cluster, whose time is about to pass 2³¹ or 2³² ms, or has counted up to a year.</summary>
+    public static FaultRates DrawAged(Prng random) => new()
+    {
+        RoundTripMilliseconds = Interval(random, 0.3, 2, 200),
+        LastingSyncMilliseconds = Interval(random, 0.3, 2, 200),
+        ClockDrift = Sometimes(random, 0.3, 0.01),
+        AgeMilliseconds = random.Chance(0.5) ? (1L << (int)random.Next(31, 32)) - random.Next(0, 10_000) : random.Next(0, 365) * 86_400_000,
+    };
+
     /// <summary>Draws the faults of a run whose acceptors change. It has fewer of the others, or no change would come far.</summary>
     public static FaultRates DrawChanging(Prng random)
     {
@@ -282,6 +315,13 @@ internal sealed record FaultRates
         var uniform = (random.Next(0, (1 << 24) - 1) + 1) / (double)(1 << 24);
         return (long)Math.Min(-Math.Log(uniform) * mean, 10 * mean);
     }
+
+    private static long Magnitude(Prng random, long most) => random.Next(1, 6) switch
+    {
+        1 => most,
+        2 or 3 => random.Next(most / 4, most),
+        _ => most >> (int)random.Next(2, 11),
+    };
 
     private static double Sometimes(Prng random, double chance, double most) =>
         random.Chance(chance) ? most * random.Next(1, 1_000) / 1_000.0 : 0;

@@ -294,4 +294,30 @@ internal enum PlantedBug
     UnforeseenValueIsZeroes,
     /// <summary>A value leaves the cache before it is in its file.</summary>
     EvictsUnwrittenValue,
+
+    // Progress.
+    /// <summary>Q1: a read index that comes after its time-out is ignored.</summary>
+    LateReadIndexIgnored,
+    /// <summary>Q1: a session that is opened after its time-out is ignored.</summary>
+    LateSessionIgnored,
+    /// <summary>Q1: a learner takes the subscription of a restarted client node for an outdated one.</summary>
+    RestartedClientIgnored,
+    /// <summary>Q2: no time-out follows the round trips.</summary>
+    RoundTripsIgnored,
+    /// <summary>Q2: a candidate gives up while acceptors write their promises.</summary>
+    CandidateLeavesSlowDisks,
+    /// <summary>Q2: stalls depose one leader after another.</summary>
+    ElectionsNeverBackOff,
+
+    // Time.
+    /// <summary>C1: a leader's clock stays behind the time that learners report.</summary>
+    ClockIgnoresReports,
+    /// <summary>C2: a leader proposes commands in front of slots that a former one may have used.</summary>
+    LeaderLeavesOrphans,
+    /// <summary>C2: a batch bears the time of the last tick, which is before its commands arrived.</summary>
+    BatchBearsTimeOfTick,
+    /// <summary>C3: no batch records the time while leases run.</summary>
+    QuietTimeIsLost,
+    /// <summary>C4: cluster time goes on while no renewal can be chosen.</summary>
+    ClockRunsWhileDisksStall,
 }

@@ -23,6 +23,9 @@ internal sealed class MemberTable(Peer self, SortedSet<string> seeds)
     /// <summary>The member with this name, or null.</summary>
     public Peer? Find(string name) => peers.GetValueOrDefault(name);
 
+    /// <summary>Milliseconds to a member and back; 0 for one that is unknown.</summary>
+    public long RoundTripTo(string name) => Find(name)?.RoundTrip.Milliseconds ?? 0;
+
     /// <summary>Adds a new member. In a full table it replaces the one that was dead or gone for longest.</summary>
     /// <returns>Whether there was room.</returns>
     public bool TryAdd(Peer peer)

@@ -72,7 +72,7 @@ internal sealed class MemberUpdates
     {
         foreach (var peer in table.Suspects)
         {
-            if (peer.Suspicion is { } suspicion && now.HasReached(suspicion.Deadline))
+            if (peer.Suspicion is { } suspicion && now.HasReached(suspicion.Deadline.Plus(2 * peer.RoundTrip.Milliseconds)))
             {
                 Apply(peer.ToMember(now) with { State = MemberState.Dead, StateMilliseconds = 0 }, table.Self.Name);
             }

@@ -87,6 +87,11 @@ public sealed class Membership
     public string? AddressOf(string name) => table.Find(name)?.Address;
 
     /// <summary>
+    /// Milliseconds to a member and back, rounded down to whole ticks and at most 3,000; 0 while that is not known. Time-outs follow it.
+    /// </summary>
+    public long RoundTripTo(string name) => table.RoundTripTo(name);
+
+    /// <summary>
     /// The names of the living and unsuspected members that hold <paramref name="role"/>, this process included,
     /// ordered by name (ordinal). A candidate's rank is its position in this list.
     /// </summary>
@@ -214,7 +219,7 @@ public sealed class Membership
                 return false;
             case Ack ack:
                 updates.ApplyRumours(ack.Rumours);
-                prober.OnAck(ack.Sequence);
+                prober.OnAck(from, ack.Sequence, now);
                 return false;
             case ProbeNack nack:
                 updates.ApplyRumours(nack.Rumours);

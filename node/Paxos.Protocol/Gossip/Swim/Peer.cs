@@ -1,3 +1,5 @@
+using Paxos.Protocol.Timing;
+
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
@@ -48,6 +50,9 @@ internal sealed class Peer
 
     /// <summary>The processes that used its name.</summary>
     public DuplicateNameDetector DuplicateNames { get; } = new();
+
+    /// <summary>How long it takes to acknowledge a ping.</summary>
+    public LatencyEstimate RoundTrip { get; } = new();
 
     /// <summary>Whether it counts as a living member: alive, or suspect and not yet dead.</summary>
     public bool IsLiving => State is MemberState.Alive or MemberState.Suspect;

@@ -8,6 +8,7 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
 {
     private readonly List<string> order = [];
     private readonly SortedList<ulong, Relay> relays = [];
+    private readonly RoundTripMeter roundTrips = new(table);
     private int next;
     private Probe? current;
     private Instant nextProbeAt;
@@ -29,6 +30,7 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
     /// </summary>
     public void Insert(string name)
     {
+        roundTrips.Request(name);
         if (order.IndexOf(name, next) < 0)
         {
             order.Insert((int)prng.Next(next, order.Count), name);
@@ -40,6 +42,11 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
     public string? Tick(Instant now)
     {
         TickRelays(now);
+        foreach (var name in roundTrips.TakeDue())
+        {
+            Ping(name, NextSequence(), now);
+        }
+
         var failed = current is null ? null : TickProbe(current, now);
         if (current is null && now.HasReached(nextProbeAt))
         {
@@ -50,8 +57,9 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
     }
 
     /// <summary>An acknowledgement: of this process's own probe, or of a ping sent for another.</summary>
-    public void OnAck(ulong acknowledged)
+    public void OnAck(string from, ulong acknowledged, Instant now)
     {
+        roundTrips.OnAck(from, acknowledged, now);
         if (current is not null && current.Sequence == acknowledged)
         {
             current = null;
@@ -83,8 +91,9 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
         var relayed = NextSequence();
 
         // At four fifths of the timeout, the nack still reaches the other member before its own timeout (Lifeguard, LHA-Probe).
-        var nackAt = now.Plus(options.AckTimeoutMilliseconds * 4 / 5);
-        relays.Add(relayed, new Relay(requester, requesterSequence, nackAt, now.Plus(options.ProbeIntervalMilliseconds)));
+        var expectedAt = now.Plus(table.RoundTripTo(target));
+        var nackAt = expectedAt.Plus(options.AckTimeoutMilliseconds * 4 / 5);
+        relays.Add(relayed, new Relay(requester, requesterSequence, nackAt, expectedAt.Plus(options.ProbeIntervalMilliseconds)));
         outbox.Ping(target, relayed);
     }
 
@@ -96,10 +105,18 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
             return;
         }
 
-        var helpersAt = now.Plus(health.Scale(options.AckTimeoutMilliseconds));
-        var endsAt = now.Plus(health.Scale(options.ProbeIntervalMilliseconds));
+        // Through a helper, the way there and back is twice as long as the direct one, which is tried first.
+        var roundTrip = table.RoundTripTo(target);
+        var helpersAt = now.Plus(health.Scale(options.AckTimeoutMilliseconds) + roundTrip);
+        var endsAt = now.Plus(health.Scale(options.ProbeIntervalMilliseconds) + (3 * roundTrip));
         current = new Probe(target, NextSequence(), helpersAt, endsAt);
-        outbox.Ping(target, current.Sequence);
+        Ping(target, current.Sequence, now);
+    }
+
+    private void Ping(string target, ulong number, Instant now)
+    {
+        roundTrips.OnPing(target, number, now);
+        outbox.Ping(target, number);
     }
 
     private string? TickProbe(Probe probe, Instant now)

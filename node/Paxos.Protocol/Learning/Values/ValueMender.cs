@@ -14,8 +14,13 @@ internal sealed class ValueMender(BaseNode node, AppliedState state, ValueWriter
 {
     private const int NamesShownMax = 20;
     private const int HurriedMax = 256;
+    private const int LateMax = 16;
 
-    private readonly SortedDictionary<ulong, (IReadOnlyList<ValueName> Names, Instant SentAt)> requested = [];
+    private readonly SortedDictionary<ulong, ValuesAttempt> requested = [];
+
+    // Requests whose time-out has passed. Their answers still count (rule Q1).
+    private readonly List<ValuesAttempt> late = [];
+    private readonly SourceTimeouts timeouts = new(node);
     private readonly List<ColdValue> hurried = [];
     private ValueScan? scan;
     private Instant nextPass;
@@ -54,9 +59,11 @@ internal sealed class ValueMender(BaseNode node, AppliedState state, ValueWriter
             return;
         }
 
-        foreach (var (nonce, _) in requested.Where(it => node.Now.Since(it.Value.SentAt) >= node.Options.ChunkTimeoutMilliseconds).ToList())
+        foreach (var attempt in requested.Values.Where(attempt => node.Now.HasReached(attempt.DueAt)).ToList())
         {
-            requested.Remove(nonce);
+            requested.Remove(attempt.Nonce);
+            late.Add(attempt);
+            late.RemoveRange(0, Math.Max(0, late.Count - LateMax));
             isPassFruitless = false;
         }
 
@@ -73,11 +80,15 @@ internal sealed class ValueMender(BaseNode node, AppliedState state, ValueWriter
     /// <returns>Whether it has brought a value.</returns>
     public bool OnResponse(ValuesResponse response)
     {
-        if (!requested.Remove(response.Nonce, out var request))
+        var request = requested.GetValueOrDefault(response.Nonce) ?? late.Find(attempt => attempt.Nonce == response.Nonce);
+        if (request is null)
         {
             return false;
         }
 
+        requested.Remove(request.Nonce);
+        late.Remove(request);
+        timeouts.OnAnswer(request.Source);
         var before = mendedCount;
         foreach (var (name, bytes) in request.Names.Zip(response.Values))
         {
@@ -132,7 +143,9 @@ internal sealed class ValueMender(BaseNode node, AppliedState state, ValueWriter
     private void Send(NodeId source, IReadOnlyList<ValueName> names)
     {
         var nonce = node.Random.NextBits();
-        requested[nonce] = (names, node.Now);
+        var dueAt = node.Now.Plus(timeouts.Stretch(source, node.Options.ChunkTimeoutMilliseconds));
+        requested[nonce] = new ValuesAttempt(nonce, source, names, dueAt);
+        timeouts.OnRequest(source);
         node.SendAtOnce(source, new ValuesRequest(nonce, names));
     }
 
@@ -163,8 +176,11 @@ internal sealed class ValueMender(BaseNode node, AppliedState state, ValueWriter
             node.Report(new ValuesComplete(mendedCount));
             (missingCount, mendedCount) = (0, 0);
             requested.Clear();
+            late.Clear();
             hurried.Clear();
             Restart();
         }
     }
+
+    private sealed record ValuesAttempt(ulong Nonce, NodeId Source, IReadOnlyList<ValueName> Names, Instant DueAt);
 }

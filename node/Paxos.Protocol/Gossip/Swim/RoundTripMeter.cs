@@ -1,0 +1,56 @@
+using Paxos.Protocol.Timing;
+
+namespace Paxos.Protocol.Gossip.Swim;
+
+/// <summary>
+/// Times the pings of this process, also those that are acknowledged after their probe has failed. A member is pinged out of turn when it
+/// is new, and when it seems to have become slower, because its next probe may be many seconds away.
+/// </summary>
+internal sealed class RoundTripMeter(MemberTable table)
+{
+    // Samples are as coarse as the ticks.
+    private const long NoiseMilliseconds = 50;
+
+    private readonly Queue<(ulong Sequence, string Target, Instant SentAt)> pings = new();
+    private readonly HashSet<ulong> unanswered = [];
+    private readonly SortedSet<string> due = new(StringComparer.Ordinal);
+
+    /// <summary>Asks for a ping out of turn.</summary>
+    public void Request(string name) => due.Add(name);
+
+    /// <summary>The members to ping out of turn now.</summary>
+    public IReadOnlyList<string> TakeDue()
+    {
+        IReadOnlyList<string> taken = due.Count == 0 ? [] : [.. due];
+        due.Clear();
+        return taken;
+    }
+
+    public void OnPing(string target, ulong sequence, Instant now)
+    {
+        while (pings.TryPeek(out var oldest)
+            && (!unanswered.Contains(oldest.Sequence) || now.Since(oldest.SentAt) > 2 * LatencyEstimate.MillisecondsMax))
+        {
+            unanswered.Remove(pings.Dequeue().Sequence);
+        }
+
+        pings.Enqueue((sequence, target, now));
+        unanswered.Add(sequence);
+    }
+
+    public void OnAck(string from, ulong sequence, Instant now)
+    {
+        // An acknowledgement that a helper passes on says nothing about the direct link.
+        var ping = pings.FirstOrDefault(ping => ping.Sequence == sequence);
+        if (ping.Target != from || !unanswered.Remove(sequence) || table.Find(from) is not { } peer)
+        {
+            return;
+        }
+
+        peer.RoundTrip.Add(ping.SentAt, now);
+        if (Math.Min(now.Since(ping.SentAt), LatencyEstimate.MillisecondsMax) > (peer.RoundTrip.Milliseconds * 3 / 2) + NoiseMilliseconds)
+        {
+            Request(from);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Protocol.Learning;
+
+/// <summary>
+/// A learner's requests for a read index that are not answered. A time-out only lets another request leave: each answer still releases the
+/// reads that had arrived before its own request left, and no others (rule Q1). Reads are numbered from 1 in their order of arrival.
+/// </summary>
+internal sealed class ReadIndexAttempts(BaseNode node)
+{
+    // With the longest time-out, the oldest of these is 25 s old when it is forgotten.
+    private const int AttemptsMax = 64;
+    private const int AttemptsPerDoubling = 8;
+    private const int DoublingsMax = 3;
+
+    private readonly List<(ulong Nonce, long LastRead, Instant SentAt)> attempts = [];
+
+    // How many of the last attempts went to the present leader.
+    private int toPresentLeader;
+
+    /// <summary>Whether to send a request now, for reads that wait up to <paramref name="lastRead"/>.</summary>
+    public bool IsDue(long lastRead)
+    {
+        var timeout = (long)node.Options.ResendMilliseconds << Math.Min(toPresentLeader / AttemptsPerDoubling, DoublingsMax);
+        var inFlight = 0;
+        while (inFlight < toPresentLeader && node.Now.Since(attempts[^(inFlight + 1)].SentAt) < timeout)
+        {
+            inFlight++;
+        }
+
+        return inFlight == 0 || (inFlight < node.Options.ReadIndexesInFlightMax && lastRead > attempts[^1].LastRead);
+    }
+
+    /// <returns>The nonce of the new request. It is never used again, or an older answer could pass for this one's.</returns>
+    public ulong Add(long lastRead)
+    {
+        if (attempts.Count == AttemptsMax)
+        {
+            attempts.RemoveAt(0);
+        }
+
+        var nonce = node.Random.NextBits();
+        attempts.Add((nonce, lastRead, node.Now));
+        toPresentLeader = Math.Min(toPresentLeader + 1, attempts.Count);
+        return nonce;
+    }
+
+    /// <returns>The last read that the answer with this nonce releases; 0 for none.</returns>
+    public long OnAnswer(ulong nonce)
+    {
+        for (var index = 0; index < attempts.Count; index++)
+        {
+            if (attempts[index].Nonce == nonce)
+            {
+                var lastRead = attempts[index].LastRead;
+                attempts.RemoveAll(attempt => attempt.LastRead <= lastRead);
+                toPresentLeader = Math.Min(toPresentLeader, attempts.Count);
+                return lastRead;
+            }
+        }
+
+        return 0;
+    }
+
+    /// <summary>The former leader may never answer, so the next request does not wait for a time-out.</summary>
+    public void OnLeaderChanged() => toPresentLeader = 0;
+}

@@ -1,0 +1,133 @@
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
+using static Paxos.Testing.Roles.RoleFixture;
+
+namespace Paxos.Protocol.Tests.Roles;
+
+/// <summary>Elections and leaderships where links, disks or processes are slow.</summary>
+public sealed class SlowElectionTests : ProposerFixture
+{
+    [Fact]
+    [Trait("Rule", "Q1")]
+    public void Grants_count_after_the_pre_election_was_repeated()
+    {
+        var proposer = Ready();
+        var first = Campaign(proposer);
+        Campaign(proposer);
+
+        Grant(proposer, first, 0);
+        Grant(proposer, first, 1);
+
+        Assert.Equal(ProposerActivity.Preparing, proposer.Activity);
+    }
+
+    [Fact]
+    public void Grants_that_no_pre_election_has_asked_for_do_not_count()
+    {
+        var proposer = Ready();
+
+        Grant(proposer, new PreElectionRequest(0, proposer.Owner), 0);
+        Grant(proposer, new PreElectionRequest(0, proposer.Owner), 1);
+
+        Assert.Equal(ProposerActivity.Standby, proposer.Activity);
+    }
+
+    [Theory]
+    [Trait("Rule", "Q2")]
+    [InlineData(2, 20_000, ProposerActivity.Preparing)]
+    [InlineData(1, 2_100, ProposerActivity.Standby)]
+    [InlineData(2, 30_100, ProposerActivity.Standby)]
+    public void A_candidate_waits_for_a_quorum_that_writes_its_promises(int syncing, long milliseconds, ProposerActivity expected)
+    {
+        var (proposer, ballot) = Preparing();
+
+        for (var passed = 0; passed < milliseconds; passed += 100)
+        {
+            Pass(proposer, 100);
+            foreach (var request in proposer.Sent<PreElectionRequest>().Take(1))
+            {
+                for (var index = 0; index < syncing; index++)
+                {
+                    proposer.Receive(AcceptorNode(index), new PreElectionResponse(request.Nonce, Disks[index], false, ballot));
+                }
+            }
+        }
+
+        Assert.Equal(expected, proposer.Activity);
+    }
+
+    [Theory]
+    [Trait("Rule", "Q2")]
+    [InlineData(100, 0, true)]
+    [InlineData(700, 0, false)]
+    [InlineData(700, 61_000, true)]
+    [InlineData(5_000, 0, true)]
+    public void An_acceptor_is_more_patient_for_a_while_after_its_leader_has_stalled(long stall, long calm, bool isGranted)
+    {
+        var acceptor = ActiveAcceptor();
+        Hear(acceptor, after: 10_000);
+        Hear(acceptor, after: stall);
+        for (var passed = 0; passed < calm; passed += 100)
+        {
+            Hear(acceptor, after: 100);
+        }
+
+        acceptor.Tick(new Instant(Now + 900));
+        acceptor.Receive(Other, new PreElectionRequest(1, 8));
+
+        Assert.Equal(isGranted, Assert.Single(acceptor.Sent<PreElectionResponse>()).Granted);
+    }
+
+    [Fact]
+    [Trait("Rule", "Q2")]
+    public void A_deposed_leader_that_was_only_slow_makes_the_acceptor_patient_with_the_next()
+    {
+        var acceptor = ActiveAcceptor();
+        Hear(acceptor, after: 10_000);
+        acceptor.Tick(new Instant(Now += 600));
+        acceptor.Receive(Other, new Prepare(Round(2), Slot.First));
+        acceptor.Receive(Other, new Confirm(Round(2), 1, Slot.None));
+
+        Hear(acceptor, after: 100);
+        acceptor.Tick(new Instant(Now + 900));
+        acceptor.Receive(Leader, new PreElectionRequest(1, 7));
+
+        Assert.False(Assert.Single(acceptor.Sent<PreElectionResponse>()).Granted);
+    }
+
+    // Under load, every answer of an acceptor waits for a sync.
+    [Fact]
+    [Trait("Rule", "Q1")]
+    public void A_leader_finds_a_blank_disk_whose_answers_all_take_two_seconds()
+    {
+        var (proposer, ballot) = Leading();
+        var underWay = new Queue<(long At, IdentityRequest Request)>();
+        var blank = new DiskId(4, 4);
+
+        for (var passed = 0; passed < 6_000; passed += 100)
+        {
+            proposer.Receive(AcceptorNode(0), new Confirmed(ballot, Disks[0], 1));
+            proposer.Receive(AcceptorNode(1), new Confirmed(ballot, Disks[1], 1));
+            proposer.Receive(LearnerNode, new ProgressReport(default, Slot.None, ChainHash.Empty, 0));
+            Pass(proposer, 100);
+            foreach (var request in proposer.Sent<IdentityRequest>())
+            {
+                underWay.Enqueue((Now + 2_000, request));
+            }
+
+            if (underWay.TryPeek(out var next) && next.At <= Now)
+            {
+                proposer.Receive(AcceptorNode(2), new IdentityResponse(underWay.Dequeue().Request.Nonce, DiskState.Blank, blank, null));
+            }
+        }
+
+        Assert.Contains(proposer.Acceptors!.Disks, disk => disk.Disk == blank);
+    }
+
+    private void Hear(Acceptor acceptor, long after)
+    {
+        acceptor.Tick(new Instant(Now += after));
+        acceptor.Receive(Leader, new Confirm(Round(1), 1, Slot.None));
+    }
+}

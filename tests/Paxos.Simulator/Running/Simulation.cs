@@ -1,0 +1,65 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Roles;
+using Paxos.Simulator.Applications;
+
+namespace Paxos.Simulator.Running;
+
+/// <summary>What every kind of run has: a world, the requests of its applications, and waits that are bounded in virtual time.</summary>
+internal abstract class Simulation
+{
+    /// <summary>The cluster.</summary>
+    public abstract World World { get; }
+
+    /// <summary>The requests.</summary>
+    public abstract RequestBook Book { get; }
+
+    /// <summary>The processes whose proposers believe that they lead.</summary>
+    protected IEnumerable<SimulatedProcess> Leaders =>
+        World.Processes.Where(process => process.NodeOf(Role.Proposer) is Proposer { Activity: ProposerActivity.Leading });
+
+    /// <summary>Runs all phases.</summary>
+    /// <exception cref="ViolationException">A checker has found something.</exception>
+    public abstract void Run();
+
+    /// <summary>Notes in the trace what begins now.</summary>
+    protected void Phase(string what) => World.Note(TraceKind.Phase, default, default, [], what);
+
+    /// <summary>Runs until a condition holds, which it must within a time.</summary>
+    /// <param name="checker">Names the violation if it does not.</param>
+    /// <param name="milliseconds">The time.</param>
+    /// <param name="condition">Asked after each event.</param>
+    /// <param name="describe">Says what is missing.</param>
+    protected void RunUntil(string checker, long milliseconds, Func<bool> condition, Func<string> describe)
+    {
+        var limit = World.Agenda.Now + milliseconds;
+        while (!condition())
+        {
+            if (!World.Agenda.RunNext(limit))
+            {
+                NoteStuck();
+                throw new ViolationException(checker, $"after {milliseconds} ms, {describe()}");
+            }
+        }
+    }
+
+    /// <summary>Whether the learners that run have applied all that is chosen.</summary>
+    protected bool LearnersHaveEverything()
+    {
+        var chosen = World.Checkers.Log;
+        return World.Learners().All(learner => learner.AppliedTo == chosen.Prefix && chosen.Count == chosen.Prefix.Number);
+    }
+
+    /// <summary>How far the learners are.</summary>
+    protected string DescribeLearners() =>
+        $"slots up to {World.Checkers.Log.Prefix} are chosen without a gap, {World.Checkers.Log.Count} in all, and learners have "
+        + string.Join(", ", World.Learners().Select(learner => $"{learner.Id} {learner.AppliedTo} of {learner.KnownChosenTo}"));
+
+    private void NoteStuck()
+    {
+        Phase($"stuck: {string.Join(' ', World.Checkers.Configurations.TakeLast(3))}");
+        foreach (var node in World.Processes.SelectMany(process => process.Roles).Select(host => host.Node))
+        {
+            Phase($"stuck: {node.Id} in epoch {node.Configuration?.Epoch}: {node.NotReadyReason}");
+        }
+    }
+}

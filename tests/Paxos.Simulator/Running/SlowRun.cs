@@ -1,0 +1,227 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+using Paxos.Simulator.Applications;
+using Paxos.Simulator.Checkers;
+using Paxos.Simulator.Faults;
+using Paxos.Simulator.History;
+
+namespace Paxos.Simulator.Running;
+
+/// <summary>
+/// A cluster with the default timings whose links, disks or processors are slow for good. It must form, serve under one leader, get over a
+/// kill or a restart, fill an empty learner and change its acceptors, each within a bound that grows with the slowness (rules Q1 and Q2).
+/// </summary>
+internal sealed class SlowRun : Simulation
+{
+    // Time-outs learn of stalls only by meeting them.
+    private const long StallLearningMilliseconds = 20_000;
+
+    private readonly FaultRates rates;
+    private readonly Workload workload;
+    private readonly DiskDamage damage;
+    private readonly long step;
+    private SimulatedProcess? unreliable;
+
+    public SlowRun(ulong seed, RunOptions options, Trace trace)
+    {
+        var random = new Prng(seed);
+        var topology = Topology.DrawLasting(random).WithSpares(1);
+        rates = FaultRates.DrawSlow(random).WithoutThese(options.Without);
+        World = new World(random, topology, DrawOptions(random, topology), trace) { Faults = rates };
+        World.Conditions = new LastingConditions(World, rates);
+        step = World.Conditions.StepMilliseconds;
+        Book = new RequestBook(World);
+        var requests = WorkloadRates.DrawLight(random) with { ApplicationsPerClient = 2, ThinkMilliseconds = random.Next(200, 600) };
+        workload = new Workload(World, requests, Book) { DeadlineMilliseconds = RequestMilliseconds, IsUnbounded = true };
+        damage = new DiskDamage(World, rates, crash: _ => { });
+    }
+
+    public override World World { get; }
+
+    public override RequestBook Book { get; }
+
+    /// <summary>The bound on one request under a leader: it may wait for a batch before its own, and each for several syncs.</summary>
+    private long RequestMilliseconds => 1_000 + (8 * step);
+
+    /// <summary>The bound on everything that needs an election, a snapshot or a change of the acceptors.</summary>
+    private long RecoveryMilliseconds => 8_000 + (30 * step);
+
+    public override void Run()
+    {
+        Phase($"forming: {World.Topology}; {rates}");
+        World.StartAll();
+        World.Conditions!.BeginStalls();
+        workload.Begin();
+        Settle("the start");
+        if (World.Random.Chance(0.3))
+        {
+            LoseMinority();
+        }
+
+        Action[] events = [ServeSteadily, KillLeader, Restart, EmptyLearner, ChangeAcceptors];
+        events[World.Random.Next(0, events.Length - 1)]();
+        ServeSteadily();
+
+        Phase("ending");
+        workload.IsOver = true;
+        RunUntil("progress", RecoveryMilliseconds, () => workload.Waiting == 0 && LearnersHaveEverything(), DescribeLearners);
+        var replay = new LogReplay(World.Checkers.Log, World.Options.SessionTimeToLiveMilliseconds);
+        HistoryChecker.Check(Book.Entries, replay);
+        StoreChecker.Check(World, replay.Store());
+    }
+
+    // Only sizes differ from the defaults, so that an empty learner needs a snapshot, other learners' logs or the acceptors' votes.
+    private static ProtocolOptions DrawOptions(Prng random, Topology topology) => new()
+    {
+        TrimCopies = Math.Min(2, topology.NamesOf(Role.Learner).Count),
+        SnapshotSlots = random.Chance(0.5) ? (int)random.Next(5, 30) : 16_384,
+        SnapshotChunkBytes = (int)random.Next(1_000, 4_000),
+        LogSlotsMax = random.Chance(0.5) ? 1 : 16_384,
+    };
+
+    private void Settle(string cause)
+    {
+        workload.ResetDone();
+        RunUntil(
+            "progress",
+            RecoveryMilliseconds,
+            () => workload.FewestDone >= 3 && ClientNodesAreReady(),
+            () => $"some application has no answers since {cause}; {Book.DescribeOutstanding()}");
+    }
+
+    private bool ClientNodesAreReady() => World.Processes.All(process => process.NodeOf(Role.Client) is null or { NotReadyReason: "" });
+
+    private void ServeSteadily()
+    {
+        Phase("steady");
+        World.Agenda.Run(rates.StallMilliseconds > 0 ? StallLearningMilliseconds : step);
+        var (first, changes) = (Book.Entries.Count, World.Counters.LeaderChanges);
+        RunAndWatchGossip(3_000 + RequestMilliseconds);
+        if (World.Counters.LeaderChanges > changes)
+        {
+            throw new ViolationException("stability", $"Q2: a settled cluster had {World.Counters.LeaderChanges - changes} elections");
+        }
+
+        if (Book.Entries.Skip(first).FirstOrDefault(entry => entry is { Outcome: not null, IsDone: false }) is { } late)
+        {
+            throw new ViolationException("progress", $"Q1: {late} took more than {RequestMilliseconds} ms under one leader");
+        }
+
+        World.Counters.SlowRequests += Book.Entries.Count - first;
+    }
+
+    // A process that stalls or comes and goes is rightly suspected. One that is only far away is not.
+    private void RunAndWatchGossip(long milliseconds)
+    {
+        var hasAgreed = false;
+        for (var passed = 0; passed < milliseconds; passed += 200)
+        {
+            World.Agenda.Run(200);
+            var disagreement = GossipChecker.Disagreement(World);
+            if (hasAgreed && disagreement is not null && rates.StallMilliseconds == 0 && unreliable is null)
+            {
+                throw new ViolationException("stability", $"Q2: in a settled cluster {disagreement}");
+            }
+
+            hasAgreed = disagreement is null;
+        }
+    }
+
+    // One acceptor of three stays away for good. If it has no other role, it may also come and go.
+    private void LoseMinority()
+    {
+        unreliable = World.Find(World.Topology.Acceptors[(int)World.Random.Next(0, 2)])!;
+        Phase($"{unreliable.Name} fails");
+        World.Counters.LeftDead++;
+        unreliable.IsLeftDead = true;
+        unreliable.Crash();
+        if (unreliable.Plan.Roles is [Role.Acceptor] && World.Random.Chance(0.5))
+        {
+            Flap(unreliable);
+        }
+
+        Settle("the loss of an acceptor");
+    }
+
+    private void Flap(SimulatedProcess process) => World.Agenda.After(World.Random.Next(200, 4_000), () =>
+    {
+        if (process.IsUp)
+        {
+            process.Crash();
+        }
+        else
+        {
+            process.Start();
+        }
+
+        Flap(process);
+    });
+
+    private void KillLeader()
+    {
+        Phase("the leader is killed");
+        foreach (var leader in Leaders.ToArray())
+        {
+            leader.Crash();
+            World.Agenda.Run(World.Random.Next(100, 3_000));
+            leader.Start();
+        }
+
+        Settle("the kill of the leader");
+    }
+
+    private void Restart()
+    {
+        Phase("all processes restart");
+        World.Counters.SlowRestarts++;
+        foreach (var process in World.Processes.Where(process => process.IsUp))
+        {
+            process.Crash();
+        }
+
+        World.StartAll();
+        Settle("the restart");
+    }
+
+    private void EmptyLearner()
+    {
+        var process = World.Processes.Last(process => process.IsUp && process.Plan.Has(Role.Learner));
+        Phase($"the learner of {process.Name} is emptied");
+        process.Crash();
+        World.Counters.SlowCatchUps += damage.TryLoseLearner(process) ? 1 : 0;
+        process.Start();
+        var chosen = World.Checkers.Log.Prefix;
+        RunUntil("progress", RecoveryMilliseconds, () => World.Learners().All(learner => learner.AppliedTo >= chosen), DescribeLearners);
+        Settle("a learner was emptied");
+    }
+
+    private void ChangeAcceptors()
+    {
+        var leaving = unreliable?.Name ?? World.Topology.Acceptors[0];
+        string[] names = [.. World.Topology.NamesOf(Role.Acceptor).Where(name => name != leaving)];
+        Phase($"the acceptors change to {string.Join(", ", names)}");
+        RequestChange(names);
+        RunUntil(
+            "progress",
+            RecoveryMilliseconds,
+            () => World.Checkers.Configurations.Count > 1 && World.Checkers.IsComplete(1),
+            () => $"the change of the acceptors is not complete: {World.Checkers.Configurations[^1]}");
+        World.Counters.SlowChanges++;
+        Settle("the change of the acceptors");
+    }
+
+    private void RequestChange(string[] names)
+    {
+        if (World.Checkers.Configurations.Count > 1)
+        {
+            return;
+        }
+
+        foreach (var leader in Leaders)
+        {
+            leader.Tell(Role.Proposer, new AcceptorChangeRequest(0, 0, names, []));
+        }
+
+        World.Agenda.After(500, () => RequestChange(names));
+    }
+}
