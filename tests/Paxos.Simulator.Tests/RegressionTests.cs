@@ -5,7 +5,8 @@ namespace Paxos.Simulator.Tests;
 /// <summary>Seeds that found something once find nothing now, on the core as it is shipped.</summary>
 public sealed class RegressionTests
 {
-    [Theory]
+    // Each finding also has a scenario or a test of its role, which every run has.
+    [LongTheory]
     [MemberData(nameof(Kept))]
     public void A_seed_that_failed_once_finds_nothing(string name, ulong seed, string options)
     {

@@ -90,10 +90,10 @@ assembly_of() {
   echo "tests/$1/bin/Release/net10.0/$1.dll"
 }
 
-# Each kind of simulation has a million seeds. Arguments: how many times 32 seeds, and the tier.
+# Each kind of simulation has a million seeds. Arguments: how many times 40 seeds, and the tier.
 start_seeds() {
   local kind first=$((1 + (PAXOS_SEED - 1) % 900000))
-  for kind in faults:10 changes:10 users:4 views:2 quotas:2 values:4; do
+  for kind in faults:10 changes:10 users:4 views:2 quotas:2 values:4 slow:4 leases:4; do
     start "$2-simulator-${kind%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" --seeds $(($1 * ${kind#*:})) --first-seed "$first"
     first=$((first + 1000000))
   done
@@ -118,7 +118,7 @@ test_quick() {
   done
   queue_in second
   start_tests quick Paxos.Simulator.Tests "$WITHOUT_AREA"
-  start_seeds 2 quick
+  start_seeds 1 quick
   start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   priority=()
   run_chaos quick-chaos --duration 15s --topology combined --signals-only
@@ -135,7 +135,7 @@ wait_if_long() {
 
 # Whatever the areas have to compile or simulate takes the time that real nodes leave idle.
 start_computing() {
-  local last_release seeds=20
+  local last_release seeds=4
   ! is_long || seeds=300
   priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
   ! has_tier packages || start packaging tests/packages/prepare.sh

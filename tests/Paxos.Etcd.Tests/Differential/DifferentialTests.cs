@@ -22,8 +22,10 @@ public sealed class DifferentialTests(ITestOutputHelper output)
     [LongFact]
     public Task Every_caller_gets_etcds_answer_in_a_long_run() => RunWithUsersAsync(TestRun.Seeds(2)[1], Requests);
 
-    [Fact]
-    public async Task Every_answer_is_etcds()
+    [Theory]
+    [InlineData(Requests / 4)]
+    [LongInlineData(Requests)]
+    public async Task Every_answer_is_etcds(int requests)
     {
         var seed = TestRun.Seed;
         await using var etcd = await EtcdServer.StartAsync();
@@ -33,11 +35,13 @@ public sealed class DifferentialTests(ITestOutputHelper output)
         var run = new DifferentialRun(seed, reference, subject);
 
         var clock = Stopwatch.StartNew();
-        await run.RunAsync(Requests, etcd.Endpoint, subject.OpenWatches);
+        await run.RunAsync(requests, etcd.Endpoint, subject.OpenWatches);
 
         output.WriteLine($"Seed {seed}: {run.Tally}; {run.RefusedOtherwise} for another reason; {clock.Elapsed.TotalSeconds:F0} s");
         Assert.True(run.Differences.Length == 0, run.Differences);
-        Assert.True(run.RefusedOtherwise <= RefusedOtherwiseMax, $"{run.RefusedOtherwise} transactions were refused for another reason.");
+        Assert.True(
+            run.RefusedOtherwise <= RefusedOtherwiseMax * requests / Requests,
+            $"{run.RefusedOtherwise} transactions were refused for another reason.");
         Assert.True(run.Tally.SmallestShare >= 0.05, $"Some kind is too rare. {run.Tally}");
         Assert.True(run.Tally.ErrorShare >= 0.1, $"Too little is refused. {run.Tally}");
     }

@@ -27,7 +27,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         var (names, large) = (Enumerable.Range(0, 1_010).Select(it => $"{it:D5}-x").ToList(), RandomNumberGenerator.GetBytes(9 << 20));
         Assert.Empty(store.List("a/"));
 
-        names.ForEach(name => store.Write($"a/log/{name}", new byte[1]));
+        Upload(store, names.Select(name => ($"a/log/{name}", new byte[1])));
         store.Write("a/large", large);
         store.Delete("a/log/00000-x");
         store.Delete("a/never");
@@ -108,12 +108,14 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         Assert.StartsWith("The archive is good. Revisions replayed: 3,", verified.Output, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_node_verifies_and_restores_2000_objects_and_serves_while_it_lists_as_many()
+    // From about 100 objects on, the body of a listing comes apart from its headers.
+    [Theory]
+    [InlineData(200)]
+    [LongInlineData(2_000)]
+    public async Task A_node_verifies_and_restores_many_objects_and_serves_while_it_lists_as_many(int count)
     {
-        const int Count = 2_000;
         using var store = Open();
-        var revision = WriteOldArchive(store, "old/", Count);
+        var revision = WriteOldArchive(store, $"old{count}/", count);
 
         var verified = await NodeRun.ToEndAsync(
             NodeUnderTest.Path, "--verify-archive", "--archive", UrlOf("old"), "--archive-credentials", server.CredentialsFile);
@@ -131,15 +133,15 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         await cluster.Nodes[0].StopAsync();
 
         // These names sort behind every segment, so the listing before each upload has them all.
-        var log = $"new/{store.List("new/").Single()}log/";
-        Upload(store, Enumerable.Range(0, Count).Select(number => ($"{log}other-{number}", new byte[1])));
+        var log = $"new{count}/{store.List($"new{count}/").Single()}log/";
+        Upload(store, Enumerable.Range(0, count).Select(number => ($"{log}other-{number}", new byte[1])));
         cluster.SetVariables(RuntimeVariables.NoSpareThreads);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         Assert.Equal(revision + 1, await cluster.Clients[0].PutAsync("colour", "blue"));
         await cluster.UntilArchivedAsync();
 
-        string UrlOf(string folder) => $"s3://{S3Server.Bucket}/p/{folder}?endpoint=http://127.0.0.1:{server.Port}";
+        string UrlOf(string folder) => $"s3://{S3Server.Bucket}/p/{folder}{count}?endpoint=http://127.0.0.1:{server.Port}";
     }
 
     // Returns the last revision.
@@ -154,7 +156,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         return learner.Store.Revision;
     }
 
-    private static void Upload(S3Store store, IEnumerable<(string Name, byte[] Content)> objects) =>
+    private static void Upload(IObjectStore store, IEnumerable<(string Name, byte[] Content)> objects) =>
         Parallel.ForEach(objects, new ParallelOptions { MaxDegreeOfParallelism = 4 }, entry => store.Write(entry.Name, entry.Content));
 
     private static async Task<WebApplication> StartUntrustedAsync()

@@ -16,7 +16,7 @@ public sealed class LargeStoreTests : IDisposable
 
     public void Dispose() => archive.Dispose();
 
-    [Fact]
+    [LongFact]
     public async Task A_store_of_twice_the_memory_survives_a_kill_a_lost_disk_and_damaged_files_and_gives_its_space_back()
     {
         const int Count = 10_000;

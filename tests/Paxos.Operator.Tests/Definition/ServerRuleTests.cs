@@ -15,7 +15,7 @@ public sealed class ServerRuleTests
     public async Task Every_rule_accepts_and_rejects_its_examples(string name) =>
         Assert.Equal("", string.Join('\n', await MisjudgedAsync(name, Kind.Cluster)));
 
-    [Theory]
+    [LongTheory]
     [InlineData("acceptors-odd", "self.acceptors.replicas % 2 == 1", "self.acceptors.replicas % 2 <= 1", "refused.yaml: accepted")]
     [InlineData("trim-copies", "trimCopies <= self.learners.replicas", "trimCopies < self.learners.replicas", "accepted.yaml: PATCH")]
     public async Task A_bug_that_is_planted_in_a_rule_is_caught(string name, string right, string wrong, string finding)

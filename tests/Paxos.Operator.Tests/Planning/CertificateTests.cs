@@ -152,11 +152,11 @@ public sealed class CertificateTests
     [Theory]
     [InlineData("learner-tls")]
     [InlineData("trust")]
-    [InlineData("web")]
+    [LongInlineData("web")]
     [InlineData("nodes-ca")]
-    [InlineData("clients-ca")]
-    [InlineData("nodes-ca clients-ca trust")]
-    [InlineData("nodes-ca learner-tls")]
+    [LongInlineData("clients-ca")]
+    [LongInlineData("nodes-ca clients-ca trust")]
+    [LongInlineData("nodes-ca learner-tls")]
     [InlineData("nodes-ca clients-ca trust web acceptor1-tls proposer-tls learner-tls client-tls")]
     public void Lost_Secrets_come_back_without_a_restart_and_without_a_gap_unless_a_workload_has_lost_its_CA_too(string lost)
     {

@@ -48,9 +48,11 @@ public sealed class DriftCorrectionTests
         { "PersistentVolumeClaim/paxos-acceptor1-g1", "metadata.labels", """{"paxos.dev/cluster": "paxos"}""" },
     };
 
+    public static IEnumerable<object[]> AdditionsBeforeUpgrade => Additions.Where((_, row) => TestRun.IsLong || row % 6 == 0);
+
     [Theory]
     [MemberData(nameof(Additions))]
-    public void What_others_add_is_left_and_an_upgrade_goes_on(string what, string place, string added)
+    public void What_others_add_is_left(string what, string place, string added)
     {
         var mutated = SimulatedClusters.Settled();
         mutated.Change(what, null, value => Add(value, place, JsonNode.Parse(added)!));
@@ -60,6 +62,15 @@ public sealed class DriftCorrectionTests
         simulation.Change(what, "kubectl-edit", value => Add(value, place, JsonNode.Parse(added)!));
         Assert.Empty(simulation.Plan().Actions);
         Assert.True(simulation.Plan().IsSettled);
+    }
+
+    [Theory]
+    [MemberData(nameof(AdditionsBeforeUpgrade))]
+    public void What_others_add_outlasts_an_upgrade(string what, string place, string added)
+    {
+        var simulation = SimulatedClusters.Settled();
+        simulation.Change(what, "kubectl-edit", value => Add(value, place, JsonNode.Parse(added)!));
+
         simulation.Edit(spec => spec with { Version = "0.2.0" });
         simulation.Run(passes: 60);
 
@@ -87,7 +98,7 @@ public sealed class DriftCorrectionTests
 
     [Theory]
     [InlineData("kyverno", "\"kyverno\" set it")]
-    [InlineData(null, "a webhook does it")]
+    [LongInlineData(null, "a webhook does it")]
     public void A_manager_that_reverts_a_field_each_time_is_named_and_repairs_become_rare(string? who, string named)
     {
         var simulation = SimulatedClusters.Settled();

@@ -125,9 +125,9 @@ public sealed class LostHostTests
 
     [Theory]
     [InlineData(1, 3, false)]
-    [InlineData(3, 5, false)]
+    [LongInlineData(3, 5, false)]
     [InlineData(3, 5, true)]
-    [InlineData(3, 7, true)]
+    [LongInlineData(3, 7, true)]
     public void A_growth_that_finds_no_host_restarts_nobody(int from, int to, bool hasMoved)
     {
         var simulation = SimulatedClusters.Changeable(from);

@@ -10,7 +10,7 @@ namespace Paxos.Operator.Tests.Planning;
 /// </summary>
 public sealed class RandomChangeTests
 {
-    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 40 : 3)];
+    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 40 : 2)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

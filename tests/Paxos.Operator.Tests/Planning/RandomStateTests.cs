@@ -13,7 +13,7 @@ public sealed class RandomStateTests
 {
     private const int Steps = 60;
 
-    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 20 : 4)];
+    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 20 : 2)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -80,8 +80,7 @@ public sealed class RollingUpdateTests
         Assert.Equal("Ready", simulation.Status().Phase);
     }
 
-    [Fact]
-    [Trait("Area", "kubernetes")]
+    [LongFact]
     public void No_healthy_pod_is_touched_while_another_is_not_ready()
     {
         foreach (var node in new[] { "client2", "learner1", "acceptor3", "proposer2" })

@@ -14,7 +14,7 @@ public sealed class OriginScenarios
     private static readonly Topology Documented = Topology.Apart(proposers: 3, acceptors: 3, learners: 3, clients: 1);
     private static readonly string[] Learners = ["learner1", "learner2", "learner3"];
 
-    public static TheoryData<ulong> Seeds => [.. Enumerable.Range(1, 25).Select(seed => (ulong)seed)];
+    public static TheoryData<ulong> Seeds => [.. Enumerable.Range(1, TestRun.IsLong ? 25 : 6).Select(seed => (ulong)seed)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

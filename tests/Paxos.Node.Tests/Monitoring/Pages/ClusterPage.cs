@@ -44,7 +44,10 @@ internal sealed class ClusterPage(ChromiumPage tab) : IAsyncDisposable
     public async Task AssertUsableAsync(string name)
     {
         await tab.EvaluateAsync($"{await Axe.Value}; 0");
-        foreach (var (width, scheme) in new[] { (390, "dark"), (390, "light"), (1280, "dark"), (1280, "light") })
+        (int, string)[] views = TestRun.IsLong
+            ? [(390, "dark"), (390, "light"), (1280, "dark"), (1280, "light")]
+            : [(390, "dark"), (1280, "light")];
+        foreach (var (width, scheme) in views)
         {
             await tab.ShowAsAsync(width, width < 1_000 ? 844 : 900, scheme);
             await tab.EvaluateAsync("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
