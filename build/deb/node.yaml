@@ -132,6 +132,10 @@ autoCompactionRetention: 1h
 # 4000000.
 # maxRequestBytes: 1572864
 
+# Calls that take longer are logged with where their time went, one for each method in 10 s. 0 logs none. Client nodes
+# read this setting. Must be a duration from 0s to 24h, such as 5s or 1m30s.
+# warningUnaryRequestDuration: 300ms
+
 # The time between two probes of gossip. A lower value detects failures sooner and costs more messages. Give all nodes
 # the same value. Must be a whole number from 50 to 10000.
 # gossipProbeIntervalMilliseconds: 500

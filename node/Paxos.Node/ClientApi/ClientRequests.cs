@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
 using Paxos.Node.Loop;
+using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Traffic;
 using Paxos.Protocol;
@@ -166,6 +167,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
             requester);
         var watches = kind == RequestKind.Watch ? 1 : 0;
         var writes = kind == RequestKind.Write ? 1 : 0;
+        using var inCluster = requester.Trace?.Measure(CallWait.Cluster);
         try
         {
             Interlocked.Add(ref watchCount, watches);
@@ -182,6 +184,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
                 Forget(request);
             }
 
+            requester.Trace?.Add(CallWait.Queue, scheduler.FindQueueTime(request));
             Space.End(requester.Growth);
             Interlocked.Decrement(ref pendingCount);
             Interlocked.Add(ref watchCount, -watches);

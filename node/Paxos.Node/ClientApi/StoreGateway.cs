@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Scheduling;
+using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;
 using Paxos.Node.Traffic;
@@ -86,10 +87,12 @@ internal class StoreGateway(
         finally
         {
             var (now, duration) = (timeProvider.GetUtcNow(), timeProvider.GetElapsedTime(start));
-            var bytes = RequestSource.BytesOf(operation) + RequestSource.BytesOf(result);
+            var source = RequestSource.Of(credentials, operation);
+            var (requestBytes, responseBytes) = (RequestSource.BytesOf(operation), RequestSource.BytesOf(result));
             responses.Add(new LoggedResponse(summary, outcome, result is null ? 0 : RevisionOf(result), now, duration));
             Traffic.Periods.Add(now, kind == RequestKind.Write, isDone: result is not null, duration);
-            Traffic.Add(now, RequestSource.Of(credentials, operation), summary.Verb, bytes, duration);
+            Traffic.Add(now, source, summary.Verb, requestBytes + responseBytes, duration);
+            credentials.Trace?.AddOperation(source.Prefix, requestBytes, responseBytes);
         }
     }
 
@@ -98,8 +101,11 @@ internal class StoreGateway(
     /// <exception cref="OperationCanceledException">The token was cancelled; the operation may still happen.</exception>
     public async Task<TResult> RunAsync<TResult>(
         Credentials credentials, Operation operation, RequestKind kind, CancellationToken cancellationToken)
-        where TResult : OperationResult =>
-        Cast<TResult>(await TryRunAsync(credentials, operation, kind, conventions.DefaultDeadline, cancellationToken));
+        where TResult : OperationResult
+    {
+        credentials.Trace?.AddOperation(RequestSource.Of(credentials, operation).Prefix, RequestSource.BytesOf(operation), 0);
+        return Cast<TResult>(await TryRunAsync(credentials, operation, kind, conventions.DefaultDeadline, cancellationToken));
+    }
 
     /// <summary>As above, but returns a <see cref="FailedResult"/> when the store refuses the operation.</summary>
     /// <exception cref="RpcException">The client role could not finish the request.</exception>
@@ -109,6 +115,7 @@ internal class StoreGateway(
     {
         if (conventions.WaitsForStart && !requests.IsOpen)
         {
+            using var waiting = credentials.Trace?.Measure(CallWait.Admission);
             deadline = await requests.WaitForStartAsync(deadline, cancellationToken);
         }
 
@@ -144,6 +151,8 @@ internal class StoreGateway(
     public async Task<OperationResult> AuthorizeAsync(
         Credentials credentials, AuthorizeOperation question, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
+        using var inCluster = credentials.Trace?.Measure(CallWait.Cluster);
+
         // Older learners do not know the question.
         var state = KnowsUsers ? null : await ReadSecretsAsync(string.Empty, kind, deadline, cancellationToken);
         return state is { State.IsEnabled: false } ? state : await TryRunAsync(credentials, question, kind, deadline, cancellationToken);
@@ -176,6 +185,7 @@ internal class StoreGateway(
         var credentials = Credentials.Of(context);
         credentials.User = audit.NameOf(credentials);
         Traffic.AddBytes(RequestSource.Of(credentials, operation), bytes);
+        credentials.Trace?.AddOperation(prefix: default, requestBytes: 0, bytes);
     }
 
     /// <exception cref="RpcException">The result is a failure.</exception>
@@ -231,6 +241,7 @@ internal class StoreGateway(
             || (kind == RequestKind.SerializableRead && operation is StatisticsOperation or AuthorizeOperation)
                 ? RequestKind.SerializableRead
                 : RequestKind.LinearizableRead;
+        using var inCluster = credentials.Trace?.Measure(CallWait.Cluster);
         await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
         return TryAddCaller(credentials, operation) is { } called
             ? Admit(credentials, called, await SendAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken))
@@ -241,7 +252,7 @@ internal class StoreGateway(
     private Task<ClientResponse> SendAsync(
         Credentials credentials, Operation called, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
-        var (operation, requester) = (OperationCodec.Encode(called), Requester.Of(credentials.Connection, called));
+        var (operation, requester) = (OperationCodec.Encode(called), Requester.Of(credentials.Connection, called, credentials.Trace));
         var credit = requester.Growth > 0 ? requests.Space.TakeAsync(requester.Growth, deadline, timeProvider, cancellationToken) : null;
         return credit is null or { IsCompletedSuccessfully: true, Result: true }
             ? requests.SendAsync(operation, kind, deadline, requester, cancellationToken)
@@ -259,6 +270,7 @@ internal class StoreGateway(
         var start = timeProvider.GetTimestamp();
         try
         {
+            using var waiting = requester.Trace?.Measure(CallWait.Admission);
             if (!await credit)
             {
                 return new(0, ClientResponseKind.Done, OperationResultCodec.Encode(requests.Space.Refusal), string.Empty);
@@ -278,6 +290,7 @@ internal class StoreGateway(
         var isEnabled = access.IsEnabled;
         var caller = credentials.Identify(access);
         credentials.User = caller?.Name ?? string.Empty;
+        credentials.Trace?.User = credentials.User;
         return caller is null && isEnabled ? null : Caller.Wrap(caller, operation);
     }
 

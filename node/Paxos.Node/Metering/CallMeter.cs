@@ -34,14 +34,12 @@ internal sealed class CallMeter(IMethod method)
         return Stopwatch.GetTimestamp();
     }
 
-    /// <returns>How long the call took.</returns>
-    public TimeSpan End(long begunAt, StatusCode code)
+    public void End(long begunAt, StatusCode code)
     {
         Interlocked.Increment(ref handled[(int)code]);
         var duration = Stopwatch.GetElapsedTime(begunAt);
         Durations.Add(duration);
         (code == StatusCode.OK ? Successes : Failures).Add(duration);
-        return duration;
     }
 
     public long CountHandled(StatusCode code) => Interlocked.Read(ref handled[(int)code]);

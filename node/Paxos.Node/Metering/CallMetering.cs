@@ -4,7 +4,7 @@ using Grpc.Core;
 namespace Paxos.Node.Metering;
 
 /// <summary>Counts a gRPC service's calls at its endpoints. An interceptor would miss those whose request cannot be read.</summary>
-internal sealed class CallMetering(NodeMeters meters, Action<IMethod, HttpContext, TimeSpan> onEnded)
+internal sealed class CallMetering(NodeMeters meters)
 {
     public void Wrap(EndpointBuilder endpoint)
     {
@@ -15,7 +15,7 @@ internal sealed class CallMetering(NodeMeters meters, Action<IMethod, HttpContex
         }
     }
 
-    private async Task HandleAsync(HttpContext http, RequestDelegate handle, CallMeter meter)
+    private static async Task HandleAsync(HttpContext http, RequestDelegate handle, CallMeter meter)
     {
         var begunAt = meter.Begin();
         try
@@ -24,7 +24,7 @@ internal sealed class CallMetering(NodeMeters meters, Action<IMethod, HttpContex
         }
         finally
         {
-            onEnded(meter.Method, http, meter.End(begunAt, CodeOf(http, meter.Method.Type)));
+            meter.End(begunAt, CodeOf(http, meter.Method.Type));
         }
     }
 

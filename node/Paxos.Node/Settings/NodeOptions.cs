@@ -93,7 +93,7 @@ internal sealed record NodeOptions
     /// <summary>How often an idle watch that asks for progress notifications gets one.</summary>
     public TimeSpan WatchProgressNotifyInterval { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>Calls of etcd's API that take longer are logged; null: none is.</summary>
+    /// <summary>Calls on the client ports that take longer are logged; null: none is.</summary>
     public TimeSpan? SlowCallTime { get; init; }
 
     /// <summary>The most comparisons, or operations of one branch, in a transaction.</summary>

@@ -112,6 +112,7 @@ internal static class NodeOptionsReader
             WatchProgressNotifyInterval = DurationText.Parse(settings.Text(SettingTable.WatchProgressNotifyInterval)),
             MaxTxnOps = settings.Number(SettingTable.MaxTxnOps),
             MaxRequestBytes = settings.Number(SettingTable.MaxRequestBytes),
+            SlowCallTime = DurationText.Parse(settings.Text(SettingTable.SlowCallTime)) is { Ticks: > 0 } slow ? slow : null,
             LogLevel = Enum.Parse<LogLevel>(settings.Text(SettingTable.LogLevel), ignoreCase: true),
             LogFormat = Enum.Parse<LogFormat>(settings.Text(SettingTable.LogFormat), ignoreCase: true),
         };

@@ -260,6 +260,14 @@ internal static class SettingTable
         SettingRule.Number(1, 4_000_000),
         "The largest request that writes through etcd's API. Client nodes read this setting");
 
+    public static Setting SlowCallTime { get; } = new(
+        "warning-unary-request-duration",
+        "duration",
+        "300ms",
+        SettingRule.Duration("0s", "24h"),
+        "Calls that take longer are logged with where their time went, one for each method in 10 s. 0 logs none. Client nodes read "
+            + "this setting");
+
     public static Setting GossipProbeInterval { get; } = new(
         "gossip-probe-interval-milliseconds",
         Milliseconds,
@@ -315,7 +323,7 @@ internal static class SettingTable
         KeepAliveInterval, KeepAliveTimeout, ClusterId, JoinOnly, ReplaceAfter, Heartbeat, ElectionMinimum, ElectionMaximum, JournalSegment,
         Snapshot, TrimCopies, TrimWithFewerCopies, Memory, ValueCache, Quota, QuotaCompaction, AutoCompactionMode,
         AutoCompactionRetention,
-        WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
+        WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, SlowCallTime, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
         GossipSuspicionMultiplier, .. ArchiveSettings.All, .. SecuritySettings.All, LogLevel, LogFormat, Config,
     ];
 

@@ -1,6 +1,7 @@
 using System.Net;
 using Grpc.Core;
 using Paxos.Node.Connections;
+using Paxos.Node.Metering;
 using Paxos.Node.Tls;
 using Paxos.Protocol.Store;
 
@@ -30,6 +31,9 @@ internal sealed class Credentials
     /// <summary>Null for the node's own work.</summary>
     public CallerConnection? Connection { get; private init; }
 
+    /// <summary>Null for the node's own work, and for calls that wait on purpose.</summary>
+    public CallTrace? Trace { get; private init; }
+
     /// <summary>The request's path.</summary>
     public string Call { get; private init; } = string.Empty;
 
@@ -52,6 +56,7 @@ internal sealed class Credentials
             certificateUser = given is null && headers.Origin.Count == 0 ? http.Features.Get<RemoteIdentity>()?.User : null,
             Address = http.Connection.RemoteIpAddress,
             Connection = CallerConnection.Of(http),
+            Trace = CallTrace.Of(http),
             Call = http.Request.Path.Value ?? string.Empty,
         };
     }

@@ -5,6 +5,7 @@ using Google.Protobuf.Reflection;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.Monitoring.Pages;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Users;
 using Paxos.Processes;
@@ -183,6 +184,40 @@ public sealed class UserTests
         Assert.DoesNotContain("guest", await http.GetStringAsync(logs), StringComparison.Ordinal);
         http.DefaultRequestHeaders.Authorization = new("Bearer", (await users.LogInAsync("root"))[0].Value);
         Assert.Contains("guest", await http.GetStringAsync(logs), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Slow_calls_are_in_every_log_but_their_users_and_prefixes_only_for_root()
+    {
+        await using var cluster = await StartAsync("warningUnaryRequestDuration: 1us");
+        using var channel = Connect(cluster, 0);
+        var users = await EnableAsync(channel);
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        http.BaseAddress = new Uri($"http://127.0.0.1:{cluster.Of("client")[0].WebPort}/");
+
+        await users.PutAsync(users.Alice, "a/payroll/7");
+
+        const string Line = "request stats: /etcdserverpb.KV/Put from";
+        await cluster.UntilAsync("the call is logged", async () => (await ReadAsync("logs")).Contains(Line, StringComparison.Ordinal));
+        foreach (var log in new[] { await ReadAsync("logs"), await SearchMergedLogAsync("request stats") })
+        {
+            Assert.Contains(Line, log, StringComparison.Ordinal);
+            Assert.DoesNotMatch("alice|payroll", log);
+        }
+
+        Assert.DoesNotContain(Line, await SearchMergedLogAsync("payroll"), StringComparison.Ordinal);
+        http.DefaultRequestHeaders.Authorization = new("Bearer", users.Root[0].Value);
+        Assert.Contains("a/payroll/", await ReadAsync("logs"), StringComparison.Ordinal);
+
+        Task<string> ReadAsync(string path) => http.GetStringAsync(new Uri(path, UriKind.Relative));
+
+        async Task<string> SearchMergedLogAsync(string search)
+        {
+            using var question = new StringContent($$"""{"search":"{{search}}"}""");
+            question.Headers.Add(ClusterEndpoints.PageHeader, "1");
+            using var answer = await http.PostAsync(new Uri(ClusterEndpoints.LogPath, UriKind.Relative), question);
+            return await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
+        }
     }
 
     [LongFact]

@@ -6,6 +6,7 @@ using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
+using Paxos.Node.Metering;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.ClientApi.Admission;
@@ -14,7 +15,7 @@ namespace Paxos.Node.ClientApi.Admission;
 /// Takes the room of every call on a client port from the <see cref="RequestBudget"/>, and then lets its request arrive. Nothing is
 /// consumed: the handler finds the whole request in the web server's pipe, and has all errors of the protocol.
 /// </summary>
-internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options, TimeProvider timeProvider)
+internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCalls, NodeOptions options, TimeProvider timeProvider)
 {
     // What a large request must send before it may wait. Less than half a window, because looking at more would open the window.
     private const int EarnestBytes = NodePorts.CallWindowBytes / 4;
@@ -51,6 +52,7 @@ internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options
             budget.Enter(room);
             if (!TryTakeWhole(http.Request.BodyReader, room, isJson: jsonBytesMax is not null))
             {
+                using var receiving = CallTrace.Of(http)?.Measure(CallWait.Receive);
                 var body = new ArrivingBody(http.Request.BodyReader);
                 if (jsonBytesMax is not null || !await body.TryReceiveSmallAsync(room, budget, NextTick()))
                 {
@@ -112,6 +114,7 @@ internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options
 
     private async Task ServeAsync(HttpContext http, IMethod method, RequestDelegate next)
     {
+        using var traced = slowCalls.Begin(http, method);
         RequestRoom room;
         try
         {
@@ -142,6 +145,7 @@ internal sealed class RequestAdmission(RequestBudget budget, NodeOptions options
         {
             await FillAsync(EarnestBytes);
             var timeout = GrpcHeaders.FindTimeout(http) * 0.75 is { } given && given < WaitMax ? given : WaitMax;
+            using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
             await budget.WaitAsync(room, bytes, timeout, http.RequestAborted);
         }
 

@@ -1,5 +1,6 @@
 using Grpc.AspNetCore.Server;
 using Grpc.Core;
+using Paxos.Node.Metering;
 using Paxos.Node.Settings;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
@@ -8,7 +9,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Guarding;
 
 /// <summary>Applies the <see cref="CallRules"/> to every call on a client port, before its request is read.</summary>
-internal sealed class CallGuard(StoreGateway store, ClientRequests requests, KnownAccess access, CallAudit audit, NodeOptions options)
+internal sealed class CallGuard(
+    StoreGateway store, ClientRequests requests, KnownAccess access, CallAudit audit, SlowCallLog slowCalls, NodeOptions options)
 {
     /// <summary>
     /// A request header on calls that passed without a caller, as far as the client node knows. Whoever has the store itself looks again.
@@ -119,6 +121,7 @@ internal sealed class CallGuard(StoreGateway store, ClientRequests requests, Kno
 
     private async Task GuardAsync(HttpContext http, IMethod method, RequestDelegate next)
     {
+        using var traced = slowCalls.Begin(http, method);
         try
         {
             await CheckAsync(http, method);

@@ -107,7 +107,9 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
             // The service writes a large response itself.
             if (await handler!((TRequest)await ReadAsync(http, type), context) is IMessage response)
             {
-                await http.Response.WriteAsync(JsonMessages.Format(response), http.RequestAborted);
+                var json = JsonMessages.Format(response);
+                using var sending = CallTrace.Of(http)?.Measure(CallWait.Send);
+                await http.Response.WriteAsync(json, http.RequestAborted);
             }
         });
 
@@ -130,12 +132,14 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         var meter = routes.ServiceProvider.GetRequiredService<NodeMeters>().ForCall(method);
         var guard = routes.ServiceProvider.GetRequiredService<CallGuard>();
         var admission = routes.ServiceProvider.GetRequiredService<RequestAdmission>();
+        var slowCalls = routes.ServiceProvider.GetRequiredService<SlowCallLog>();
 
         // A body that is too large is still read, up to a point, so that the caller gets an error and not only a broken connection. A
         // stream of requests has a limit for each message.
         long? readBytesMax = method.Type == MethodType.DuplexStreaming ? null : 8L * BodyBytesMax;
         RequestDelegate handler = http => RespondAsync(http, meter, formatError, async context =>
         {
+            using var traced = slowCalls.Begin(http, method);
             TakeMetadata(http.Request.Headers);
             await guard.CheckAsync(http, method);
             if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
@@ -153,10 +157,10 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         }
     }
 
-    // The gateway's way to give a call the metadata that etcd reads.
+    // The gateway's way to give a call the metadata that the node reads.
     private static void TakeMetadata(IHeaderDictionary headers)
     {
-        foreach (var name in (ReadOnlySpan<string>)["token", "authorization", "hasleader"])
+        foreach (var name in (ReadOnlySpan<string>)["token", "authorization", "hasleader", "traceparent"])
         {
             if (headers.TryGetValue($"Grpc-Metadata-{name}", out var value))
             {

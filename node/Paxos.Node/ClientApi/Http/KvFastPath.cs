@@ -112,6 +112,7 @@ internal sealed class KvFastPath(
         where TRequest : class
         where TResponse : class
     {
+        using var traced = slowCalls.Begin(http, meter.Method);
         RequestRoom admitted;
         try
         {
@@ -159,7 +160,7 @@ internal sealed class KvFastPath(
         }
         finally
         {
-            slowCalls.Observe(meter.Method, http, meter.End(begunAt, code));
+            meter.End(begunAt, code);
         }
     }
 }

@@ -21,6 +21,9 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
 
     /// <summary>When it began to wait, and later when it was sent.</summary>
     public TimeSpan Since { get; set; }
+
+    /// <summary>How long it waited for its turn; null while that has not come.</summary>
+    public TimeSpan? Queued { get; set; } = TimeSpan.Zero;
 }
 
 /// <summary>The requests of one kind and class: those under way, and those that wait for their turn.</summary>
@@ -96,6 +99,7 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
                 return Arrival.Sent;
             }
 
+            added.Queued = null;
             added.Place = lane.Waiting.Enqueue(added.Requester.Flow, added, added.Bytes);
             return Arrival.Waits;
         }
@@ -144,6 +148,9 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         }
     }
 
+    /// <summary>How long a request has waited for its turn, also if that never came.</summary>
+    public TimeSpan FindQueueTime(ScheduledRequest request) => request.Queued ?? (Now - request.Since);
+
     /// <summary>Every request that waits.</summary>
     public IReadOnlyList<ScheduledRequest> FindWaiting()
     {
@@ -159,6 +166,7 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         while (lane.Waiting.Count > 0 && lane.Window.HasRoom)
         {
             var next = lane.Waiting.Dequeue();
+            next.Queued = now - next.Since;
             var left = next.Request.DeadlineMilliseconds - (long)(now - next.Since).TotalMilliseconds;
             (next.Request, next.Since) = (next.Request with { DeadlineMilliseconds = Math.Max(1, left) }, now);
             lane.Window.Add(next.Bytes);

@@ -1,4 +1,5 @@
 using Paxos.Node.Connections;
+using Paxos.Node.Metering;
 using Paxos.Protocol.Scheduling;
 using Paxos.Protocol.Store;
 
@@ -29,13 +30,22 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
     /// <summary>The credit of <see cref="StoreSpace"/> that the request has taken before it is sent.</summary>
     public long Growth { get; private init; }
 
+    /// <summary>The call that waits for the request; null if none does, or it is not traced.</summary>
+    public CallTrace? Trace { get; private init; }
+
     public FlowId Flow => new(User, Connection?.Number ?? 0);
 
     /// <param name="called">The operation with its verified caller, if it has one.</param>
-    public static Requester Of(CallerConnection? connection, Operation called)
+    public static Requester Of(CallerConnection? connection, Operation called, CallTrace? trace = null)
     {
         var (caller, operation) = Caller.Unwrap(called);
-        return new(connection, caller?.Name ?? string.Empty, ClassOf(operation)) { Growth = StoreSpace.GrowthOf(operation) };
+        return new(connection, caller?.Name ?? string.Empty, ClassOf(operation))
+        {
+            Growth = StoreSpace.GrowthOf(operation),
+
+            // Slices are read ahead and a view is closed afterwards, so these may even outlast their call.
+            Trace = operation is ReadSliceOperation or CloseViewOperation ? null : trace,
+        };
     }
 
     private static RequestClass ClassOf(Operation operation) => operation switch

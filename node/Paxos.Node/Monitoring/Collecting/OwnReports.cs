@@ -60,7 +60,10 @@ internal sealed class OwnReports(
         var name = status.Last.Name;
         var position = request.After.FirstOrDefault(one => one.Node == name && one.Instance == logs.Instance);
         var page = logs.Read(Math.Clamp(position?.Sequence ?? 0, 0, long.MaxValue - 1), (LogLevel)request.Level);
-        var lines = page.Lines.Select(line => new NodeLogLine
+
+        // Before the search, which would otherwise tell whether a guessed prefix is in a line.
+        var shown = request.WithoutAudit ? page.Lines.Select(LogRedaction.Redact) : page.Lines;
+        var lines = shown.Select(line => new NodeLogLine
         {
             Node = name,
             Time = line.Time.ToUnixTimeMilliseconds(),

@@ -23,9 +23,10 @@ internal sealed class AuditGuard(
         ["/logs", "/logs/stream", "/view-logs", ClusterEndpoints.LogPath, ClusterEndpoints.NodeLogPath];
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>Whether the caller may see a line now. A stream may outlast the time without users.</summary>
-    public static bool Shows(HttpContext http, LogLine line) =>
-        line.Category != AuditLog.Category || http.Features.Get<Outsider>()?.Access.IsEnabled != true;
+    /// <summary>What the caller may see of some lines now. A stream may outlast the time without users.</summary>
+    public static IEnumerable<LogLine> Filter(HttpContext http, IEnumerable<LogLine> lines) => http.Features.Get<Outsider>() is { } outsider
+        ? lines.Where(line => line.Category != AuditLog.Category || !outsider.Access.IsEnabled).Select(LogRedaction.Redact)
+        : lines;
 
     public void Guard(EndpointBuilder endpoint)
     {

@@ -76,7 +76,7 @@ internal sealed class LogStream(HttpResponse response, LogRing logs, LogQuery qu
         }
 
         // The level is applied after the gap is counted, because the level of a dropped line is not known.
-        var lines = batch.Lines.Where(line => line.Level >= query.Level && AuditGuard.Shows(response.HttpContext, line)).ToList();
+        var lines = AuditGuard.Filter(response.HttpContext, batch.Lines.Where(line => line.Level >= query.Level)).ToList();
         if (lines.Count > 0)
         {
             await response.WriteAsync(Lines(lines), cancellationToken);

@@ -57,7 +57,7 @@ internal static class EtcdFlagTable
         Honoured("grpc-keepalive-timeout", Duration, "20s", "How long the answer may take before the connection is closed; 0: no pings"),
         Honoured("enable-grpc-gateway", Switch, "true", "Whether the JSON gateway under /v3 is served"),
         Honoured("log-level", Text, "info", "One of debug, info, warn, error, panic, fatal"),
-        Honoured("warning-unary-request-duration", Duration, "300ms", "Slower gRPC calls are logged, one a method in 10 s; 0: none"),
+        Honoured("warning-unary-request-duration", Duration, "300ms", "Slower calls are logged, one a method in 10 s; 0: none"),
         Honoured("debug", Switch, "false", "The same as log-level debug"),
         Honoured("log-format", Text, "json", "Either json, with the keys level, ts, caller and msg, or console"),
         Honoured("log-outputs", Text, "default", "Any of stdout, stderr and files; default and systemd/journal mean stderr"),

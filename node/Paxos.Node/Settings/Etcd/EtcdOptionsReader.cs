@@ -75,7 +75,9 @@ internal sealed class EtcdOptionsReader
 
             // etcd never gives up history unasked.
             CompactsForQuota = settings.Has(SettingTable.QuotaCompaction) && options.CompactsForQuota,
-            SlowCallTime = DurationText.Parse(flags.Text("warning-unary-request-duration")) is { Ticks: > 0 } slow ? slow : null,
+            SlowCallTime = !flags.Has(SettingTable.SlowCallTime.Name) ? options.SlowCallTime
+                : DurationText.Parse(flags.Text(SettingTable.SlowCallTime.Name)) is { Ticks: > 0 } slow ? slow
+                : null,
             LogFormat = format,
             LogOutputs = [.. flags.Items(flags.Has("log-output") ? "log-output" : "log-outputs")
                 .Select(output => output is "default" or "systemd/journal" ? "stderr" : output).Distinct()],

@@ -13,6 +13,7 @@ using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Http;
+using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.Connections;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
@@ -123,6 +124,7 @@ internal sealed class EtcdPort : IAsyncDisposable
         app.Use(ActivatorUtilities.CreateInstance<KvFastPath>(app.Services).Wrap);
         app.UseRouting();
         app.MapEtcd(new ServedPorts());
+        app.MapGrpcService<StoreService>();
         ClientPortPages.Map(app, new ServedPorts());
         JsonGateway.Map(app, new ServedPorts());
         await app.StartAsync();

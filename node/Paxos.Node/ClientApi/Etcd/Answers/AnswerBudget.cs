@@ -3,6 +3,7 @@ using Grpc.Core;
 using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.Connections;
 using Paxos.Node.Memory;
+using Paxos.Node.Metering;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Answers;
@@ -48,7 +49,7 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
     public async Task<AnswerRoom> TakeFlowAsync(HttpContext http, TimeSpan patience, CancellationToken cancellationToken)
     {
         var own = byConnection.GetValue(CallerConnection.Of(http), _ => new ByteBudget(flows.Capacity / 4));
-        var room = await TakeAsync([own, flows], FlowBytes, patience, cancellationToken);
+        var room = await TakeAsync(http, [own, flows], FlowBytes, patience, cancellationToken);
         while (room.Ahead < AheadMax && flows.TryTake(SliceBytes, spare: flows.Capacity / 2))
         {
             room.Add(flows, SliceBytes);
@@ -64,7 +65,8 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
     /// <exception cref="RpcException">There was none in time.</exception>
     public async ValueTask<AnswerRoom?> TakeWholeAsync(Operation operation, long bytesMax, StoreGateway store, ServerCallContext context) =>
         MayBeLarge(operation)
-            ? await TakeAsync([wholeAnswers], Copies * bytesMax, store.DeadlineOf(context), context.CancellationToken)
+            ? await TakeAsync(
+                HttpCallContext.RequestOf(context), [wholeAnswers], Copies * bytesMax, store.DeadlineOf(context), context.CancellationToken)
             : null;
 
     private static bool MayBeLarge(Operation operation) => operation switch
@@ -75,8 +77,10 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
         _ => false,
     };
 
-    private async Task<AnswerRoom> TakeAsync(ByteBudget[] budgets, long bytes, TimeSpan patience, CancellationToken cancellationToken)
+    private async Task<AnswerRoom> TakeAsync(
+        HttpContext http, ByteBudget[] budgets, long bytes, TimeSpan patience, CancellationToken cancellationToken)
     {
+        using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
         var room = new AnswerRoom();
         using var timeout = new CancellationTokenSource(patience, timeProvider);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Grpc.Core;
 using Paxos.Node.Memory;
+using Paxos.Node.Metering;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 
@@ -23,6 +24,9 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
     private int next;
 
     public IReadOnlyList<ScanSize> Sizes { get; } = source.Sizes;
+
+    /// <summary>Gets the time for which the call waits for slices.</summary>
+    public CallTrace? Trace { get; init; }
 
     /// <summary>The next bytes: at least one, and at most <paramref name="bytesMax"/>. They are valid until the next call.</summary>
     /// <exception cref="RpcException">They cannot be read.</exception>
@@ -96,6 +100,7 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
     {
         for (var attempt = 1; rest.IsEmpty; attempt++)
         {
+            using var inCluster = Trace?.Measure(CallWait.Cluster);
             ReturnCurrent();
             RequestAhead();
             if (await requested.Dequeue() is SliceResult slice)

@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
 using Paxos.Node.Logging;
+using Paxos.Node.Metering;
 
 namespace Paxos.Node.ClientApi.Etcd.Answers;
 
@@ -25,6 +26,7 @@ internal sealed class CallerPace(HttpContext http, SlowCallers callers)
         left += TimeSpan.FromSeconds((double)bytes / BytesPerSecondMin);
         if (!write.IsCompleted)
         {
+            using var sending = CallTrace.Of(http)?.Measure(CallWait.Send);
             var start = callers.Clock.GetTimestamp();
             await write.WaitAsync(left, callers.Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             left -= callers.Clock.GetElapsedTime(start);

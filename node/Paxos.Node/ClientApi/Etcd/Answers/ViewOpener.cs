@@ -32,7 +32,10 @@ internal sealed class ViewOpener(EtcdStore store, AnswerBudget budget)
             room = await budget.TakeFlowAsync(context.GetHttpContext(), store.DeadlineOf(context), cancellationToken);
             (var view, first) = (first, null);
             var source = await MeasureAsync(credentials, scans, view, cancellationToken);
-            return new AnswerFlow(source, room, () => MeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken);
+            return new AnswerFlow(source, room, () => MeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken)
+            {
+                Trace = credentials.Trace,
+            };
         }
         catch
         {

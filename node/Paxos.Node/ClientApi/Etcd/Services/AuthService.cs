@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Node.Metering;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Users;
@@ -152,10 +153,11 @@ internal sealed class AuthService(
         RangeEnd = ByteString.CopyFrom(grant.Range.RangeEnd.Span),
     };
 
-    private Task<AccessResult> ReadSecretsAsync(string name, RequestKind kind, ServerCallContext context)
+    private async Task<AccessResult> ReadSecretsAsync(string name, RequestKind kind, ServerCallContext context)
     {
         leaders.Check(context);
-        return store.ReadSecretsAsync(name, kind, store.DeadlineOf(context), context.CancellationToken);
+        using var inCluster = CallTrace.Of(HttpCallContext.RequestOf(context))?.Measure(CallWait.Cluster);
+        return await store.ReadSecretsAsync(name, kind, store.DeadlineOf(context), context.CancellationToken);
     }
 
     private async Task<ResponseHeader> ChangeAsync(AccessOperation operation, string what, ServerCallContext context)

@@ -64,7 +64,7 @@ internal static class EtcdApi
         var services = endpoints.Services;
         endpoints.Use(services.GetRequiredService<CallGuard>().InvokeAsync);
         endpoints.Use(services.GetRequiredService<RequestAdmission>().InvokeAsync);
-        var metering = new CallMetering(services.GetRequiredService<NodeMeters>(), services.GetRequiredService<SlowCallLog>().Observe);
+        var metering = new CallMetering(services.GetRequiredService<NodeMeters>());
         endpoints.MapGrpcService<KvService>().WithMetadata(clientPorts).Add(metering.Wrap);
         endpoints.MapGrpcService<WatchService>().WithMetadata(clientPorts).Add(metering.Wrap);
         endpoints.MapGrpcService<LeaseService>().WithMetadata(clientPorts).Add(metering.Wrap);
