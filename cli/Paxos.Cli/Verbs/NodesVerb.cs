@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
@@ -10,6 +11,8 @@ namespace Paxos.Cli.Verbs;
 
 internal static class NodesVerb
 {
+    private static readonly string[] WideTitles = ["WEB", "CLIENT", "VERSION"];
+
     public static Command Create(VerbBinder binder)
     {
         var watch = new Option<bool>("--watch") { Description = "Prints the list again whenever it changes, until Ctrl-C." };
@@ -71,8 +74,8 @@ internal static class NodesVerb
             {
                 Table.Write(
                     output,
-                    wide ? [.. NodesTable.Titles, "WEB", "CLIENT", "VERSION"] : NodesTable.Titles,
-                    nodes.Select(node => wide ? [.. NodesTable.Row(node), .. WideRow(node)] : NodesTable.Row(node)));
+                    [.. NodesTable.Titles, .. wide ? WideTitles : [], "SYNC", "RTT"],
+                    nodes.Select(node => Row(node, wide)));
                 ServiceHealthOutput.Write(output, response.Service);
                 foreach (var refusal in response.Refusals)
                 {
@@ -95,7 +98,16 @@ internal static class NodesVerb
         ["webAddress"] = node.WebAddress,
         ["clientAddress"] = node.ClientAddress,
         ["version"] = node.Version,
+        ["syncMs"] = node.SyncMilliseconds > 0 ? node.SyncMilliseconds : null,
+        ["roundTripMs"] = node.RoundTripMilliseconds > 0 ? node.RoundTripMilliseconds : null,
     };
 
+    // The timings come last in both forms, because scripts count the columns before them.
+    private static string[] Row(NodeRecord node, bool wide) =>
+        [.. NodesTable.Row(node), .. wide ? WideRow(node) : [], Timing(node.SyncMilliseconds), Timing(node.RoundTripMilliseconds)];
+
     private static string[] WideRow(NodeRecord node) => [node.WebAddress, node.ClientAddress, node.Version];
+
+    private static string Timing(double milliseconds) =>
+        milliseconds > 0 ? string.Create(CultureInfo.InvariantCulture, $"{milliseconds:0.##}ms") : "";
 }

@@ -93,6 +93,8 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
         AgeMilliseconds = member.AgeMilliseconds,
         AwayMilliseconds = member.AwayMilliseconds,
         BehindMilliseconds = member.BehindMilliseconds,
+        SyncMilliseconds = member.SyncMilliseconds ?? 0,
+        RoundTripMilliseconds = member.RoundTripMilliseconds ?? 0,
         PeerAddress = member.PeerAddress,
         WebAddress = member.WebAddress,
         ClientAddress = member.ClientAddress,

@@ -18,6 +18,9 @@ internal sealed class NodeMeters
     /// <summary>Writing and syncing a group of the acceptor's journal.</summary>
     public DurationHistogram AcceptorWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
 
+    /// <summary>The same at present. An idle acceptor syncs nothing, and then has no such time.</summary>
+    public RecentMedian MedianSync { get; } = new(ageMax: TimeSpan.FromMinutes(1), TimeProvider.System);
+
     /// <summary>Writing a group of the learner's log.</summary>
     public DurationHistogram LearnerWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
 
@@ -37,6 +40,13 @@ internal sealed class NodeMeters
 
     public CallMeter ForCall(IMethod method) => calls.GetOrAdd(method.FullName, new CallMeter(method));
 
-    public PeerMeter ForPeer(string name) =>
-        peers.TryGetValue(name, out var meter) ? meter : peers.Count < PeersMax ? peers.GetOrAdd(name, new PeerMeter()) : new PeerMeter();
+    public PeerMeter ForPeer(string name) => peers.TryGetValue(name, out var meter) ? meter
+        : peers.Count < PeersMax ? peers.GetOrAdd(name, new PeerMeter(TimeProvider.System))
+        : new PeerMeter(TimeProvider.System);
+
+    public void AddAcceptorWrite(TimeSpan duration)
+    {
+        AcceptorWrites.Add(duration);
+        MedianSync.Add(duration);
+    }
 }

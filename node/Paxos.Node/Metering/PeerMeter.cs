@@ -1,13 +1,19 @@
-using System.Diagnostics;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.Metering;
 
 /// <summary>Counts the traffic with one other process, and times gossip's probes of it. May be used from any thread.</summary>
-internal sealed class PeerMeter
+internal sealed class PeerMeter(TimeProvider timeProvider)
 {
-    private Probe? probe;
+    /// <summary>Probes whose answers still count. Gossip sends a peer a few a second at most, so this outlasts any round trip.</summary>
+    public const int ProbesMax = 32;
+
+    /// <summary>Gossip probes one member after the other, so among a hundred a peer's turn comes about once a minute.</summary>
+    private static readonly TimeSpan RoundTripAgeMax = TimeSpan.FromMinutes(5);
+
+    private readonly Lock gate = new();
+    private readonly List<(ulong Sequence, long SentAt)> unanswered = [];
 
     public Counter SentBytes { get; } = new();
 
@@ -18,23 +24,59 @@ internal sealed class PeerMeter
 
     public DurationHistogram RoundTrips { get; } = DurationHistogram.Doubling(firstSeconds: 0.0001, count: 16);
 
+    public RecentMedian MedianRoundTrip { get; } = new(RoundTripAgeMax, timeProvider);
+
     public void OnSent(Message message, int bytes)
     {
         SentBytes.Add(bytes);
         if (message is Ping ping)
         {
-            Volatile.Write(ref probe, new Probe(ping.Sequence, Stopwatch.GetTimestamp()));
+            BeginProbe(ping.Sequence);
         }
     }
 
     public void OnReceived(Message message, int bytes)
     {
         ReceivedBytes.Add(bytes);
-        if (message is Ack ack && Volatile.Read(ref probe) is { } last && last.Sequence == ack.Sequence)
+        if (message is Ack ack && EndProbe(ack.Sequence) is { } roundTrip)
         {
-            RoundTrips.Add(Stopwatch.GetElapsedTime(last.SentAt));
+            RoundTrips.Add(roundTrip);
+            MedianRoundTrip.Add(roundTrip);
         }
     }
 
-    private sealed record Probe(ulong Sequence, long SentAt);
+    private void BeginProbe(ulong sequence)
+    {
+        lock (gate)
+        {
+            // A probe that is repeated keeps its first time, or a slow link would seem faster by the wait before the repetition.
+            if (unanswered.Exists(probe => probe.Sequence == sequence))
+            {
+                return;
+            }
+
+            if (unanswered.Count == ProbesMax)
+            {
+                unanswered.RemoveAt(0);
+            }
+
+            unanswered.Add((sequence, timeProvider.GetTimestamp()));
+        }
+    }
+
+    private TimeSpan? EndProbe(ulong sequence)
+    {
+        lock (gate)
+        {
+            var index = unanswered.FindIndex(probe => probe.Sequence == sequence);
+            if (index < 0)
+            {
+                return null;
+            }
+
+            var sentAt = unanswered[index].SentAt;
+            unanswered.RemoveAt(index);
+            return timeProvider.GetElapsedTime(sentAt);
+        }
+    }
 }

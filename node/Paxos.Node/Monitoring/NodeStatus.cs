@@ -245,6 +245,12 @@ internal sealed record ClusterMember
 
     /// <summary>Milliseconds since the cluster passed the slot that this learner is at; 0 while it keeps up.</summary>
     public long BehindMilliseconds { get; init; }
+
+    /// <summary>Milliseconds that its acceptor's syncs take at present; null if it reports none, as when it is idle.</summary>
+    public double? SyncMilliseconds { get; init; }
+
+    /// <summary>Milliseconds from it to the leader and back at present; null for the leader, and if it reports none.</summary>
+    public double? RoundTripMilliseconds { get; init; }
 }
 
 /// <summary>Whether the cluster serves, in one word. A larger value is worse.</summary>
@@ -272,4 +278,8 @@ internal sealed record ClusterHealth(ClusterHealthState State, int MayFail, stri
     /// <summary>The health before a node has heard from the others.</summary>
     public static ClusterHealth Starting { get; } = new(
         ClusterHealthState.DoesNotServe, 0, "does not serve: this node starts and has not reached the others yet");
+
+    /// <summary>Whether the sentence names something that is slow.</summary>
+    [JsonIgnore]
+    public bool IsSlow { get; init; }
 }

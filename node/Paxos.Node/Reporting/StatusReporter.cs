@@ -37,6 +37,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private readonly NodeMeters meters;
     private readonly Client? client;
     private readonly EventLog eventLog;
+    private readonly HealthLog healthLog;
     private readonly Func<NodeStatus, NodeStatus> complete;
     private readonly TimeProvider timeProvider;
     private readonly ProgressHistory progress = new();
@@ -47,8 +48,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private readonly LearnerSpace? learnerSpace;
     private FreeSpace? freeSpace;
     private TimeSpan? diskFullIn;
-    private ClusterHealth lastHealth = ClusterHealth.Starting;
-    private ClusterHealth loggedHealth = ClusterHealth.Starting;
+    private ReportedTimings timings;
     private long requestedAt = long.MinValue;
     private Instant reportedAt;
     private Instant publishedAt;
@@ -85,6 +85,8 @@ internal sealed class StatusReporter : INodeStatusSource
         ownLearner = Find<Learner>()?.Role as Learner;
         learnerSpace = Find<Learner>()?.Disk is { } disk ? new LearnerSpace(disk.Files.Path) : null;
         this.eventLog = eventLog;
+        healthLog = new HealthLog(eventLog.Write);
+        timings = new ReportedTimings(Sync: null, RoundTrip: null, options.Protocol.ElectionMinimumMilliseconds);
         this.complete = complete;
         this.timeProvider = timeProvider;
         startedAt = timeProvider.GetUtcNow();
@@ -141,8 +143,9 @@ internal sealed class StatusReporter : INodeStatusSource
             progress.Add(now.Milliseconds, current.ChosenSlot);
             diskFullIn = ForecastDisk(now);
             learnerSpace?.MeasureDisk(ownLearner!);
+            timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
             PublishByGossip(current);
-            LogClusterHealth(current.Service);
+            healthLog.Observe(current.Service, now);
             if (current.Learner is { } learner)
             {
                 requests.Traffic.Periods.SetStored(current.ReportedAt, learner.StoreBytes);
@@ -151,17 +154,8 @@ internal sealed class StatusReporter : INodeStatusSource
         }
     }
 
-    // A state that lasts for less than a second, as an election does, gets no line.
-    private void LogClusterHealth(ClusterHealth health)
-    {
-        if (health == lastHealth && health != loggedHealth)
-        {
-            eventLog.Write(health, loggedHealth);
-            loggedHealth = health;
-        }
-
-        lastHealth = health;
-    }
+    private TimeSpan? ReadRoundTrip(string? leader) =>
+        leader is null || leader == options.Name ? null : meters.ForPeer(leader).MedianRoundTrip.Read();
 
     private void PublishByGossip(NodeStatus status)
     {
@@ -214,7 +208,7 @@ internal sealed class StatusReporter : INodeStatusSource
             statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
         }
 
-        return ReportedCondition.Format(CombineConditions(facts, condition), statistics);
+        return ReportedCondition.Format(CombineConditions(facts, condition), statistics, timings);
     }
 
     // A condition of the whole process comes before those of its roles.
@@ -321,6 +315,7 @@ internal sealed class StatusReporter : INodeStatusSource
     private ClusterMember ToStatus(Member member, string leader)
     {
         var reported = ReportedCondition.Parse(member.Hints.Condition);
+        var measured = ReportedTimings.Of(member);
         return new ClusterMember
         {
             Name = member.Name,
@@ -338,6 +333,8 @@ internal sealed class StatusReporter : INodeStatusSource
             BehindMilliseconds = member.State == MemberState.Alive && member.Roles.Has(Role.Learner)
                 ? progress.MillisecondsBehind(reportedAt.Milliseconds, member.Hints.Applied.Number)
                 : 0,
+            SyncMilliseconds = measured.Sync,
+            RoundTripMilliseconds = measured.RoundTrip,
         };
     }
 }

@@ -136,7 +136,7 @@ internal sealed partial class NodeRuntime : IDisposable
     {
         foreach (var hosted in roles)
         {
-            hosted.Disk?.Start((hosted.Role is Acceptor ? meters.AcceptorWrites : meters.LearnerWrites).Add);
+            hosted.Disk?.Start(hosted.Role is Acceptor ? meters.AddAcceptorWrite : meters.LearnerWrites.Add);
         }
 
         archive.Start(roles);

@@ -63,6 +63,8 @@ public sealed class FakeNodeService(FakeStore store) : ClientNode.ClientNodeBase
                     Applied = 42,
                     AgeMilliseconds = 303_000,
                     BehindMilliseconds = 12_000,
+                    SyncMilliseconds = 700,
+                    RoundTripMilliseconds = 0.35,
                     PeerAddress = "127.0.0.1:7001",
                     WebAddress = "127.0.0.1:8001",
                     Version = "0.1.0",

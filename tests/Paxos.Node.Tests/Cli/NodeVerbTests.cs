@@ -37,9 +37,9 @@ public sealed class NodeVerbTests
 
         Assert.Equal(
             [
-                "NAME        ROLE               STATUS   LEADER   BEHIND   AGE        ADDRESS",
-                "acceptor1   acceptor           Dead     -        -        away 26s   127.0.0.1:7004",
-                "proposer1   proposer,learner   Alive    yes      12s      5m3s       127.0.0.1:7001",
+                "NAME        ROLE               STATUS   LEADER   BEHIND   AGE        ADDRESS          SYNC    RTT",
+                "acceptor1   acceptor           Dead     -        -        away 26s   127.0.0.1:7004   -       -",
+                "proposer1   proposer,learner   Alive    yes      12s      5m3s       127.0.0.1:7001   700ms   0.35ms",
             ],
             outcome.Lines);
     }
@@ -52,8 +52,8 @@ public sealed class NodeVerbTests
         var outcome = await CommandLine.RunAsync(node, "nodes", "-o", "wide");
 
         Assert.EndsWith(
-            "ADDRESS          WEB              CLIENT   VERSION", outcome.Lines[0], StringComparison.Ordinal);
-        Assert.EndsWith("127.0.0.1:7001   127.0.0.1:8001   -        0.1.0", outcome.Lines[2], StringComparison.Ordinal);
+            "ADDRESS          WEB              CLIENT   VERSION   SYNC    RTT", outcome.Lines[0], StringComparison.Ordinal);
+        Assert.EndsWith("127.0.0.1:7001   127.0.0.1:8001   -        0.1.0     700ms   0.35ms", outcome.Lines[2], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -67,6 +67,7 @@ public sealed class NodeVerbTests
         Assert.Equal(
             ["proposer", "learner"], first.GetProperty("roles").EnumerateArray().Select(role => role.GetString()));
         Assert.True(first.GetProperty("leader").GetBoolean());
+        Assert.Equal((700, 0.35), (first.GetProperty("syncMs").GetDouble(), first.GetProperty("roundTripMs").GetDouble()));
     }
 
     [Theory]

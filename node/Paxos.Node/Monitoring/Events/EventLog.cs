@@ -46,7 +46,7 @@ internal sealed partial class EventLog(EventCounters counters, EventHistory hist
     public void Write(ClusterHealth health, ClusterHealth before)
     {
         // An improvement is no warning, even where something is still missing.
-        var isGood = health.State == ClusterHealthState.Serves || health.State < before.State;
+        var isGood = !health.IsSlow && (health.State == ClusterHealthState.Serves || health.State < before.State);
         LogClusterHealth(isGood ? LogLevel.Information : LogLevel.Warning, health.Sentence);
         history.Add(health, before);
     }

@@ -58,14 +58,14 @@ internal static class HealthEvaluator
 
         if (!facts.HasLeader)
         {
-            return Down("no leader; the proposers elect one");
+            return WithSlowness(Down("no leader; the proposers elect one"), facts);
         }
 
         return acceptors.Spare < 0 ? ReadsOnly(readers, $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors "
                 + $"can write, {acceptors.Needed} needed; {Remedy.Describe(acceptors.Missing, -acceptors.Spare)}")
             : facts.HasAlarm(AlarmKind.StoreFull) ? ReadsOnly(roles, SentenceOf(AlarmKind.StoreFull) + ExplainFullMemory(facts))
             : ReportedRooms.FindOnDisks(facts.Members) is { Bytes: 0 } disk ? ReadsOnly(roles, SentenceOf(disk))
-            : WithFillingDisk(Up(roles, isAlone: facts.Members.Count == 1), facts);
+            : WithSlowness(WithFillingDisk(Up(roles, isAlone: facts.Members.Count == 1), facts), facts);
     }
 
     /// <summary>What an alarm of the store means for the cluster, and how to end it.</summary>
@@ -93,6 +93,11 @@ internal static class HealthEvaluator
         .OfType<string>()
         .ToList() is [_, ..] disks
             ? health with { Sentence = $"{health.Sentence}; trimming is blocked, and disks fill up: {string.Join(", ", disks)}" }
+            : health;
+
+    private static ClusterHealth WithSlowness(ClusterHealth health, ClusterFacts facts) =>
+        SlowMembers.Describe(facts).ToList() is [_, ..] parts
+            ? health with { Sentence = $"{health.Sentence}; {string.Join("; ", parts)}", IsSlow = true }
             : health;
 
     private static ClusterHealth ReadsOnly(IReadOnlyList<RoleAvailability> roles, string sentence) =>

@@ -31,6 +31,9 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// <summary>A figure: when an acceptor's disk is full, while trimming is blocked.</summary>
     public const string DiskFullIn = "DiskFullIn";
 
+    /// <summary>Figures: the member's <see cref="ReportedTimings"/>.</summary>
+    public const string Timings = "Timings";
+
     /// <summary>The detail of <see cref="StoreFull"/> on a learner whose room, and not the quota, is used up.</summary>
     public const string ForMemory = "memory";
 
@@ -79,6 +82,15 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
         var tail = Separator + string.Join(Separator, statistics);
         var head = conditions.Count == 0 ? Alive : Format(conditions);
         return (head.Length + tail.Length <= GossipLimits.ConditionMax ? head : conditions[0].Name) + tail;
+    }
+
+    /// <summary>The same with timings at the end, unless they would displace anything: the rest says whether the cluster serves.</summary>
+    public static string Format(
+        IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics, ReportedTimings timings)
+    {
+        var without = Format(conditions, statistics);
+        var text = $"{(without == nameof(NodeCondition.Ready) ? Alive : without)}{Separator}{timings.ToCondition()}";
+        return text.Length <= GossipLimits.ConditionMax ? text : without;
     }
 
     /// <summary>The conditions as text; only the first name if the whole is too long for gossip.</summary>

@@ -152,7 +152,7 @@ internal static class StatusSamples
         Member("client1", "client", 9, 0) with { ClientAddress = "127.0.0.1:6001" },
         Member("client2", "client", 10, 0) with { ClientAddress = "127.0.0.1:6002", State = "Suspect" },
         Member("learner1", "learner", 6, 1_234_560),
-        Member("learner2", "learner", 7, 1_200_001) with { BehindMilliseconds = 41_000 },
+        Member("learner2", "learner", 7, 1_200_001) with { BehindMilliseconds = 41_000, RoundTripMilliseconds = 0.35 },
         Member("learner3", "learner", 8, 1_234_561) with { WebAddress = "" },
         Member("proposer1", "proposer", 1, 1_234_567) with
         {

@@ -93,10 +93,13 @@ function renderWay(status) {
     build('span', 'soft', nodes[0]?.note ? `${nodes[0].name} ${nodes[0].note} · ${count.split(',')[0]}` : count)))));
 }
 
+/** @type {(milliseconds: number | null) => string} */
+const timing = (milliseconds) => (milliseconds ? `${milliseconds} ms` : '–');
+
 /** @type {(status: Status) => void} */
 function renderNodes({ members }) {
-  draw('nodes', table(['Node', 'Roles .spare', 'State', 'Version', 'Up .number'], members.map((member) => [
+  draw('nodes', table(['Node', 'Roles .spare', 'State', 'Version', 'Up .number', 'Sync .number spare', 'Round trip .number spare'], members.map((member) => [
     link(nodePage(member.name), '', member.name), member.roles.join(', '), stateCell(standingOf(member)), member.version,
-    isAway(member) ? '–' : shortDuration(member.ageMilliseconds),
+    isAway(member) ? '–' : shortDuration(member.ageMilliseconds), timing(member.syncMilliseconds), timing(member.roundTripMilliseconds),
   ])));
 }

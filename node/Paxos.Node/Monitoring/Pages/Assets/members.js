@@ -52,6 +52,8 @@ function renderAddresses(cell, member) {
     `incarnation ${member.incarnation}`,
     `version ${member.version}`,
     member.applied > 0 ? `slot ${count(member.applied)}` : '',
+    member.syncMilliseconds ? `sync ${member.syncMilliseconds} ms` : '',
+    member.roundTripMilliseconds ? `round trip ${member.roundTripMilliseconds} ms` : '',
     isAway(member) ? '' : `up ${duration(member.ageMilliseconds)}`,
   ].filter((item) => item !== '');
   if (cell.childElementCount !== items.length) cell.replaceChildren(...items.map(() => create('span')));
