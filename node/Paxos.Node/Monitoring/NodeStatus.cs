@@ -279,7 +279,7 @@ internal sealed record ClusterHealth(ClusterHealthState State, int MayFail, stri
     public static ClusterHealth Starting { get; } = new(
         ClusterHealthState.DoesNotServe, 0, "does not serve: this node starts and has not reached the others yet");
 
-    /// <summary>Whether the sentence names something that is slow.</summary>
+    /// <summary>Whether the sentence names something that is slow, or a timeout that is too short.</summary>
     [JsonIgnore]
     public bool IsSlow { get; init; }
 }

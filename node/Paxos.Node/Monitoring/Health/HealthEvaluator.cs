@@ -96,7 +96,7 @@ internal static class HealthEvaluator
             : health;
 
     private static ClusterHealth WithSlowness(ClusterHealth health, ClusterFacts facts) =>
-        SlowMembers.Describe(facts).ToList() is [_, ..] parts
+        SlowMembers.Describe(facts).Concat(TimingWarnings.Describe(facts)).ToList() is [_, ..] parts
             ? health with { Sentence = $"{health.Sentence}; {string.Join("; ", parts)}", IsSlow = true }
             : health;
 
