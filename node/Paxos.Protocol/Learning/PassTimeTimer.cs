@@ -15,6 +15,11 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
     private Instant changedAt;
     private Instant nextRequest;
 
+    /// <summary>For how long the first lease should have been over, had cluster time moved with this learner's clock.</summary>
+    public long LeaseOverdueMilliseconds => state.Machine.ClusterTime == clusterTime && state.Machine.Store.FirstLeaseEnd is { } end
+        ? Math.Max(0, node.Now.Since(changedAt) - Math.Max(0, end - clusterTime))
+        : 0;
+
     public void Tick(NodeId? leader)
     {
         if (state.Machine.ClusterTime != clusterTime)

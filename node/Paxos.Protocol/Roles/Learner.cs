@@ -81,6 +81,9 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>How many sessions are open.</summary>
     public int SessionCount => state.Machine.Sessions.Count;
 
+    /// <summary>Milliseconds for which a lease has been due by this learner's own clock while cluster time stood still; else 0.</summary>
+    public long LeaseOverdueMilliseconds => passTime.LeaseOverdueMilliseconds;
+
     /// <summary>How many watches wait for changes.</summary>
     public int WatchCount => watches.Count;
 

@@ -90,5 +90,24 @@ public sealed class PassTimeTimerTests
         Assert.Empty(Requests(learner));
     }
 
+    [Fact]
+    public void Lease_is_overdue_while_cluster_time_stands_still_even_if_batches_come()
+    {
+        var learner = new LearnerHarness();
+        learner.Do(1_000, new GrantLeaseOperation(7, 5));
+        learner.PassWithLeader(4_900);
+        Assert.Equal(0, learner.Node.LeaseOverdueMilliseconds);
+
+        learner.PassWithLeader(10_100);
+        learner.Run(1_000, new PassTime());
+        learner.PassWithLeader(10_000);
+        Assert.InRange(learner.Node.LeaseOverdueMilliseconds, 19_900, 20_000);
+
+        learner.Run(6_000, new PassTime());
+        Assert.Equal(0, learner.Node.LeaseOverdueMilliseconds);
+        learner.PassWithLeader(10_000);
+        Assert.Equal(0, learner.Node.LeaseOverdueMilliseconds);
+    }
+
     private static IReadOnlyList<Submit> Requests(LearnerHarness learner) => learner.Node.Sent<Submit>();
 }
