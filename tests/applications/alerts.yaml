@@ -15,6 +15,7 @@ tests:
   - {series: 'paxos_archive_verified_time_seconds{instance="a"}', values: 0x90}
   - {series: 'paxos_alarm{instance="a", alarm="NOSPACE"}', values: 0x90}
   - {series: 'paxos_quota_fullest_ratio{instance="a"}', values: 0.79x90}
+  - {series: 'paxos_learner_lease_overdue_seconds{instance="a"}', values: 0.3x90}
   promql_expr_test:
   - {expr: ALERTS, eval_time: 80m, exp_samples: []}
 - name: an operator that has gone is missed
@@ -42,6 +43,15 @@ tests:
   - {expr: *firing, eval_time: 10m, exp_samples: []}
   - {expr: *firing, eval_time: 15m, exp_samples: [{labels: '{alertname="PaxosStoreDown"}', value: 1}]}
   - {expr: *firing, eval_time: 50m, exp_samples: [{labels: '{alertname="PaxosStoreSilent"}', value: 1}]}
+- name: leases do not expire when time stands still for every learner, and not when one is cut off
+  interval: 1m
+  input_series:
+  - {series: 'paxos_learner_lease_overdue_seconds{pod="a"}', values: 0+60x20 0x9}
+  - {series: 'paxos_learner_lease_overdue_seconds{pod="b"}', values: 0x10 60+60x9 0x9}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 10m, exp_samples: []}
+  - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="PaxosLeasesNotExpiring"}', value: 1}]}
+  - {expr: *firing, eval_time: 22m, exp_samples: []}
 - name: every other alert fires on its cause
   interval: 1m
   input_series:

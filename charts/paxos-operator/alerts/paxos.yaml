@@ -52,6 +52,17 @@ groups:
         Nothing can be written. Look whether a proposer runs and a majority of acceptors is ready: "kubectl paxos status
         {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}". Elections that never end are caused by slow disks or a slow
         network: the proposers' logs have the ballots.
+  - alert: PaxosLeasesNotExpiring
+    # As all learners report it: time stands still also for one that is cut off.
+    expr: min by (namespace, paxos_dev_cluster) (paxos_learner_lease_overdue_seconds) > 30
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosleasesnotexpiring
+      summary: Leases in {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} do not expire, because cluster time stands still.
+      description: >-
+        A lease has been due for {{ $value | humanizeDuration }}, so a holder that has died keeps its locks. "kubectl paxos status
+        {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" says whether the store takes writes. If it does, restart the leader.
   - alert: PaxosNodeNotReady
     expr: paxos_ready == 0
     for: 10m

@@ -103,6 +103,9 @@ internal sealed record LearnerStatus
     /// <summary>Client sessions that the replicated state remembers.</summary>
     public required long Sessions { get; init; }
 
+    /// <summary>Milliseconds for which a lease has been due by this learner's own clock while cluster time stood still; else 0.</summary>
+    public long LeaseOverdueMilliseconds { get; init; }
+
     /// <summary>Bytes of keys and values, old revisions included.</summary>
     public required long StoreBytes { get; init; }
 

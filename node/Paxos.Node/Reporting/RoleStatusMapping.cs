@@ -55,6 +55,7 @@ internal static class RoleStatusMapping
         CompactRevision = learner.Store.CompactRevision,
         Keys = learner.Store.KeyCount,
         Sessions = learner.SessionCount,
+        LeaseOverdueMilliseconds = learner.LeaseOverdueMilliseconds,
         StoreBytes = learner.Store.Bytes,
         Values = learner.Store is { KeepsValuesApart: true, Values: var it }
             ? new(it.Count, it.Bytes, it.CachedBytes, it.MissingCount, it.UnplacedCount, it.BlockingReads, learner.Values)

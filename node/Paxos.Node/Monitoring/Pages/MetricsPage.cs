@@ -155,6 +155,10 @@ internal static class MetricsPage
         text.Gauge("paxos_learner_compact_revision", "The revision up to which old versions are gone.", learner.CompactRevision);
         text.Gauge("paxos_learner_keys", "Keys at the newest revision.", learner.Keys);
         text.Gauge("paxos_learner_sessions", "Client sessions that the replicated state remembers.", learner.Sessions);
+        text.Gauge(
+            "paxos_learner_lease_overdue_seconds",
+            "For how long a lease has been due by its own clock while cluster time stood still.",
+            learner.LeaseOverdueMilliseconds / 1_000.0);
         text.Gauge("paxos_learner_store_bytes", "Bytes of keys and values, old revisions included.", learner.StoreBytes);
         text.Gauge("paxos_learner_snapshot_slot", "The last slot in its newest durable snapshot.", learner.SnapshotSlot);
         text.Gauge("paxos_learner_snapshot_bytes", "Bytes of its newest durable snapshot.", learner.SnapshotBytes);
