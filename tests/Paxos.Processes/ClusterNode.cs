@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Paxos.Cli.Local;
+using Paxos.Processes.Slowness;
 
 namespace Paxos.Processes;
 
@@ -35,6 +36,9 @@ internal sealed class ClusterNode : IDisposable
     /// <summary>What the next start adds to the environment; see <see cref="RuntimeVariables"/>.</summary>
     public IEnumerable<KeyValuePair<string, string>> Variables { get; set; } = [];
 
+    /// <summary>What the next start adds to every sync of a node with a disk.</summary>
+    public TimeSpan SyncDelay { get; set; }
+
     public StatusReader Reader { get; set; }
 
     public string SettingsFile => directory.ClusterFile;
@@ -61,6 +65,9 @@ internal sealed class ClusterNode : IDisposable
     /// <exception cref="InvalidOperationException">It was never started.</exception>
     public int ProcessId => Started.Id;
 
+    /// <summary>The same for any thread, also during a start; null before the first.</summary>
+    public int? LastProcessId { get; private set; }
+
     /// <summary>The log of the running process, or of the last one.</summary>
     public string Log =>
         File.Exists(directory.LogOf(layout)) ? File.ReadAllText(directory.LogOf(layout)) : string.Empty;
@@ -78,7 +85,10 @@ internal sealed class ClusterNode : IDisposable
         }
 
         process?.Dispose();
-        process = new NodeProcesses(Program, directory).Start(layout, Variables);
+        process = SyncDelay > TimeSpan.Zero && layout.HasDisk
+            ? new NodeProcesses(SlowSyncs.Launcher, directory).Start(layout, Variables.Concat(SlowSyncs.Variables(Program, SyncDelay)))
+            : new NodeProcesses(Program, directory).Start(layout, Variables);
+        LastProcessId = process.Id;
     }
 
     /// <summary>A lost disk: kills the process if it runs, empties its data folder and starts it.</summary>
@@ -165,9 +175,9 @@ internal sealed class ClusterNode : IDisposable
     {
         try
         {
-            // The name in brackets may hold spaces; the state is the word after it.
+            // The name in brackets may hold spaces; the state is the word after it, in lower case under strace.
             var stat = File.ReadAllText($"{thread}/stat");
-            return stat[stat.LastIndexOf(')') + 2] == 'T';
+            return stat[stat.LastIndexOf(')') + 2] is 'T' or 't';
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {

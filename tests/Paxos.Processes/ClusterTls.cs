@@ -23,7 +23,7 @@ internal sealed class ClusterTls(string folder)
     public void Issue(IReadOnlyList<NodePlace> places) => Files.Ensure(new TlsRequest(
         ClusterName,
         [.. places.Select(place => (place.Layout.Name, place.Layout.Roles.Split(',')))],
-        [.. places.Select(place => place.Host).Distinct()],
+        [.. places.SelectMany(place => new[] { place.Host, place.AdvertisedHost ?? place.Host }).Distinct()],
         []));
 
     public IReadOnlyList<string> SettingsOf(string node) =>

@@ -72,6 +72,9 @@ internal sealed class ProcessCluster : IAsyncDisposable
     /// <summary>How long to wait for a condition that only a busy machine delays.</summary>
     public static TimeSpan Timeout => TimeLimits.Process;
 
+    /// <summary>How long this cluster's waits last; a slow one needs more than <see cref="Timeout"/>.</summary>
+    public TimeSpan WaitLimit { get; init; } = Timeout;
+
     /// <summary>The nodes that it is formed with, in the order of the layout.</summary>
     public IReadOnlyList<ClusterNode> Nodes { get; }
 
@@ -160,9 +163,9 @@ internal sealed class ProcessCluster : IAsyncDisposable
     /// <summary>Waits until a condition holds.</summary>
     /// <param name="what">What is waited for, for the message.</param>
     /// <param name="holds">Whether it holds.</param>
-    /// <exception cref="TimeoutException">It does not within <see cref="Timeout"/>; the text ends with the nodes'
+    /// <exception cref="TimeoutException">It does not within <see cref="WaitLimit"/>; the text ends with the nodes'
     /// logs.</exception>
-    public Task UntilAsync(string what, Func<Task<bool>> holds) => Wait.UntilAsync(what, holds, Timeout, LookInterval, EvidenceAsync);
+    public Task UntilAsync(string what, Func<Task<bool>> holds) => Wait.UntilAsync(what, holds, WaitLimit, LookInterval, EvidenceAsync);
 
     /// <summary>Every node's condition and the end of its log, for the message of a failure.</summary>
     public async Task<string> EvidenceAsync()
@@ -224,7 +227,8 @@ internal sealed class ProcessCluster : IAsyncDisposable
     private static LocalNode At(LocalNode ports, LocalNode node) =>
         node with { WebPort = ports.WebPort, PeerPort = ports.PeerPort, ClientPort = ports.ClientPort };
 
-    private static string PeerLine(NodePlace place) => $"  - {place.Layout.Name}={place.Host}:{place.Layout.PeerPort}";
+    private static string PeerLine(NodePlace place) =>
+        $"  - {place.Layout.Name}={place.AdvertisedHost ?? place.Host}:{place.Layout.PeerPort}";
 
     private static void WriteSettings(string file, IReadOnlyList<NodePlace> seeds, IReadOnlyList<string> settings) => File.WriteAllLines(
         file,

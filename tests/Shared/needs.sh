@@ -11,7 +11,7 @@ needs_of() {
       ;;
     node)
       printf '%s\n' "$linker" 'chromium|chromium-browser|google-chrome chromium' 'perl perl' 'setsid util-linux' 'iptables iptables' \
-        'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' 'weed artifacts' 'node nodejs' 'npm npm'
+        'tc iproute2' 'mkfs.ext4 e2fsprogs' 'curl curl' 'openssl openssl' 'weed artifacts' 'node nodejs' 'npm npm' 'strace strace'
       ;;
     etcd)
       printf '%s\n' "$linker" 'ip iproute2' 'curl curl' 'patroni patroni python3-etcd' {etcd,pg_controldata}' artifacts' \

@@ -1,0 +1,45 @@
+using System.Collections.Concurrent;
+using System.Net;
+
+namespace Paxos.Processes.Slowness;
+
+/// <summary>
+/// The links between the nodes of a cluster, with round trips that may change while it runs. Each node advertises <see cref="Host"/>,
+/// where a <see cref="DelayingProxy"/> has its peer port. Applications are not delayed.
+/// </summary>
+internal sealed class SlowLinks : IDisposable
+{
+    /// <summary>A node cannot advertise another port than its own, so the proxies have another address of loopback.</summary>
+    public const string Host = "127.0.0.2";
+
+    private readonly List<DelayingProxy> proxies = [];
+    private volatile FarMember? far;
+
+    /// <summary>Between any two nodes.</summary>
+    public TimeSpan RoundTrip { get; set; }
+
+    /// <summary>Gives the links from and to one node another round trip. One node at a time is far.</summary>
+    public void SetFar(ClusterNode node, TimeSpan roundTrip) => far = new(node, roundTrip);
+
+    /// <summary>Opens the proxy of a node.</summary>
+    public void Add(ClusterNode node)
+    {
+        var target = IPEndPoint.Parse(node.PeerAddress);
+        var address = new IPEndPoint(IPAddress.Parse(Host), target.Port);
+        proxies.Add(new DelayingProxy(address, target, caller => RoundTripOf(caller, address, node)));
+    }
+
+    public void Dispose() => Parallel.ForEach(proxies, proxy => proxy.Dispose());
+
+    private Func<TimeSpan> RoundTripOf(IPEndPoint caller, IPEndPoint address, ClusterNode callee)
+    {
+        var isCaller = new ConcurrentDictionary<ClusterNode, bool>();
+        return () => far is { } member && (member.Node == callee || isCaller.GetOrAdd(member.Node, HasOpened))
+            ? member.RoundTrip
+            : RoundTrip;
+
+        bool HasOpened(ClusterNode node) => node.LastProcessId is { } id && SocketOwner.Holds(id, caller, address);
+    }
+
+    private sealed record FarMember(ClusterNode Node, TimeSpan RoundTrip);
+}
