@@ -2,6 +2,7 @@ using System.Globalization;
 using Paxos.Bench.Growing;
 using Paxos.Bench.Overload;
 using Paxos.Bench.Rounds;
+using Paxos.Bench.Slowness;
 using Paxos.Bench.Systems;
 using Paxos.Cli.Bench;
 
@@ -18,6 +19,7 @@ internal sealed record BenchArguments
           beside etcd        loads, pods, requests, memory, failover; under memory limits (cgroups): absence, lists, flood
           alone              growth, sizing, acceptors, security, stages
           to judge a change  paired, which is not among all
+          when it is slow    slow, slow-member, leases, which are not among all either; slow syncs need strace
           [--manual]                       writes the tables and pictures into docs/, and the README's figures
           [--output FOLDER]                for the samples and the picture of each part (default: artifacts/bench)
           [--systems etcd,combined,apart]  three etcd members, three nodes with all roles, ten nodes with one; ratios are to the first.
@@ -42,6 +44,10 @@ internal sealed record BenchArguments
           [--flood-writers N]              (default: 3000)
           [--store-mebibytes N]            the values of the store in large, 1000 at least (default: 8192)
           [--limit-mebibytes N]            of each process in lists and flood (default: 7168 and twice a list)
+          [--round-trips N,N]              ms between nodes (default: 2,20,80,200,400 in slow; 400 in slow-member; 0 in leases)
+          [--syncs N,N]                    ms added to each sync (default: 2,100,1000 in slow; 1000 in slow-member; 0 in leases)
+          [--tls off,on]                   (default: both in slow; off in slow-member and leases)
+          [--parallel N]                   clusters at once in slow and leases (default: one for each core, up to 16)
         Exit code: 0 when every goal is reached, 1 when one is missed or the machine lacks something, 2 for wrong arguments.
         'Paxos.Bench recorded' runs the recorded workload on a cluster that is already running.
         """;
@@ -50,7 +56,7 @@ internal sealed record BenchArguments
     private static readonly string[] Paths = ["--other", "--etcd", "--client", "--output"];
 
     /// <summary>The parts.</summary>
-    public static IReadOnlyList<string> All { get; } = [.. Bench.Parts.OfManual, "paired"];
+    public static IReadOnlyList<string> All { get; } = [.. Bench.Parts.OfManual, "paired", "slow", "slow-member", "leases"];
 
     /// <summary>The systems.</summary>
     public static IReadOnlyList<string> AllSystems { get; } =
@@ -113,6 +119,9 @@ internal sealed record BenchArguments
     /// <summary>The sizes of the parts under memory limits.</summary>
     public OverloadOptions Overload { get; private init; } = new();
 
+    /// <summary>The conditions of the parts with slow links and slow syncs.</summary>
+    public SlownessOptions Slowness { get; private init; } = new();
+
     /// <summary>Each workload with each number of workers.</summary>
     public IReadOnlyList<Run> Runs => [.. Workloads.SelectMany(workload => Workers.Select(workers => new Run(workload, workers)))];
 
@@ -151,6 +160,7 @@ internal sealed record BenchArguments
                 "--clusters" => read with { Clusters = Number(word, value, 1_000) },
                 "--minutes" => read with { Minutes = Number(word, value, 600) },
                 "--output" => read with { Output = value },
+                "--round-trips" or "--syncs" or "--tls" or "--parallel" => read with { Slowness = With(read.Slowness, word, value) },
                 _ => read with { Overload = WithSize(read.Overload, word, value) },
             };
         }
@@ -159,6 +169,14 @@ internal sealed record BenchArguments
         read.CheckCombination();
         return read;
     }
+
+    private static SlownessOptions With(SlownessOptions conditions, string word, string value) => word switch
+    {
+        "--round-trips" => conditions with { RoundTrips = [.. value.Split(',').Select(number => Number(word, number, 10_000, least: 0))] },
+        "--syncs" => conditions with { Syncs = [.. value.Split(',').Select(number => Number(word, number, 10_000, least: 0))] },
+        "--tls" => conditions with { Tls = [.. Words(word, value, ["off", "on"]).Select(state => state == "on")] },
+        _ => conditions with { Parallel = Number(word, value, SlownessOptions.ParallelMax) },
+    };
 
     private static OverloadOptions WithSize(OverloadOptions sizes, string word, string value) => word switch
     {
@@ -209,8 +227,8 @@ internal sealed record BenchArguments
             : words;
     }
 
-    private static int Number(string option, string value, int most) =>
-        int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= most
+    private static int Number(string option, string value, int most, int least = 1) =>
+        int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most
             ? number
-            : throw new FormatException($"{option} takes numbers from 1 to {most}. It is '{value}'.");
+            : throw new FormatException($"{option} takes numbers from {least} to {most}. It is '{value}'.");
 }

@@ -4,6 +4,7 @@ using Paxos.Bench.Growing;
 using Paxos.Bench.Output;
 using Paxos.Bench.Overload;
 using Paxos.Bench.Rounds;
+using Paxos.Bench.Slowness;
 using Paxos.Bench.Stages;
 using Paxos.Bench.Systems;
 using Paxos.Processes;
@@ -90,7 +91,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             case "operator":
                 return Goals(await new ManyClusters(Programs.FindRoot(), arguments.Clusters, arguments.Minutes, progress).MeasureAsync());
             default:
-                return Tabled(StagesAlone.Measure(), ResultTables.Of);
+                return part == "stages" ? Tabled(StagesAlone.Measure(), ResultTables.Of) : await MeasureSlownessAsync(part);
         }
 
         Report Goals(IReadOnlyList<Figure> figures) => new(figures, ResultTables.Of(part, figures));
@@ -125,6 +126,24 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         }
 
         return results;
+    }
+
+    private async Task<Report> MeasureSlownessAsync(string part)
+    {
+        string[] able = ["combined", "apart"];
+        var systems = able.Intersect(arguments.Systems ?? able).ToArray();
+        if (systems is [])
+        {
+            throw new NotSupportedException($"The part {part} takes some of {string.Join(", ", able)}.");
+        }
+
+        var (program, options) = (await PaxosCluster.FindNodeAsync(), arguments.Slowness);
+        return await (part switch
+        {
+            "slow" => new SlowClusters(program, options, Seconds(20), progress).MeasureAsync(systems),
+            "slow-member" => new SlowMember(program, options, arguments.Rounds * 2, Seconds(2), progress).MeasureAsync(),
+            _ => new LeaseLives(program, options, arguments.Rounds, Seconds(10), progress).MeasureAsync(systems),
+        });
     }
 
     private async Task<Report> MeasureLoadsAsync()

@@ -1,0 +1,117 @@
+using System.Diagnostics;
+using Grpc.Core;
+using Paxos.Bench.Goals;
+using Paxos.Bench.Output;
+using Paxos.Processes;
+using Paxos.Processes.Slowness;
+
+namespace Paxos.Bench.Slowness;
+
+/// <summary>
+/// The part <c>slow-member</c>: the rate at two of three combined nodes while the third, which does not lead, is far or has slow syncs.
+/// One cluster at a time takes turns with and without that, because rates need the whole machine.
+/// </summary>
+internal sealed class SlowMember(string program, SlownessOptions options, int rounds, int seconds, TextWriter progress)
+{
+    private const int Workers = 64;
+    private const int Keys = 1_000;
+    private const double RatioMin = 0.9;
+
+    private static readonly string[] Calls = ["puts", "linearizable gets"];
+
+    public async Task<Report> MeasureAsync()
+    {
+        var figures = new List<Figure>();
+        foreach (var hasTls in options.Tls ?? [false])
+        {
+            var usual = new SlowSetup(IsCombined: true, hasTls);
+            var far = (options.RoundTrips ?? [400]).Select(time => usual with { RoundTrip = TimeSpan.FromMilliseconds(time) });
+            var slow = (options.Syncs ?? [1_000]).Select(time => usual with { SyncDelay = TimeSpan.FromMilliseconds(time) });
+            foreach (var member in far.Concat(slow).Where(member => member != usual))
+            {
+                await progress.WriteLineAsync($"One member: {member}.");
+                figures.AddRange(await TryMeasureAsync(usual, member));
+            }
+        }
+
+        return new(figures, ResultTables.Of("slow-member", figures));
+    }
+
+    // Syncs are slowed at a start. The member restarts for the other turns too, so that both follow a restart.
+    private static async Task ImposeAsync(SlowCluster slow, ClusterNode node, SlowSetup member, bool isSlow)
+    {
+        slow.Links.SetFar(node, isSlow ? member.RoundTrip : TimeSpan.Zero);
+        if (member.SyncDelay > TimeSpan.Zero)
+        {
+            await node.KillAsync();
+            node.SyncDelay = isSlow ? member.SyncDelay : TimeSpan.Zero;
+        }
+
+        await slow.StartAsync();
+    }
+
+    private static Figure Compare(string name, List<double> slowed, List<double> usual) => new(
+        name,
+        slowed.Sum() / usual.Sum(),
+        "",
+        AtLeast: RatioMin,
+        Details: Table.Text($"{slowed.Average():#,0}/s against {usual.Average():#,0}/s; ")
+            + Table.Text($"single rounds from {slowed.Zip(usual, (one, other) => one / other).Min():0.00} ")
+            + Table.Text($"to {slowed.Zip(usual, (one, other) => one / other).Max():0.00}"));
+
+    private async Task<IEnumerable<Figure>> TryMeasureAsync(SlowSetup usual, SlowSetup member)
+    {
+        var name = (member.SyncDelay > TimeSpan.Zero
+            ? Table.Text($"one member's syncs take {member.SyncDelay.TotalMilliseconds} ms")
+            : Table.Text($"one member is {member.RoundTrip.TotalMilliseconds} ms away")) + (member.HasTls ? ", with TLS" : "");
+        try
+        {
+            var rates = await MeasureAsync(usual, member);
+            return Calls.Select(call => Compare($"{name}: the others' {call}", rates[(call, true)], rates[(call, false)]));
+        }
+        catch (Exception failure) when (failure is RpcException or TimeoutException or InvalidOperationException)
+        {
+            return [new(name, 0, "", AtLeast: RatioMin, Details: $"failed: {failure.Message.Split('\n')[0]}")];
+        }
+    }
+
+    private async Task<Dictionary<(string Call, bool IsSlow), List<double>>> MeasureAsync(SlowSetup usual, SlowSetup member)
+    {
+        await using var slow = new SlowCluster(program, usual);
+        await slow.StartAsync();
+        var node = await slow.FindFollowingClientAsync();
+        var others = slow.Cluster.Nodes.Where(other => other != node).ToArray();
+        using StoreCaller first = slow.Connect(others[0]), second = slow.Connect(others[1]);
+        var rates = Calls.SelectMany(call => new[] { (call, true), (call, false) }).ToDictionary(turn => turn, _ => new List<double>());
+        await MeasureRateAsync([first, second], Calls[0]);
+        for (var turn = 0; turn < 2 * rounds; turn++)
+        {
+            // The order alternates, so that a store that grows or a machine that gets busier counts for both alike.
+            var isSlow = turn % 4 is 1 or 2;
+            await ImposeAsync(slow, node, member, isSlow);
+            foreach (var call in Calls)
+            {
+                rates[(call, isSlow)].Add(await MeasureRateAsync([first, second], call));
+            }
+        }
+
+        return rates;
+    }
+
+    private async Task<double> MeasureRateAsync(StoreCaller[] callers, string call)
+    {
+        var clock = Stopwatch.StartNew();
+        var counts = await Task.WhenAll(Enumerable.Range(0, Workers).Select(async worker =>
+        {
+            var (caller, count) = (callers[worker % callers.Length], 0);
+            for (; clock.Elapsed.TotalSeconds < seconds; count++)
+            {
+                var key = $"bench/{Random.Shared.Next(Keys)}";
+                await (call == Calls[0] ? caller.PutAsync(key, Load.ValueBytes) : (Task)caller.GetAsync(key));
+            }
+
+            return count;
+        }));
+        return counts.Sum() / clock.Elapsed.TotalSeconds;
+    }
+}
