@@ -20,13 +20,21 @@ public static class SocketDialler
             return await OpenAsync(target, localAddress, cancellationToken);
         }
 
-        SocketException? lastFailure = null;
         var addresses = await HostResolver.Default.ResolveAsync(named.Host, cancellationToken);
+        return await ConnectAsync(addresses, named.Port, localAddress, cancellationToken);
+    }
+
+    /// <summary>Tries the addresses of a name in turn.</summary>
+    /// <exception cref="SocketException">No address takes the connection.</exception>
+    public static async ValueTask<Stream> ConnectAsync(
+        IPAddress[] addresses, int port, IPAddress? localAddress, CancellationToken cancellationToken)
+    {
+        SocketException? lastFailure = null;
         foreach (var address in addresses.Where(address => Socket.OSSupportsIPv6 || address.AddressFamily == AddressFamily.InterNetwork))
         {
             try
             {
-                return await OpenAsync(new IPEndPoint(address, named.Port), localAddress, cancellationToken);
+                return await OpenAsync(new IPEndPoint(address, port), localAddress, cancellationToken);
             }
             catch (SocketException failure)
             {

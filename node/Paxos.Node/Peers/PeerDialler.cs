@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
@@ -20,11 +19,13 @@ internal sealed class PeerRefusedException(string sentence) : RpcException(new S
 /// <summary>Opens every connection to another node. May be used from any thread.</summary>
 internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections connections)
 {
+    public HostResolver Resolver { get; init; } = HostResolver.Default;
+
     /// <summary>What the next connection shows; another object after each renewal, and null without TLS.</summary>
     public SslStreamCertificateContext? Certificate => certificates.Dialling?.Current.Context;
 
     /// <summary>Connects to a peer port: with TLS if this node has a peer pair, and then only to the node of that name.</summary>
-    /// <param name="connectTimeout">For the name's lookup and TCP; the handshake has <see cref="PeerTimes.HandshakeTimeout"/>.</param>
+    /// <param name="connectTimeout">For TCP; the name's lookup and the handshake have their own, in <see cref="PeerTimes"/>.</param>
     /// <exception cref="RpcException">Nobody answers in time, or it is a <see cref="PeerRefusedException"/>.</exception>
     public async Task<PeerConnection> ConnectAsync(
         string name, string address, TimeSpan connectTimeout, CancellationToken cancellationToken)
@@ -70,11 +71,17 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
     private async Task<Stream> OpenAsync(Uri uri, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        if (certificates.Options.HasPeerSockets)
+        {
+            limit.CancelAfter(timeout);
+            var socket = new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString));
+            return await SocketDialler.ConnectAsync(socket, localAddress: null, limit.Token);
+        }
+
+        limit.CancelAfter(PeerTimes.LookupTimeout);
+        var addresses = await Resolver.ResolveAsync(uri.IdnHost, limit.Token);
         limit.CancelAfter(timeout);
-        EndPoint target = certificates.Options.HasPeerSockets
-            ? new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString))
-            : new DnsEndPoint(uri.IdnHost, uri.Port);
-        return await SocketDialler.ConnectAsync(target, certificates.Options.LocalAddress, limit.Token);
+        return await SocketDialler.ConnectAsync(addresses, uri.Port, certificates.Options.LocalAddress, limit.Token);
     }
 
     /// <returns>Null if the other end answers, but not in TLS.</returns>

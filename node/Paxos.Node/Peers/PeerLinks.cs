@@ -94,6 +94,11 @@ internal static class PeerTimes
     /// <summary>The longest delay between attempts: a process that comes back is reached about as soon as it would be suspected.</summary>
     public static readonly TimeSpan BackoffMaximum = TimeSpan.FromSeconds(1);
 
+    /// <summary>
+    /// How long the lookup of a name may take: a round trip for each of a few search domains. The next attempt joins one that goes on.
+    /// </summary>
+    public static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(3);
+
     /// <summary>How long one attempt to connect may take; a host that drops packets would otherwise hold it for minutes.</summary>
     public static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(1);
 

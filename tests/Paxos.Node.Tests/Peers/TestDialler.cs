@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging.Abstractions;
+using Paxos.Api.Network;
 using Paxos.Node.Logging;
 using Paxos.Node.Peers;
 using Paxos.Node.Settings;
@@ -9,7 +10,9 @@ namespace Paxos.Node.Tests.Peers;
 internal static class TestDialler
 {
     /// <summary>The dialler of a node <c>client1</c> with these further arguments; without any it speaks plaintext.</summary>
-    public static PeerDialler Create(params string[] settings)
+    public static PeerDialler Create(params string[] settings) => Create(HostResolver.Default, settings);
+
+    public static PeerDialler Create(HostResolver resolver, params string[] settings)
     {
         string[] arguments = ["--name", "client1", "--role", "client", "--acceptors", "a1=127.0.0.1:1", .. settings];
         var options = NodeOptionsReader.Read(arguments, new Dictionary<string, string>(), out var mistakes);
@@ -17,6 +20,7 @@ internal static class TestDialler
         var time = TimeProvider.System;
         var certificates = new NodeCertificates(options!, time);
         certificates.Load();
-        return new PeerDialler(certificates, new OpenConnections(new AuditLog(NullLoggerFactory.Instance, time), time));
+        var connections = new OpenConnections(new AuditLog(NullLoggerFactory.Instance, time), time);
+        return new PeerDialler(certificates, connections) { Resolver = resolver };
     }
 }
