@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Grpc.Core;
+using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Peers;
 using Paxos.Node.Protos;
@@ -10,13 +11,25 @@ namespace Paxos.Node.ClientApi;
 /// Forwards calls to the admin service of other members, so that people who run the cluster need to reach only the client nodes. May be
 /// used from any thread.
 /// </summary>
-internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses, PeerDialler dialler)
+internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses, PeerDialler dialler, NodeMeters meters)
 {
     /// <summary>Marks a call that one node has passed on, so that the next one does not pass it on again.</summary>
     public const string ForwardedHeader = "paxos-forwarded";
 
-    /// <summary>How long a member may take, its connection included; usually it answers within milliseconds.</summary>
+    /// <summary>How long a member may take, apart from the way there; usually it answers within milliseconds.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>Of a call on a new connection: one each for the name's lookup, TCP and the call, and up to two for TLS.</summary>
+    private const int RoundTrips = 5;
+
+    /// <summary>A longer round trip is not distance but a process that stood still.</summary>
+    private static readonly TimeSpan RoundTripMax = TimeSpan.FromSeconds(1);
+
+    /// <summary>What the network adds to a call to a member, by the measured round trip.</summary>
+    public TimeSpan NetworkTimeTo(string name) => RoundTrips * new TimeSpan(Math.Min(meters.RoundTripTo(name).Ticks, RoundTripMax.Ticks));
+
+    /// <summary>How long a call to a member may take, its connection included.</summary>
+    public TimeSpan TimeoutFor(string name) => Timeout + NetworkTimeTo(name);
 
     /// <summary>The status of a member, as JSON.</summary>
     /// <exception cref="RpcException">The member is unknown, or does not answer.</exception>
@@ -53,10 +66,11 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
     public async Task<PeerConnection> ConnectAsync(string name, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(Timeout);
+        var timeout = TimeoutFor(name);
+        limit.CancelAfter(timeout);
         var address = status.Current.Members.FirstOrDefault(member => member.Name == name)?.PeerAddress ?? addresses.Find(name);
         return address is { Length: > 0 }
-            ? await dialler.ConnectAsync(name, address, Timeout, limit.Token)
+            ? await dialler.ConnectAsync(name, address, timeout, limit.Token)
             : throw new RpcException(new Status(StatusCode.NotFound, $"{status.Current.Name} knows no member '{name}'."));
     }
 
@@ -65,7 +79,7 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
     public async Task<T> CallAsync<T>(
         string name, Func<ChannelBase, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellationToken)
     {
-        var options = new CallOptions(deadline: DateTime.UtcNow + Timeout, cancellationToken: cancellationToken);
+        var options = new CallOptions(deadline: DateTime.UtcNow + TimeoutFor(name), cancellationToken: cancellationToken);
         using var connection = await ConnectAsync(name, cancellationToken);
         try
         {

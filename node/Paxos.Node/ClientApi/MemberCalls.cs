@@ -22,6 +22,9 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
 
     public static bool IsAway(ClusterMember member) => member.State is "Dead" or "Left";
 
+    /// <summary>The deadline of a question that a member answers at once.</summary>
+    public CallOptions OptionsFor(string name) => new(deadline: DateTime.UtcNow + relay.TimeoutFor(name));
+
     /// <summary>Asks all wanted members at once.</summary>
     /// <param name="own">This node's answer.</param>
     public async Task<(IReadOnlyList<(string Name, T Answer)> Answers, IReadOnlyList<string> Missing)> AskAllAsync<T>(
@@ -40,7 +43,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
             {
                 return member.Name == current.Name ? own()
                     : IsAway(member) ? null
-                    : await AskAsync(member.Name, question, new(deadline: DateTime.UtcNow + AdminRelay.Timeout));
+                    : await AskAsync(member.Name, question, OptionsFor(member.Name));
             }
             catch (RpcException)
             {

@@ -40,6 +40,9 @@ internal sealed class NodeMeters
 
     public CallMeter ForCall(IMethod method) => calls.GetOrAdd(method.FullName, new CallMeter(method));
 
+    /// <summary>The recent round trip to a process; zero while none was measured.</summary>
+    public TimeSpan RoundTripTo(string name) => peers.TryGetValue(name, out var meter) ? meter.RecentRoundTrip.Value : TimeSpan.Zero;
+
     public PeerMeter ForPeer(string name) => peers.TryGetValue(name, out var meter) ? meter
         : peers.Count < PeersMax ? peers.GetOrAdd(name, new PeerMeter(TimeProvider.System))
         : new PeerMeter(TimeProvider.System);

@@ -26,6 +26,9 @@ internal sealed class PeerMeter(TimeProvider timeProvider)
 
     public RecentMedian MedianRoundTrip { get; } = new(RoundTripAgeMax, timeProvider);
 
+    /// <summary>The round trip that timeouts follow.</summary>
+    public RecentMinimum RecentRoundTrip { get; } = new();
+
     public void OnSent(Message message, int bytes)
     {
         SentBytes.Add(bytes);
@@ -42,6 +45,7 @@ internal sealed class PeerMeter(TimeProvider timeProvider)
         {
             RoundTrips.Add(roundTrip);
             MedianRoundTrip.Add(roundTrip);
+            RecentRoundTrip.Add(roundTrip);
         }
     }
 

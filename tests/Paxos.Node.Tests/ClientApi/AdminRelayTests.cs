@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Grpc.Core;
+using Grpc.Net.Client;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -8,8 +9,11 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Etcd.Services;
+using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Protos;
+using Paxos.Node.Settings;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Monitoring.Pages;
 
@@ -69,6 +73,32 @@ public sealed class AdminRelayTests
         TestRun.AssertTookAtMost(AdminRelay.Timeout * 5, clock.Elapsed, "giving up on the member");
     }
 
+    // It waits for seconds, and the limits are upper bounds on wall-clock time.
+    [LongFact]
+    public async Task A_distant_member_gets_the_time_that_its_round_trips_take()
+    {
+        await using var admin = await FakeAdmin.StartAsync();
+        admin.Delay = AdminRelay.Timeout * 1.1;
+        var meters = new NodeMeters();
+        meters.ForPeer("far").RecentRoundTrip.Add(TimeSpan.FromSeconds(1));
+        var source = Source("far", admin.Address, leader: null);
+        var relay = new AdminRelay(source, new([]), Peers.TestDialler.Create(), meters);
+        using var members = new MemberCalls(source, relay, TimeProvider.System);
+        string[] settings = ["--name", "c", "--role", "client", "--acceptors", "a=127.0.0.1:1", "--advertise-client-urls", "http://c:1"];
+        var options = NodeOptionsReader.Read(settings, new Dictionary<string, string>(), out _)!;
+
+        var status = relay.ReadStatusAsync("far", default);
+        var report = members.AskAllAsync(_ => true, () => new GetStatusResponse(), (_, call) => AskAsync(call));
+        var list = new MemberAttributes(relay, new([]), options, TimeProvider.System).DescribeAsync([new() { Name = "far" }]);
+
+        Assert.Equal(["http://far:2379"], Assert.Single(await list).ClientURLs);
+        Assert.Empty((await report).Missing);
+        Assert.NotEmpty(await status);
+
+        // The fake has no service for reports, so the question takes its deadline to the admin service.
+        AsyncUnaryCall<GetStatusResponse> AskAsync(CallOptions call) => new Admin.AdminClient(admin.Channel).GetStatusAsync(new(), call);
+    }
+
     [Fact]
     public async Task The_leader_transfers_its_leadership_and_its_choice_is_returned()
     {
@@ -125,7 +155,7 @@ public sealed class AdminRelayTests
     }
 
     private static AdminRelay Relay(string member, string address, string? leader = null) =>
-        new(Source(member, address, leader), new([]), Peers.TestDialler.Create());
+        new(Source(member, address, leader), new([]), Peers.TestDialler.Create(), new NodeMeters());
 
     // The relay runs on proposer1, and gossip knows one other member.
     private static FakeSource Source(string member, string address, string? leader) => new(StatusSamples.Everything with
@@ -145,6 +175,11 @@ public sealed class AdminRelayTests
         private WebApplication? application;
 
         public string Address { get; private set; } = "";
+
+        public GrpcChannel Channel => field ??= GrpcChannel.ForAddress($"http://{Address}");
+
+        /// <summary>Stands for the way to a distant member, which also tells its client URL.</summary>
+        public TimeSpan Delay { get; set; }
 
         public static async Task<FakeAdmin> StartAsync()
         {
@@ -166,8 +201,11 @@ public sealed class AdminRelayTests
             return admin;
         }
 
-        public override Task<GetStatusResponse> GetStatus(GetStatusRequest request, ServerCallContext context) =>
-            Task.FromResult(new GetStatusResponse { Json = "{\"name\":\"acceptor1\"}" });
+        public override async Task<GetStatusResponse> GetStatus(GetStatusRequest request, ServerCallContext context)
+        {
+            await Task.Delay(Delay, context.CancellationToken);
+            return new() { Json = Delay > TimeSpan.Zero ? """{"clientUrls":["http://far:2379"]}""" : """{"name":"acceptor1"}""" };
+        }
 
         public override Task<HandOverResponse> HandOver(HandOverRequest request, ServerCallContext context) => request.Target.Length > 0
             ? Task.FromResult(new HandOverResponse { Target = request.Target })
@@ -175,6 +213,7 @@ public sealed class AdminRelayTests
 
         public async ValueTask DisposeAsync()
         {
+            Channel.Dispose();
             await application!.StopAsync();
             await application.DisposeAsync();
         }

@@ -72,7 +72,7 @@ internal sealed class RelayedNodePages(
 
     private async Task WriteStatusAsync(HttpContext http, string name)
     {
-        var options = new CallOptions(deadline: DateTime.UtcNow + AdminRelay.Timeout);
+        var options = members.OptionsFor(name);
         await WebEndpoints.WriteAsync(http, "application/json", name == status.Current.Name
             ? NodeJson.Serialize(status.Current)
             : (await members.AskAsync(name, (node, it) => node.GetNodeStatusAsync(new(), it), options)).Json);

@@ -21,7 +21,7 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
     /// <summary>Some clients list the members every few seconds, and the attributes change only with a restart.</summary>
     private static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>A member that hangs must not hold up the list.</summary>
+    /// <summary>A member that hangs must not hold up the list. The way to it is added.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ConcurrentDictionary<string, KnownMember> known = new(Load(options.Data), StringComparer.Ordinal);
@@ -94,7 +94,7 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
 
     private async Task<AdvertisedMember?> TryReadAsync(string name)
     {
-        using var limit = new CancellationTokenSource(Timeout, timeProvider);
+        using var limit = new CancellationTokenSource(Timeout + relay.NetworkTimeTo(name), timeProvider);
         try
         {
             return NodeJson.ReadMember(await relay.ReadStatusAsync(name, limit.Token));
