@@ -60,7 +60,7 @@ internal enum NodeCondition
     /// <summary>The learner's state differs from another learner's at the same slot; it serves nothing until a person decides.</summary>
     Diverged = 11,
 
-    /// <summary>A sync of the acceptor's disk has been under way for a second; the acceptor does not vote until it ends.</summary>
+    /// <summary>A sync of the acceptor's disk has been under way for too long; the acceptor does not vote until it ends.</summary>
     DiskStalled = 12,
 
     /// <summary>A change of the acceptors has taken the acceptor's disk out.</summary>

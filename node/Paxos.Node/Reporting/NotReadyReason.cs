@@ -1,4 +1,3 @@
-using Paxos.Node.Disk.Threads;
 using Paxos.Node.Loop;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;
@@ -30,8 +29,9 @@ internal sealed record NotReadyReason(NodeCondition Condition, string Reason, st
                 isClientStarting ? NodeOptions.NameOf(Role.Client) : "");
         }
 
-        var time = role is Acceptor && hosted.Disk is { } disk ? disk.Statistics.SyncUnderWay : TimeSpan.Zero;
-        return time >= DiskStallMonitor.StallThreshold ? DiskStalled(time) : null;
+        return role is Acceptor && hosted.Disk is { Statistics.SyncUnderWay: var time } disk && time >= disk.StalledAfter
+            ? DiskStalled(time)
+            : null;
     }
 
     /// <summary>The reason of an acceptor whose disk does not answer.</summary>

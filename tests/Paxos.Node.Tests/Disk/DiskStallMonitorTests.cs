@@ -64,6 +64,28 @@ public sealed class DiskStallMonitorTests : IDisposable
         Assert.Equal(2, Lines().Count);
     }
 
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(6, 2, 2)]
+    [InlineData(1, 0, 30)]
+    [InlineData(3, 0, 1, 1, 1, 1)]
+    [InlineData(1, 2, 2, 2, 2, 0)]
+    [InlineData(10, 30)]
+    public void A_disk_is_stalled_when_a_call_takes_much_longer_than_all_recent_syncs(int stalledAfterSeconds, params int[] syncSeconds)
+    {
+        using var monitor = NewMonitor();
+        foreach (var seconds in syncSeconds)
+        {
+            monitor.Begin("pwrite").Dispose();
+            using (monitor.Begin("fdatasync"))
+            {
+                clock.Advance(TimeSpan.FromSeconds(seconds));
+            }
+        }
+
+        Assert.Equal(stalledAfterSeconds, monitor.StalledAfter.TotalSeconds);
+    }
+
     [Fact]
     public void Every_call_of_a_journal_is_watched()
     {

@@ -1,4 +1,5 @@
 using Paxos.Node.Logging;
+using Paxos.Node.Metering;
 
 namespace Paxos.Node.Disk.Threads;
 
@@ -11,6 +12,12 @@ internal sealed partial class DiskStallMonitor : IDisposable
     /// <summary>A healthy disk answers within milliseconds, a busy one within tenths of a second.</summary>
     public static readonly TimeSpan StallThreshold = TimeSpan.FromSeconds(1);
 
+    /// <summary>A disk is stalled after this time, however slow it usually is.</summary>
+    public static readonly TimeSpan StallThresholdMax = TimeSpan.FromSeconds(10);
+
+    /// <summary>A call that takes this many times as long as recent syncs is no longer only slow.</summary>
+    private const int StallFactor = 3;
+
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly string folder;
@@ -18,6 +25,7 @@ internal sealed partial class DiskStallMonitor : IDisposable
     private readonly LogThrottle throttle;
     private readonly ILogger logger;
     private readonly ITimer timer;
+    private readonly RecentMinimum syncTime = new();
 
     // Never held during a call to the disk or to the log.
     private readonly Lock gate = new();
@@ -49,6 +57,9 @@ internal sealed partial class DiskStallMonitor : IDisposable
             }
         }
     }
+
+    /// <summary>How long a call may take before the disk counts as stalled. One whose syncs are always slow works, and is not.</summary>
+    public TimeSpan StalledAfter => new(Math.Clamp(StallFactor * syncTime.Value.Ticks, StallThreshold.Ticks, StallThresholdMax.Ticks));
 
     /// <summary>Begins a call, which ends when the result is disposed.</summary>
     /// <param name="call">Its name, such as <c>fdatasync</c>.</param>
@@ -98,6 +109,11 @@ internal sealed partial class DiskStallMonitor : IDisposable
         {
             call = operation!;
             operation = null;
+            if (call is "fdatasync" or "fsync")
+            {
+                syncTime.Add(timeProvider.GetElapsedTime(startedAt));
+            }
+
             if (!isReported)
             {
                 return;

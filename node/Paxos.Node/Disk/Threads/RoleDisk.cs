@@ -79,6 +79,9 @@ internal sealed class RoleDisk : IDisposable
         SyncUnderWay = journalMonitor.CallDuration > filesMonitor.CallDuration ? journalMonitor.CallDuration : filesMonitor.CallDuration,
     };
 
+    /// <inheritdoc cref="DiskStallMonitor.StalledAfter"/>
+    public TimeSpan StalledAfter => journalMonitor.StalledAfter;
+
     /// <summary>Opens a role's folder and reads what an earlier incarnation has left in it.</summary>
     /// <param name="owner">Whose folder it must be.</param>
     /// <param name="options">The journal's options; not synced for a log that can be fetched again from others.</param>
