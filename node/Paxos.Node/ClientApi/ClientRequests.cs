@@ -24,6 +24,10 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
 
     private const string InboxFull = "this node's inbox is full";
 
+    // A write may wait for a full pipeline, for the opening of its session and for a superblock before its own batch is synced.
+    private const int AllowedWriteTimes = 4;
+    private const long AllowanceSecondsMax = 30;
+
     private readonly RequestScheduler scheduler = new(timeProvider);
     private readonly TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentDictionary<ulong, ScheduledRequest> pending = new();
@@ -42,6 +46,20 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
 
     /// <summary>The credit of the writes that enlarge the store.</summary>
     public StoreSpace Space { get; } = new();
+
+    /// <summary>The configured time after which a silent leader is replaced.</summary>
+    public TimeSpan ElectionTimeout { get; init; }
+
+    /// <summary>
+    /// What a slow cluster adds to the time limits of requests: several times what a write has recently taken, and two elections as far as
+    /// they exceed etcd's default. It is in whole seconds, and so zero in a cluster that is not slow.
+    /// </summary>
+    public TimeSpan Allowance => TimeSpan.FromSeconds(
+        Math.Min((long)(AllowedWriteTimes * scheduler.WriteTime.TotalSeconds), AllowanceSecondsMax)
+        + Math.Max(0, (long)(2 * (ElectionTimeout.TotalSeconds - 1))));
+
+    /// <summary>How long requests under way may take when the process stops. The whole stop must fit into a pod's grace period.</summary>
+    public TimeSpan DrainTimeout => TimeSpan.FromSeconds(Math.Min(2 + Allowance.TotalSeconds, 6));
 
     /// <summary>The recent load.</summary>
     public TrafficMeter Traffic { get; } = new(timeProvider);

@@ -46,6 +46,7 @@ internal class StoreGateway(
 
     /// <summary>
     /// The longest deadline, as in etcd: five seconds, and two elections. It leaves a caller with more time the chance to try another node.
+    /// Calls of applications get the <see cref="ClientRequests.Allowance"/> in addition.
     /// </summary>
     public static readonly TimeSpan DeadlineMaximum = TimeSpan.FromSeconds(7);
 
@@ -61,6 +62,8 @@ internal class StoreGateway(
     public bool KnowsUsers => access.IsEnabled;
 
     public TrafficMeter Traffic => requests.Traffic;
+
+    private TimeSpan DefaultDeadline => conventions.DefaultDeadline + requests.Allowance;
 
     /// <summary>Runs an operation for a call, and records the response for <c>paxosctl</c>.</summary>
     /// <exception cref="RpcException">The operation was not done; the status says why and whether it may have happened.</exception>
@@ -104,7 +107,7 @@ internal class StoreGateway(
         where TResult : OperationResult
     {
         credentials.Trace?.AddOperation(RequestSource.Of(credentials, operation).Prefix, RequestSource.BytesOf(operation), 0);
-        return Cast<TResult>(await TryRunAsync(credentials, operation, kind, conventions.DefaultDeadline, cancellationToken));
+        return Cast<TResult>(await TryRunAsync(credentials, operation, kind, DefaultDeadline, cancellationToken));
     }
 
     /// <summary>As above, but returns a <see cref="FailedResult"/> when the store refuses the operation.</summary>
@@ -198,7 +201,7 @@ internal class StoreGateway(
     {
         if (context.Deadline == DateTime.MaxValue)
         {
-            return conventions.DefaultDeadline;
+            return DefaultDeadline;
         }
 
         var given = context.Deadline - timeProvider.GetUtcNow().UtcDateTime;
@@ -210,8 +213,8 @@ internal class StoreGateway(
         // In a cluster that serves, a caller with little time left needs all of it, and no reason but its own deadline.
         var left = given < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? given + ResponseMargin
             : given - (given / 5 < ResponseMargin ? given / 5 : ResponseMargin);
-        var minimum = TimeSpan.FromMilliseconds(1);
-        return left > DeadlineMaximum ? DeadlineMaximum : left < minimum ? minimum : left;
+        var (minimum, maximum) = (TimeSpan.FromMilliseconds(1), DeadlineMaximum + requests.Allowance);
+        return left > maximum ? maximum : left < minimum ? minimum : left;
     }
 
     /// <summary>The rule that an operation breaks in this API, or null.</summary>

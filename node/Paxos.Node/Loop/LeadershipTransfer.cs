@@ -11,11 +11,18 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     /// <summary>The proposer chooses its successor in its next step; only a node that is too busy takes longer.</summary>
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long a process that stops waits for another leader, also after its proposer has given the transfer up.</summary>
+    private static readonly TimeSpan StepDownTimeout = TimeSpan.FromMilliseconds(1_500);
+
+    /// <summary>The same while the transfer is under way, as on slow links or disks. The stop must fit into a pod's grace period.</summary>
+    private static readonly TimeSpan StepDownTimeoutMax = TimeSpan.FromSeconds(6);
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     private readonly Lock gate = new();
     private TaskCompletionSource<string>? pending;
     private volatile bool isLeading;
+    private volatile bool isUnderWay;
 
     /// <summary>Whether the proposer led after the newest tick.</summary>
     public bool IsLeading => isLeading;
@@ -34,6 +41,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
         };
         if (target is not null)
         {
+            isUnderWay = fact is HandOverStarted;
             lock (gate)
             {
                 pending?.TrySetResult(target);
@@ -59,8 +67,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     }
 
     /// <summary>Tells the proposer that the process stops, and waits until it no longer leads or has found no successor.</summary>
-    /// <param name="timeout">How long to wait at most.</param>
-    public async Task StepDownAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    public async Task StepDownAsync(CancellationToken cancellationToken)
     {
         if (proposer is not { } address)
         {
@@ -71,7 +78,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
         inbox.PostFromHost(address, new Stopping());
         var start = timeProvider.GetTimestamp();
         var hasNoSuccessor = false;
-        while (isLeading && !hasNoSuccessor && timeProvider.GetElapsedTime(start) < timeout)
+        while (isLeading && !hasNoSuccessor && timeProvider.GetElapsedTime(start) < (isUnderWay ? StepDownTimeoutMax : StepDownTimeout))
         {
             await Task.Delay(PollInterval, timeProvider, cancellationToken);
             hasNoSuccessor = result is { IsCompletedSuccessfully: true, Result.Length: 0 };

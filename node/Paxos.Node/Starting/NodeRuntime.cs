@@ -26,12 +26,6 @@ namespace Paxos.Node.Starting;
 /// </summary>
 internal sealed partial class NodeRuntime : IDisposable
 {
-    /// <summary>How long requests under way may take when the process stops.</summary>
-    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(2);
-
-    /// <summary>How long the transfer of the leadership may take then.</summary>
-    private static readonly TimeSpan LeadershipTransferTimeout = TimeSpan.FromMilliseconds(1_500);
-
     /// <summary>How often the acceptor gets news of its disk, and the links learn to which cluster this process belongs.</summary>
     private const int ReportIntervalMilliseconds = 100;
 
@@ -158,8 +152,8 @@ internal sealed partial class NodeRuntime : IDisposable
         await connections.BeginCloseAsync(cancellationToken);
         await leaders.StopAsync();
         await connections.WaitForCloseAsync(cancellationToken);
-        await requests.DrainAsync(DrainTimeout, cancellationToken);
-        await leadership.StepDownAsync(LeadershipTransferTimeout, cancellationToken);
+        await requests.DrainAsync(requests.DrainTimeout, cancellationToken);
+        await leadership.StepDownAsync(cancellationToken);
         await archive.FinishAsync();
         await stopping.CancelAsync();
         thread.Join();

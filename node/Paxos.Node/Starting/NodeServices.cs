@@ -76,7 +76,10 @@ internal static class NodeServices
         services.AddSingleton(provider => new ClientRequests(
             provider.GetRequiredService<Inbox>(),
             new NodeId(options.Name, Role.Client),
-            provider.GetRequiredService<TimeProvider>()));
+            provider.GetRequiredService<TimeProvider>())
+        {
+            ElectionTimeout = TimeSpan.FromMilliseconds(options.Protocol.ElectionMinimumMilliseconds),
+        });
         services.AddSingleton(provider => new AcceptorsRequests(provider.GetRequiredService<Inbox>(), proposer));
         services.AddSingleton<ResponseLog>();
         services.AddSingleton<RoleReader>();

@@ -1,3 +1,4 @@
+using Paxos.Node.Metering;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Scheduling;
 
@@ -66,6 +67,11 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     ];
 
     private readonly long startedAt = timeProvider.GetTimestamp();
+    private readonly RecentMinimum writeTime = new();
+    private TimeSpan writeSampledAt;
+
+    /// <summary>How long the cluster has recently needed for a write, without the wait for its turn.</summary>
+    public TimeSpan WriteTime => writeTime.Value;
 
     private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
 
@@ -141,6 +147,12 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
                 if (request.Request.Kind != RequestKind.Write)
                 {
                     connection?.LastReadBytes = response.Result.Length;
+                }
+                else if (request.Since >= writeSampledAt)
+                {
+                    // Writes that were under way together count once, because they may all have waited for the same election.
+                    writeSampledAt = now;
+                    writeTime.Add(now - request.Since);
                 }
             }
 

@@ -9,18 +9,22 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// Carries out a call of etcd's member API. etcd's tools make one change right after another and repeat none, so this waits for a change
 /// that is under way, and goes on across a change of leader.
 /// </summary>
-internal sealed class MemberChanges(AcceptorsService acceptors, INodeStatusSource status, TimeProvider timeProvider)
+internal sealed class MemberChanges(
+    AcceptorsService acceptors, INodeStatusSource status, ClientRequests requests, TimeProvider timeProvider)
 {
-    /// <summary>etcd's own limit for a request.</summary>
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(7);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>etcd's own limit for a request, and what a slow cluster adds.</summary>
+    private TimeSpan Timeout => StoreGateway.DeadlineMaximum + Allowance;
 
     /// <summary>
     /// How long a call waits for a change to be complete, not only started, because callers stop a removed member at once. Below
-    /// etcdctl's 5 s.
+    /// etcdctl's 5 s, unless the cluster is slow.
     /// </summary>
-    private static readonly TimeSpan CompletionTimeout = TimeSpan.FromSeconds(3);
+    private TimeSpan CompletionTimeout => TimeSpan.FromSeconds(3) + Allowance;
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+    // A change takes several commits and an election.
+    private TimeSpan Allowance => 4 * requests.Allowance;
 
     /// <summary>Waits until this node's status has what the leader knows of the members.</summary>
     public Task RefreshAsync(ServerCallContext context) => RepeatAsync((state, _) => Task.FromResult(IsKnownHere(state)), context);

@@ -87,14 +87,19 @@ internal sealed class WatchRegistry
     /// </summary>
     public async Task<StatisticsResult> ReadStatisticsAsync(CancellationToken cancellationToken)
     {
-        var start = timeProvider.GetTimestamp();
+        var (start, hasWaitedLong) = (timeProvider.GetTimestamp(), false);
         while (true)
         {
             var expectsLeader = timeProvider.GetElapsedTime(start) < LeaderTimeout && leaders.WithoutLeader < LeaderTimeout;
-            var kind = expectsLeader ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
+
+            // A leader that is known and has not confirmed yet may only be far away, so it gets the time of any other read, once.
+            var waitsLong = !expectsLeader && !hasWaitedLong && leaders.WithoutLeader == TimeSpan.Zero;
+            hasWaitedLong |= waitsLong;
+            var kind = expectsLeader || waitsLong ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
+            var timeout = waitsLong ? StoreGateway.DeadlineMaximum : LeaderTimeout;
             try
             {
-                var result = await store.TryRunAsync(Credentials.Node, new StatisticsOperation(), kind, LeaderTimeout, cancellationToken);
+                var result = await store.TryRunAsync(Credentials.Node, new StatisticsOperation(), kind, timeout, cancellationToken);
                 if (result is StatisticsResult statistics)
                 {
                     return statistics;
