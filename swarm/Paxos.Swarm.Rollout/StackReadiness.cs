@@ -17,7 +17,9 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
 {
     private const string LogLines = "20";
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>A probe with its connection and TLS takes up to four round trips, which is 2.4 s to a distant region.</summary>
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(4);
 
     /// <summary>
     /// Hosts ask a registry again when it was unreachable for a moment; an image that is still missing then stays missing.

@@ -20,8 +20,11 @@ namespace Paxos.Operator.Clusters;
 /// </summary>
 internal sealed class NodeConnection : IDisposable
 {
-    /// <summary>A node responds in milliseconds, and all nodes of a cluster are queried at once.</summary>
-    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+    /// <summary>
+    /// A request with its connection and TLS takes up to four round trips, which is 2.4 s to a distant region. All nodes of a cluster are
+    /// queried at once, so a node that is silent delays a pass only once.
+    /// </summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(4);
 
     private static readonly TimeSpan CertificateLifetime = TimeSpan.FromHours(1);
 

@@ -28,6 +28,7 @@ public sealed class NodeProbeTests : IAsyncLifetime
     private readonly TaskCompletionSource closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private WebApplication node = null!;
     private string asked = "";
+    private TimeSpan delay;
 
     public async Task InitializeAsync()
     {
@@ -39,10 +40,11 @@ public sealed class NodeProbeTests : IAsyncLifetime
             options.Listen(Address, NodeImage.PeerPort, listen => listen.Protocols = HttpProtocols.Http2);
         });
         node = builder.Build();
-        node.MapGet("/status.json", context =>
+        node.MapGet("/status.json", async context =>
         {
             context.Features.Get<IConnectionLifetimeFeature>()!.ConnectionClosed.Register(closed.SetResult);
-            return context.Response.WriteAsync(Status);
+            await Task.Delay(delay);
+            await context.Response.WriteAsync(Status);
         });
         node.MapPost("/{service}/HandOver", HandOverAsync);
         await node.StartAsync();
@@ -72,6 +74,15 @@ public sealed class NodeProbeTests : IAsyncLifetime
         var failure = await Assert.ThrowsAsync<ActionFailedException>(
             () => probe.TransferLeadershipAsync(pod, "proposer2", ObservedSecrets.None, CancellationToken.None));
         Assert.StartsWith("paxos-proposer-1 does not hand over to proposer2: ", failure.Message, StringComparison.Ordinal);
+    }
+
+    [LongFact]
+    public async Task A_node_is_heard_after_four_round_trips_of_600_ms()
+    {
+        delay = 4 * TimeSpan.FromMilliseconds(600);
+        using var probe = new NodeProbe();
+
+        Assert.Single(await probe.ReadStatusAsync([pod], ObservedSecrets.None, CancellationToken.None));
     }
 
     // One operator queries hundreds of nodes.
