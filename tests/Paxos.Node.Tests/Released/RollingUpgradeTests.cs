@@ -28,6 +28,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         await LargeValues.WriteAsync(cluster.Clients[0], Count, round: 1);
+        await using var leases = await HeldLeases.GrantAsync(cluster.Clients);
 
         // First a new client node meets old learners, and on the way back an old one meets new learners.
         await RollBesideLoadAsync(cluster, "first", cluster.Clients[1], NodeUnderTest.Path, ["client1"]);
@@ -36,6 +37,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await RollBesideLoadAsync(cluster, "last", cluster.Clients[1], last, ["client1"]);
         await RollBesideLoadAsync(cluster, "down", cluster.Clients[0], last, rest);
 
+        output.WriteLine($"{await leases.AssertHeldAsync(cluster.Clients[0])} renewals were acknowledged.");
         await LargeValues.CheckAsync(cluster.Clients[0], Count, round: 1);
         await cluster.ControlAsync("backup", "verify", "--archive", archive.Path);
     }
