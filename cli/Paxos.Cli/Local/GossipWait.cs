@@ -16,17 +16,25 @@ internal static class GossipWait
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Waits until each client node knows of a spare node in every role, as both layouts have; at most for ten seconds.</summary>
-    public static async Task UntilClientsKnowAsync(IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
+    /// <returns>Whether all of them do.</returns>
+    public static async Task<bool> UntilClientsKnowAsync(IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
         foreach (var endpoint in endpoints)
         {
             using var connection = new StoreConnection([endpoint], Timeout);
-            while (clock.Elapsed < Timeout && await ReadNodesAsync(connection, cancellationToken) is { Service.MayFail: 0 })
+            while (await ReadNodesAsync(connection, cancellationToken) is { Service.MayFail: 0 })
             {
+                if (clock.Elapsed >= Timeout)
+                {
+                    return false;
+                }
+
                 await Task.Delay(Interval, cancellationToken);
             }
         }
+
+        return true;
     }
 
     private static async Task<NodesResponse?> ReadNodesAsync(StoreConnection connection, CancellationToken cancellationToken)

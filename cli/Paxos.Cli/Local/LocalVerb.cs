@@ -174,9 +174,9 @@ internal static class LocalVerb
         }
 
         // Without some of its acceptors the cluster may have none to spare.
-        if (report.Outsiders == 0)
+        if (report.Outsiders == 0 && !await GossipWait.UntilClientsKnowAsync(directory.Endpoints, cancellationToken))
         {
-            await GossipWait.UntilClientsKnowAsync(directory.Endpoints, cancellationToken);
+            context.Printer.PrintMessage($"Gossip has not spread all of this yet, so '{ShellCommands.Program} status' may lag behind.");
         }
 
         if (location.Path != DefaultDirectory.InWorkingFolder)

@@ -37,7 +37,10 @@ internal static class HealthEvaluator
     /// <summary>The cluster's health; a function of the facts alone.</summary>
     public static ClusterHealth Evaluate(ClusterFacts facts)
     {
-        var roles = RoleAvailability.ForAllRoles(facts);
+        var roles = RoleAvailability.ForAllRoles(facts).ToList();
+
+        // A leader steps down at once without a quorum, so it shows that one has started, however old gossip's news of it is.
+        roles[0] = facts.HasLeader ? roles[0].CountAsWorkingIfNeeded(nameof(NodeCondition.Starting)) : roles[0];
         var acceptors = roles[0];
 
         // An acceptor with a full disk still promises, so a leader can be elected and can confirm reads. An acceptor with a stalled disk

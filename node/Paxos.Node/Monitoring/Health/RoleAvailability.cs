@@ -34,6 +34,13 @@ internal sealed record RoleAvailability(Role Role, int Needed, int Working, IRea
         return this with { Working = Working + Missing.Count - others.Count, Missing = others };
     }
 
+    /// <summary>The same, with only as many of those nodes as are lacking.</summary>
+    public RoleAvailability CountAsWorkingIfNeeded(string condition)
+    {
+        var counted = Missing.Where(node => node.Condition.Name == condition).Take(-Spare).ToList();
+        return this with { Working = Working + counted.Count, Missing = [.. Missing.Except(counted)] };
+    }
+
     // Members that left on purpose are not missing, unless no other member of the role is left.
     private static IEnumerable<string> NamesOf(ClusterFacts facts, Role role)
     {

@@ -110,6 +110,17 @@ public sealed class HealthEvaluatorTests
             HealthEvaluator.Evaluate(facts).Sentence);
     }
 
+    // A leader steps down within a second without a quorum, and gossip on a busy machine can be many seconds old.
+    [Theory]
+    [InlineData(true, "serves, none may fail: 2 of 3 acceptors, 2 needed; wait for acceptor2")]
+    [InlineData(false, "does not serve: no majority, 1 of 3 acceptors, 2 needed; wait for acceptor1 or acceptor2")]
+    public void A_leader_shows_that_a_quorum_has_started_whatever_gossip_still_says(bool hasLeader, string sentence)
+    {
+        var facts = Change(Healthy, "acceptor1 acceptor2", member => member with { Hints = member.Hints with { Condition = "Starting" } });
+
+        Assert.Equal(sentence, HealthEvaluator.Evaluate(facts with { HasLeader = hasLeader }).Sentence);
+    }
+
     [Fact]
     public void With_stalled_disks_no_leader_is_elected()
     {
