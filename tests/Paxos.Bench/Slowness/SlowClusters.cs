@@ -1,4 +1,3 @@
-using Paxos.Bench.Goals;
 using Paxos.Bench.Output;
 using Paxos.Processes.Slowness;
 

@@ -14,7 +14,7 @@ internal static class ArchivingCluster
     public static async Task<CommandLine.Outcome> ControlAsync(this ProcessCluster cluster, params string[] arguments)
     {
         var outcome = await CommandLine.RunAsync(["--endpoints", cluster.Clients[0].Endpoint, .. arguments]);
-        Assert.True(outcome.ExitCode == 0, outcome.Error);
+        Assert.True(outcome.ExitCode == 0, outcome.Output + outcome.Error);
         return outcome;
     }
 

@@ -22,7 +22,7 @@ public sealed class SlowClusterTests(ITestOutputHelper output)
         AssertSucceeded(trial);
     }
 
-    [Fact]
+    [LongFact]
     public async Task Members_that_restart_with_syncs_of_700_ms_take_writes()
     {
         await using var slow = new SlowCluster(NodeUnderTest.Path, new SlowSetup(IsCombined: true), Timings(heartbeat: 500));

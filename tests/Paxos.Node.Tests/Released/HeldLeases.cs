@@ -42,14 +42,15 @@ internal sealed class HeldLeases : IAsyncDisposable
     /// <returns>The number of acknowledged renewals.</returns>
     public async Task<int> AssertHeldAsync(StoreClient client)
     {
+        isStopping = true;
+        var renewals = (await renewing).Sum();
         using var caller = new StoreCaller(client.Another(StoreClient.LongTimeout), StoreClient.LongTimeout);
         foreach (var lease in leases)
         {
             Assert.Equal([lease], (await caller.GetAsync(KeyOf(lease))).Kvs.Select(pair => pair.Lease));
         }
 
-        isStopping = true;
-        return (await renewing).Sum();
+        return renewals;
     }
 
     public async ValueTask DisposeAsync()
