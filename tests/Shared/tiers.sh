@@ -119,7 +119,6 @@ test_quick() {
   queue_in second
   start_tests quick Paxos.Simulator.Tests "$WITHOUT_AREA"
   start_seeds 1 quick
-  start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
   priority=()
   run_chaos quick-chaos --duration 15s --topology combined --signals-only
   for name in Node Parsers Swarm Operator.Runtime; do
@@ -135,7 +134,7 @@ wait_if_long() {
 
 # Whatever the areas have to compile or simulate takes the time that real nodes leave idle.
 start_computing() {
-  local last_release seeds=4
+  local last_release seeds=3
   ! is_long || seeds=300
   priority=(chrt --idle 0 env "${FEW_COLLECTIONS[@]}")
   ! has_tier packages || start packaging tests/packages/prepare.sh
@@ -147,6 +146,7 @@ start_computing() {
   ! has_tier etcd || start sample-linters tests/samples/lint.sh
   if has_tier node; then
     start_seeds "$seeds" node
+    start mutations "$DOTNET" "$(assembly_of Paxos.Simulator)" --mutations --known-seeds tests/Paxos.Simulator/Caught.txt
     start_tests node Paxos.Simulator.Tests Area=node
   fi
   priority=()

@@ -146,6 +146,7 @@ public sealed class AcceptorLossTests
     [InlineData(nameof(PodState.Silent))]
     [InlineData(nameof(PodState.HostLost))]
     [InlineData(nameof(PodState.NoHost))]
+    [Trait("Area", "kubernetes")]
     public void An_acceptor_that_was_lost_with_its_host_does_not_follow_its_own_successor(string state)
     {
         var simulation = SimulatedClusters.Changeable();

@@ -99,6 +99,7 @@ public sealed class DriftCorrectionTests
     [Theory]
     [InlineData("kyverno", "\"kyverno\" set it")]
     [LongInlineData(null, "a webhook does it")]
+    [Trait("Area", "kubernetes")]
     public void A_manager_that_reverts_a_field_each_time_is_named_and_repairs_become_rare(string? who, string named)
     {
         var simulation = SimulatedClusters.Settled();

@@ -13,6 +13,7 @@ public sealed class GivenCertificateTests
     private static readonly TlsSpec FromSecrets = new() { Source = TlsSource.Secrets, NodesSecret = "given" };
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public void The_source_changes_and_a_given_CA_is_replaced_on_its_last_day_without_a_restart_or_a_gap()
     {
         var simulation = SecureClusters.Settled();

@@ -11,6 +11,7 @@ public sealed class NodeDisruptionTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait("Area", "kubernetes")]
     public void Ready_nodes_that_do_not_respond_to_the_operator_are_never_deleted(bool wasEverHeard)
     {
         var simulation = SimulatedClusters.Settled();
@@ -127,8 +128,8 @@ public sealed class NodeDisruptionTests
 
     [Theory]
     [InlineData("acceptor3", nameof(PodState.Unready), 0)]
-    [InlineData("acceptor2", nameof(PodState.Crashing), 2)]
-    [InlineData("proposer2", nameof(PodState.NoHost), 0)]
+    [LongInlineData("acceptor2", nameof(PodState.Crashing), 2)]
+    [LongInlineData("proposer2", nameof(PodState.NoHost), 0)]
     [InlineData("client2", nameof(PodState.Silent), 1)]
     public void What_was_broken_before_is_replaced_first_and_holds_the_rest_up_for_a_while_only(string broken, string how, int left)
     {

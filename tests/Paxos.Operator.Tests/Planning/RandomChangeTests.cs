@@ -10,7 +10,7 @@ namespace Paxos.Operator.Tests.Planning;
 /// </summary>
 public sealed class RandomChangeTests
 {
-    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 40 : 2)];
+    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 40 : 1)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
