@@ -27,7 +27,13 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
             last, new ClusterShape(), "journalSegmentMebibytes: 4", "valueCacheMebibytes: 0", $"archive: {archive.Path}");
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
+
+        // If both learners of 0.5.0 begin an archive at once, as on a busy machine, one deletes the parts of the other's first backup.
+        await cluster["learner2"].StopAsync();
         await LargeValues.WriteAsync(cluster.Clients[0], Count, round: 1);
+        await cluster.ControlAsync("backup", "now", "--wait");
+        cluster.StartMissing();
+        await cluster.UntilReadyAsync();
         await using var leases = await HeldLeases.GrantAsync(cluster.Clients);
 
         // First a new client node meets old learners, and on the way back an old one meets new learners.
