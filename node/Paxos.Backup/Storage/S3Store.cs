@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Text;
 using Amazon;
 using Amazon.Runtime;
 using Amazon.S3;
@@ -85,6 +86,7 @@ public sealed class S3Store : IObjectStore
         }
     });
 
+    /// <remarks>A page is requested when the enumeration reaches it, so that is where failures are thrown.</remarks>
     public IEnumerable<string> List(string folder, string after = "")
     {
         var prefix = location.Path + folder;
@@ -95,17 +97,27 @@ public sealed class S3Store : IObjectStore
             Delimiter = "/",
             StartAfter = after.Length == 0 ? null : prefix + after,
         };
-        var names = new SortedSet<string>(StringComparer.Ordinal);
+        var lastKey = "";
         do
         {
             var page = Run("listed", folder, limit => client.Value.ListObjectsV2Async(request, limit));
-            var keys = (page.S3Objects ?? []).Select(entry => entry.Key).Concat(page.CommonPrefixes ?? []);
-            names.UnionWith(keys.Where(key => key.Length > prefix.Length).Select(key => key[prefix.Length..]));
+            var keys = (page.S3Objects ?? []).Select(entry => entry.Key).Order(StringComparer.Ordinal).ToList();
+            if (FindFlaw(page, keys, lastKey) is { } flaw)
+            {
+                throw new BackupException($"s3://{location.Bucket}/{prefix} cannot be listed: {flaw}");
+            }
+
+            lastKey = keys.LastOrDefault(key => Ascii.IsValid(key), lastKey);
             request.ContinuationToken = page.IsTruncated == true ? page.NextContinuationToken : null;
+            var names = keys.Union(page.CommonPrefixes ?? []).Where(key => key.Length > prefix.Length).Select(key => key[prefix.Length..]);
+
+            // S3 lists the folder in StartAfter again, because its objects sort behind it.
+            foreach (var name in names.Where(name => string.CompareOrdinal(name, after) > 0).Order(StringComparer.Ordinal))
+            {
+                yield return name;
+            }
         }
         while (request.ContinuationToken is not null);
-
-        return names;
     }
 
     public void Delete(string name) =>
@@ -120,6 +132,16 @@ public sealed class S3Store : IObjectStore
 
         transport.Dispose();
     }
+
+    // The library takes any XML for an empty listing. A short or unordered one would pass for an archive that lacks objects.
+    private static string? FindFlaw(ListObjectsV2Response page, List<string> keys, string lastKey) => page switch
+    {
+        { IsTruncated: null, Name: null } => "the answer is no listing. Check that the endpoint is that of S3, and not a web page.",
+        { IsTruncated: true, NextContinuationToken: null or "" } => "the server names no next page. Use one that has ListObjectsV2.",
+        _ when keys is [var first, ..] && string.CompareOrdinal(first, lastKey) <= 0 =>
+            "the server does not list names in order. Use a general purpose bucket.",
+        _ => null,
+    };
 
     private TResult Run<TResult>(string verb, string name, Func<CancellationToken, Task<TResult>> call)
     {
