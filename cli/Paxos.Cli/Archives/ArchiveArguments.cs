@@ -33,7 +33,13 @@ internal sealed class ArchiveArguments
         HelpName = "FILE",
     };
 
-    public ArchiveArguments(Command command) => Array.ForEach<Option>([url, keyFile, credentials], command.Add);
+    private readonly Option<string?> caFile = new("--archive-ca-file")
+    {
+        Description = "The private CA of its S3 server, as PEM. [PAXOS_ARCHIVE_CA_FILE]",
+        HelpName = "FILE",
+    };
+
+    public ArchiveArguments(Command command) => Array.ForEach<Option>([url, keyFile, credentials, caFile], command.Add);
 
     /// <exception cref="CommandFailure">The text is no moment of the past.</exception>
     public static DateTimeOffset ParseMoment(string option, string text, CommandEnvironment environment) =>
@@ -99,7 +105,8 @@ internal sealed class ArchiveArguments
             ArchiveLocation.Parse(text)
                 ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{Output.PrintableText.FromText(text)}'."),
             Read(keyFile, parsed, context),
-            Read(credentials, parsed, context));
+            Read(credentials, parsed, context),
+            Read(caFile, parsed, context));
     }
 
     private static async Task<string?> AskAsync(EndpointChannel channel, CallOptions options)

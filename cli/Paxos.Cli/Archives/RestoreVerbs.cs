@@ -35,7 +35,8 @@ internal static class RestoreVerbs
             // One state by its place in the log, because the archive may go on growing.
             var exact = new RestorePoint { ClusterId = id, Revision = point.Revision, Slot = replay.State.AppliedTo };
             var settings = new JsonObject { ["beginFrom"] = $"{access.Location}#{exact}" };
-            (string Name, string? Path)[] files = [("beginKeyFile", access.KeyFile), ("beginCredentials", access.Credentials)];
+            (string Name, string? Path)[] files =
+                [("beginKeyFile", access.KeyFile), ("beginCredentials", access.Credentials), ("beginCaFile", access.CaFile)];
             foreach (var file in files.Where(file => file.Path is not null))
             {
                 settings[file.Name] = Path.GetFullPath(file.Path!);

@@ -4,7 +4,7 @@ using Paxos.Backup.Storage;
 namespace Paxos.Backup.Format;
 
 /// <summary>How to reach an archive. The files are read at each opening, so keys and credentials may change while a node runs.</summary>
-public sealed record ArchiveAccess(ArchiveLocation Location, string? KeyFile = null, string? Credentials = null)
+public sealed record ArchiveAccess(ArchiveLocation Location, string? KeyFile = null, string? Credentials = null, string? CaFile = null)
 {
     /// <exception cref="BackupException">A file cannot be used.</exception>
     public Archive Open(Func<string, string?> readVariable, CancellationToken cancellationToken)
@@ -12,7 +12,7 @@ public sealed record ArchiveAccess(ArchiveLocation Location, string? KeyFile = n
         var keys = ArchiveKeys.Read(KeyFile);
         IObjectStore store = Location.Bucket is null
             ? new FolderStore(Location.Path)
-            : new S3Store(Location, SecretText.ReadCredentials(Credentials, readVariable), readVariable, cancellationToken);
+            : new S3Store(Location, new AwsSettings(readVariable, Credentials, CaFile), cancellationToken);
         return new Archive(store, keys, Location.ToString(), cancellationToken);
     }
 }

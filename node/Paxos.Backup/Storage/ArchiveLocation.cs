@@ -2,12 +2,15 @@ using System.Text.RegularExpressions;
 
 namespace Paxos.Backup.Storage;
 
-/// <summary>The URL of an archive: a folder, or <c>s3://BUCKET/PREFIX?endpoint=URL&amp;region=NAME</c>.</summary>
+/// <summary>The URL of an archive: a folder, or <c>s3://BUCKET/PREFIX?endpoint=URL&amp;region=NAME&amp;addressing=STYLE</c>.</summary>
 /// <param name="Bucket">Null for a folder.</param>
 /// <param name="Path">The folder, or the prefix with its last slash.</param>
 public sealed partial record ArchiveLocation(string? Bucket, string Path, string? Endpoint = null, string? Region = null)
 {
-    public const string Forms = "a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME where needed";
+    public const string Forms = "a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where needed";
+
+    /// <summary>Where a request names the bucket: <c>path</c>, or <c>virtual</c> for the host's name. Null if it is not given.</summary>
+    public string? Addressing { get; init; }
 
     /// <returns>Null if it is no such URL.</returns>
     public static ArchiveLocation? Parse(string text)
@@ -27,6 +30,9 @@ public sealed partial record ArchiveLocation(string? Bucket, string Path, string
         var (endpoint, prefix) = (ValueOf(parts["endpoint"]), parts["prefix"].Value.Trim('/'));
         return endpoint is null || IsEndpoint(endpoint)
             ? new ArchiveLocation(parts["bucket"].Value, prefix.Length == 0 ? "" : $"{prefix}/", endpoint, ValueOf(parts["region"]))
+            {
+                Addressing = ValueOf(parts["addressing"]),
+            }
             : null;
 
         static string? ValueOf(Group group) => group.Success ? Uri.UnescapeDataString(group.Value) : null;
@@ -37,11 +43,12 @@ public sealed partial record ArchiveLocation(string? Bucket, string Path, string
 
     public override string ToString()
     {
-        string?[] options = [Endpoint is null ? null : $"endpoint={Endpoint}", Region is null ? null : $"region={Region}"];
-        return Bucket is null ? Path : $"s3://{Bucket}/{Path}?{string.Join('&', options.OfType<string>())}".TrimEnd('?');
+        (string Name, string? Value)[] options = [("endpoint", Endpoint), ("region", Region), ("addressing", Addressing)];
+        var given = options.Where(option => option.Value is not null).Select(option => $"{option.Name}={option.Value}");
+        return Bucket is null ? Path : $"s3://{Bucket}/{Path}?{string.Join('&', given)}".TrimEnd('?');
     }
 
     [GeneratedRegex(@"^s3://(?<bucket>[A-Za-z0-9][-._A-Za-z0-9]*)(?<prefix>/[^?#&]*)?"
-        + @"([?&](endpoint=(?<endpoint>[^&]+)|region=(?<region>[-\w]+)))*\z")]
+        + @"([?&](endpoint=(?<endpoint>[^&]+)|region=(?<region>[-\w]+)|addressing=(?<addressing>path|virtual)))*\z")]
     private static partial Regex S3Url();
 }

@@ -1,8 +1,5 @@
-using System.Net;
-using System.Net.Sockets;
-using System.Security.Authentication;
+using System.Security.Cryptography;
 using System.Text;
-using Amazon;
 using Amazon.Runtime;
 using Amazon.S3;
 using Amazon.S3.Model;
@@ -13,44 +10,47 @@ namespace Paxos.Backup.Storage;
 public sealed class S3Store : IObjectStore
 {
     /// <summary>For one call with its retries. An object of 8 MiB needs 140 KiB a second.</summary>
-    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(60);
+    internal static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(60);
+
+    private const string DirectoryBucketSuffix = "--x-s3";
 
     private readonly ArchiveLocation location;
-    private readonly string? endpoint;
+    private readonly string server;
     private readonly CancellationToken cancellationToken;
     private readonly S3Credentials credentials;
-    private readonly S3Transport transport = new(CallTimeout);
+    private readonly S3Transport transport;
     private readonly Lazy<AmazonS3Client> client;
 
-    /// <param name="credentials">Null for those that every S3 program finds: variables, profile, web identity, the machine's role.</param>
-    /// <param name="readVariable">The environment.</param>
-    public S3Store(
-        ArchiveLocation location, AWSCredentials? credentials, Func<string, string?> readVariable, CancellationToken cancellationToken)
+    /// <exception cref="BackupException">A setting cannot be used.</exception>
+    public S3Store(ArchiveLocation location, AwsSettings settings, CancellationToken cancellationToken)
     {
-        (this.location, this.cancellationToken) = (location, cancellationToken);
-        this.credentials = new S3Credentials(credentials);
-        endpoint = location.Endpoint ?? Find("AWS_ENDPOINT_URL_S3") ?? Find("AWS_ENDPOINT_URL");
-        var region = location.Region ?? Find("AWS_REGION") ?? Find("AWS_DEFAULT_REGION") ?? "us-east-1";
+        if (location.Bucket!.EndsWith(DirectoryBucketSuffix, StringComparison.Ordinal))
+        {
+            throw new BackupException($"{location.Bucket} is a directory bucket, which lists in no order. Use a general purpose bucket.");
+        }
+
+        this.location = location;
+        this.cancellationToken = cancellationToken;
+        var endpoint = location.Endpoint ?? settings.FindEndpoint("s3");
+        server = endpoint ?? "Amazon S3";
+        transport = new S3Transport(CallTimeout, S3Trust.Create(settings));
+        var tokens = new TokenService(settings, settings.Region ?? location.Region, transport, cancellationToken);
+        credentials = new S3Credentials(new CredentialChain(settings, tokens));
 
         // Several other stores refuse the newer checksums, and every object has its own.
         var config = new AmazonS3Config
         {
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
-            MaxErrorRetry = 2,
-            HttpClientFactory = transport,
-            RegionEndpoint = RegionEndpoint.GetBySystemName(region),
+            ForcePathStyle = (location.Addressing ?? settings.Addressing) switch
+            {
+                "path" => true,
+                "virtual" => false,
+                _ => endpoint is not null,
+            },
         };
-        if (endpoint is not null)
-        {
-            config.ServiceURL = ArchiveLocation.IsEndpoint(endpoint) ? endpoint : throw new BackupException(
-                $"AWS_ENDPOINT_URL must be http://HOST:PORT or https://HOST:PORT, without a user. It is '{endpoint}'.");
-            (config.AuthenticationRegion, config.ForcePathStyle) = (region, true);
-        }
-
-        client = new(() => new AmazonS3Client(this.credentials, config));
-
-        string? Find(string name) => readVariable(name) is { Length: > 0 } value ? value : null;
+        transport.Configure(config, endpoint, location.Region ?? settings.Region);
+        client = new(() => new AmazonS3Client(credentials, config));
     }
 
     public void Write(string name, ArraySegment<byte> content) => Run("written", name, limit => client.Value.PutObjectAsync(
@@ -60,6 +60,9 @@ public sealed class S3Store : IObjectStore
             Key = location.Path + name,
             InputStream = new MemoryStream(content.Array!, content.Offset, content.Count, writable: false),
             UseChunkEncoding = false,
+#pragma warning disable CA5351 // A bucket with Object Lock demands a checksum, and this is the one that every store takes.
+            MD5Digest = Convert.ToBase64String(MD5.HashData(content)),
+#pragma warning restore CA5351
         },
         limit));
 
@@ -156,33 +159,8 @@ public sealed class S3Store : IObjectStore
         {
             // Whatever the library or the other side does, it must not end a node.
             cancellationToken.ThrowIfCancellationRequested();
-            throw new BackupException($"s3://{location.Bucket}/{location.Path}{name} cannot be {verb}: {Explain(failure)}", failure);
+            var reason = S3Failures.Explain(failure, server, location.Bucket!);
+            throw new BackupException($"s3://{location.Bucket}/{location.Path}{name} cannot be {verb}: {reason}", failure);
         }
-    }
-
-    private string Explain(Exception failure)
-    {
-        var (server, cause) = (endpoint ?? "Amazon S3", failure.GetBaseException());
-        var words = cause.Message.Split('\n')[0].TrimEnd('.', '\r', ' ', ':');
-        return (failure as AmazonServiceException, cause) switch
-        {
-            ({ ErrorCode: "NoSuchBucket" }, _) => $"{server} has no bucket {location.Bucket}. Create it, or correct its name.",
-            ({ ErrorCode: "RequestTimeTooSkewed" }, _) => $"this machine's clock differs too much from that of {server}. Set the clock.",
-            ({ ErrorCode: "InvalidAccessKeyId" or "SignatureDoesNotMatch" or "ExpiredToken" or "InvalidToken" } it, _) =>
-                $"{server} does not accept the credentials ({it.ErrorCode}). Correct the access key and its secret.",
-            ({ ErrorCode: "PermanentRedirect" or "AuthorizationHeaderMalformed" or "IllegalLocationConstraintException" }, _) =>
-                $"the bucket is in another region ({words}). Add ?region=NAME to the URL.",
-            ({ StatusCode: HttpStatusCode.Forbidden }, _) =>
-                $"access is denied at {server}. Allow these credentials to list the bucket, and to get, put and delete its objects.",
-            (_, AuthenticationException) =>
-                $"the certificate of {server} is not trusted ({words}). Put its CA into a file, and name that by SSL_CERT_FILE.",
-            (_, OperationCanceledException or TimeoutException) =>
-                $"{server} has not answered within {CallTimeout.TotalSeconds} s. Check the network and the server's load.",
-            (_, SocketException or HttpRequestException or IOException) =>
-                $"{server} cannot be reached ({words}). Check the endpoint, its scheme and the network.",
-            ({ StatusCode: >= HttpStatusCode.Ambiguous } it, _) =>
-                $"{server} answers {(int)it.StatusCode} {it.ErrorCode}. Check that it is an S3 endpoint, and look at its log.",
-            _ => $"{words}. Check the endpoint, and give credentials: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or a file of them.",
-        };
     }
 }

@@ -1,5 +1,6 @@
+using System.Net.Security;
+using Amazon;
 using Amazon.Runtime;
-using Paxos.Api.Certificates;
 using Paxos.Api.Network;
 
 namespace Paxos.Backup.Storage;
@@ -9,12 +10,28 @@ namespace Paxos.Backup.Storage;
 /// a socket thread, which then waits for bytes that only it can receive. So the library gets whole responses, on a thread of their own.
 /// </summary>
 /// <param name="connectTimeout">An attempt to connect outlives the request that began it, so it needs a limit of its own.</param>
-internal sealed class S3Transport(TimeSpan connectTimeout) : HttpClientFactory, IDisposable
+internal sealed class S3Transport(TimeSpan connectTimeout, SslClientAuthenticationOptions trust) : HttpClientFactory, IDisposable
 {
     /// <summary>For a listing or an error. A page of a thousand keys of S3's greatest length has under 2 MiB.</summary>
     private const int DocumentBytesMax = 8 << 20;
 
-    private readonly HttpClient client = new(new BufferingHandler(connectTimeout)) { Timeout = Timeout.InfiniteTimeSpan };
+    private const string DefaultRegion = "us-east-1";
+
+    private readonly HttpClient client = new(new BufferingHandler(connectTimeout, trust)) { Timeout = Timeout.InfiniteTimeSpan };
+
+    /// <summary>Lets a client of the library send through this.</summary>
+    /// <param name="endpoint">Null for Amazon's.</param>
+    public void Configure(ClientConfig config, string? endpoint, string? region)
+    {
+        config.HttpClientFactory = this;
+        config.MaxErrorRetry = 2;
+        config.RegionEndpoint = RegionEndpoint.GetBySystemName(region ?? DefaultRegion);
+        if (endpoint is not null)
+        {
+            config.ServiceURL = endpoint;
+            config.AuthenticationRegion = region ?? DefaultRegion;
+        }
+    }
 
     public override HttpClient CreateHttpClient(IClientConfig clientConfig) => client;
 
@@ -24,14 +41,14 @@ internal sealed class S3Transport(TimeSpan connectTimeout) : HttpClientFactory, 
 
     public void Dispose() => client.Dispose();
 
-    private sealed class BufferingHandler(TimeSpan connectTimeout) : DelegatingHandler(new SocketsHttpHandler
+    private sealed class BufferingHandler(TimeSpan timeout, SslClientAuthenticationOptions tls) : DelegatingHandler(new SocketsHttpHandler
     {
         // The library follows redirects itself, because each needs a new signature.
         AllowAutoRedirect = false,
         UseCookies = false,
-        ConnectTimeout = connectTimeout,
+        ConnectTimeout = timeout,
         ConnectCallback = SocketDialler.ConnectAsync,
-        SslOptions = { CertificateChainPolicy = CertificateChain.CreateSystemPolicy() },
+        SslOptions = tls,
     })
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>

@@ -50,9 +50,15 @@ internal static class ArchiveSettings
         "file or folder",
         null,
         SettingRule.NotEmpty,
-        "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3, as lines NAME=VALUE or as a file each")
+        "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3, as lines NAME=VALUE, as AWS's profiles, or as a file each")
     {
         DefaultText = "as any S3 program finds them",
+    };
+
+    public static Setting CaFile { get; } = new(
+        "archive-ca-file", "file", null, SettingRule.NotEmpty, "The private CA of the S3 server, as PEM; it counts beside the system's")
+    {
+        DefaultText = "none",
     };
 
     public static Setting Rate { get; } = new(
@@ -87,6 +93,12 @@ internal static class ArchiveSettings
         DefaultText = "archive-credentials",
     };
 
+    public static Setting BeginCaFile { get; } = new(
+        "begin-ca-file", "file", null, SettingRule.NotEmpty, "The private CA of the archive in begin-from")
+    {
+        DefaultText = "archive-ca-file",
+    };
+
     public static Setting Bump { get; } = new(
         "bump-revision",
         "number",
@@ -96,10 +108,13 @@ internal static class ArchiveSettings
             + "after that state");
 
     public static IReadOnlyList<Setting> All { get; } =
-        [Archive, Interval, Keep, KeyFile, Credentials, Rate, Backlog, BeginFrom, BeginKeyFile, BeginCredentials, Bump];
+    [
+        Archive, Interval, Keep, KeyFile, Credentials, CaFile, Rate, Backlog,
+        BeginFrom, BeginKeyFile, BeginCredentials, BeginCaFile, Bump,
+    ];
 
     public static ArchiveAccess? BindAccess(GivenSettings settings) => settings.Optional(Archive) is not { } url ? null
-        : new ArchiveAccess(ArchiveLocation.Parse(url)!, settings.Optional(KeyFile), settings.Optional(Credentials));
+        : new(ArchiveLocation.Parse(url)!, settings.Optional(KeyFile), settings.Optional(Credentials), settings.Optional(CaFile));
 
     public static LearnerArchive? BindArchive(GivenSettings settings) => ReadForLearner(settings, Archive) is null ? null : new(
         BindAccess(settings)!,
@@ -118,7 +133,8 @@ internal static class ArchiveSettings
         var access = new ArchiveAccess(
             location,
             settings.Optional(BeginKeyFile) ?? settings.Optional(KeyFile),
-            settings.Optional(BeginCredentials) ?? settings.Optional(Credentials));
+            settings.Optional(BeginCredentials) ?? settings.Optional(Credentials),
+            settings.Optional(BeginCaFile) ?? settings.Optional(CaFile));
         return new OriginSource(access, point, settings.Number(Bump));
     }
 

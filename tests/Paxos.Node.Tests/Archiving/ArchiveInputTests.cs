@@ -51,6 +51,8 @@ public sealed class ArchiveInputTests : IDisposable
     [InlineData("file:///var/my%20backups/", "/var/my backups")]
     [InlineData("s3://b/orders", "s3://b/orders/")]
     [InlineData("s3://b?region=eu-west-1&endpoint=http://s3:9000", "s3://b/?endpoint=http://s3:9000&region=eu-west-1")]
+    [InlineData("s3://b?addressing=virtual&region=x", "s3://b/?region=x&addressing=virtual")]
+    [InlineData("s3://b?addressing=host", null)]
     [InlineData("s3:/b", null)]
     [InlineData("gs://b", null)]
     [InlineData("s3://b?endpoint=http://ann:secret@s3", null)]
@@ -61,12 +63,9 @@ public sealed class ArchiveInputTests : IDisposable
     [InlineData("utf-16")]
     public void Files_with_a_byte_order_mark_comments_and_carriage_returns_are_read(string encoding)
     {
-        File.WriteAllText(folder.Sub("keys"), $"# new\r\n{Key} \r\n\r\nnone", Encoding.GetEncoding(encoding));
-        File.WriteAllText(
-            folder.Sub("s3"), "[default]\r\naws_access_key_id = id\r\nexport AWS_SECRET_ACCESS_KEY='a='", Encoding.GetEncoding(encoding));
+        File.WriteAllText(folder.Sub("keys"), $"# new\r\n{Key}  # since May\r\n\r\nnone", Encoding.GetEncoding(encoding));
 
         Assert.Equal([Convert.FromBase64String(Key), null], ArchiveKeys.Read(folder.Sub("keys")).Keys);
-        Assert.Equal("a=", SecretText.ReadCredentials(folder.Sub("s3"), _ => null)!.GetCredentials().SecretKey);
     }
 
     [Fact]

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Net;
+using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -13,11 +15,17 @@ internal sealed class FaultyGateway : IAsyncDisposable
     private readonly WebApplication application;
     private readonly int target;
 
-    public FaultyGateway(int target)
+    public FaultyGateway(int target, X509Certificate2? certificate = null)
     {
         this.target = target;
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
+        builder.WebHost.UseKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, port =>
+        {
+            if (certificate is not null)
+            {
+                port.UseHttps(certificate);
+            }
+        }));
         application = builder.Build();
         application.Run(context => (Next.TryDequeue(out var fault) ? fault : Always ?? ForwardAsync)(context));
         application.StartAsync().GetAwaiter().GetResult();
@@ -34,10 +42,10 @@ internal sealed class FaultyGateway : IAsyncDisposable
 
     public RequestDelegate? Always { get; set; }
 
-    public static RequestDelegate Refuse(int status, string code) => context =>
+    public static RequestDelegate Refuse(int status, string code, string message = "No.") => context =>
     {
         (context.Response.StatusCode, context.Response.Headers.RetryAfter) = (status, "1");
-        return context.Response.WriteAsync($"<Error><Code>{code}</Code><Message>No.</Message></Error>");
+        return context.Response.WriteAsync($"<Error><Code>{code}</Code><Message>{message}</Message></Error>");
     };
 
     public Task ForwardAsync(HttpContext context) => ForwardAsync(context, isCut: false);

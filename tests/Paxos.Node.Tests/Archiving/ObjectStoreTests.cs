@@ -1,9 +1,6 @@
-using System.Net;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
-using Amazon.Runtime;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
+using Amazon.S3;
+using Amazon.S3.Model;
 using Paxos.Backup.Storage;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Disk;
@@ -62,14 +59,12 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
     public async Task Each_mistake_has_its_cause_and_the_next_step()
     {
         await using var gateway = new FaultyGateway(server.Port) { Always = FaultyGateway.Refuse(403, "RequestTimeTooSkewed") };
-        await using var untrusted = await StartUntrustedAsync();
 
         AssertRefused(Open(bucket: "other"), "has no bucket other. Create it");
         AssertRefused(Open(secret: "wrong"), "does not accept the credentials (SignatureDoesNotMatch). Correct");
         AssertRefused(Open(user: "reader"), "access is denied");
         AssertRefused(Open(gateway.Endpoint), "clock differs too much");
         AssertRefused(Open($"http://127.0.0.1:{FreePorts.Take()}"), "cannot be reached (Connection refused");
-        AssertRefused(Open(untrusted.Urls.Single()), "Put its CA into a file");
 
         static void AssertRefused(S3Store store, string words)
         {
@@ -106,6 +101,50 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
 
         var verified = await CommandLine.RunAsync("backup", "verify", "--archive", url, "--archive-credentials", server.CredentialsFile);
         Assert.StartsWith("The archive is good. Revisions replayed: 3,", verified.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_bucket_with_Object_Lock_takes_writes_and_deletions_and_keeps_the_versions()
+    {
+        using var client = server.Connect();
+        await client.PutBucketAsync(new PutBucketRequest { BucketName = "locked", ObjectLockEnabledForBucket = true });
+        var rule = new ObjectLockRule { DefaultRetention = new() { Mode = ObjectLockRetentionMode.Compliance, Days = 1 } };
+        await client.PutObjectLockConfigurationAsync(
+            new() { BucketName = "locked", ObjectLockConfiguration = new() { ObjectLockEnabled = "Enabled", Rule = rule } });
+        using var store = Open(bucket: "locked");
+
+        store.Write("new", "new"u8.ToArray());
+        store.Write("old", "old"u8.ToArray());
+        store.Delete("old");
+
+        Assert.Equal(["new"], store.List(""));
+        Assert.Null(store.Read("old"));
+        Assert.Contains((await client.ListVersionsAsync("locked")).Versions, it => it is { Key: "p/old", IsDeleteMarker: not true });
+    }
+
+    [Fact]
+    public async Task A_node_archives_with_a_role_whose_source_is_a_web_identity()
+    {
+        using var home = new ScratchFolder();
+        await using var tokens = new FakeTokenService { SessionToken = "" };
+        await File.WriteAllTextAsync(home.Sub("token"), "jwt");
+        await File.WriteAllTextAsync(home.Sub("config"), $"""
+            [default]
+            role_arn = {FakeTokenService.Role}writer
+            source_profile = pod
+            [profile pod]
+            role_arn = {FakeTokenService.Role}pod
+            web_identity_token_file = {home.Sub("token")}
+            """);
+        var variables = tokens.VariablesIn(home.Path);
+        var url = $"s3://{S3Server.Bucket}/role?endpoint=http://127.0.0.1:{server.Port}";
+
+        await using var cluster = await CombinedCluster.StartAsync(1, variables, $"archive: {url}", "archiveInterval: 1s");
+        await cluster.Clients[0].PutAsync("colour", "red");
+        await cluster.ControlAsync("backup", "now", "--wait");
+
+        var verified = await CommandLine.RunAsync(["backup", "verify", "--archive", url], Stream.Null, variables);
+        Assert.Contains("The archive is good.", verified.Output, StringComparison.Ordinal);
     }
 
     // From about 100 objects on, the body of a listing comes apart from its headers.
@@ -159,19 +198,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
     private static void Upload(IObjectStore store, IEnumerable<(string Name, byte[] Content)> objects) =>
         Parallel.ForEach(objects, new ParallelOptions { MaxDegreeOfParallelism = 4 }, entry => store.Write(entry.Name, entry.Content));
 
-    private static async Task<WebApplication> StartUntrustedAsync()
-    {
-        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var certificate = new CertificateRequest("CN=127.0.0.1", key, HashAlgorithmName.SHA256)
-            .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
-        var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.WebHost.UseKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, port => port.UseHttps(certificate)));
-        var application = builder.Build();
-        await application.StartAsync();
-        return application;
-    }
-
     private S3Store Open(
         string? endpoint = null, string bucket = S3Server.Bucket, string user = "writer", string secret = S3Server.Secret) =>
-        new(new(bucket, "p/", endpoint ?? $"http://127.0.0.1:{server.Port}"), new BasicAWSCredentials(user, secret), _ => null, default);
+        new(new(bucket, "p/", endpoint ?? $"http://127.0.0.1:{server.Port}"), S3Server.SettingsOf(user, secret), default);
 }

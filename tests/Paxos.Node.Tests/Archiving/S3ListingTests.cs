@@ -1,4 +1,3 @@
-using Amazon.Runtime;
 using Microsoft.AspNetCore.Http;
 using Paxos.Backup.Storage;
 
@@ -51,6 +50,5 @@ public sealed class S3ListingTests
         return s3;
     }
 
-    private static S3Store Open(FaultyGateway s3) =>
-        new(new("bucket", "", s3.Endpoint), new BasicAWSCredentials("id", "secret"), _ => null, default);
+    private static S3Store Open(FaultyGateway s3) => new(new("bucket", "", s3.Endpoint), S3Server.SettingsOf("id"), default);
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Amazon.Runtime;
 using Amazon.S3;
+using Paxos.Backup.Storage;
 using Paxos.Node.Tests.Disk;
 using Paxos.Processes;
 
@@ -24,6 +25,15 @@ public sealed class S3Server : IAsyncLifetime, IDisposable
     public int Port { get; private set; }
 
     public string CredentialsFile => folder.Sub("credentials");
+
+    /// <summary>A user's keys, and nothing of this machine.</summary>
+    public static AwsSettings SettingsOf(string user, string secret = Secret) => new(name => name switch
+    {
+        "AWS_ACCESS_KEY_ID" => user,
+        "AWS_SECRET_ACCESS_KEY" => secret,
+        "HOME" => "/nonexistent",
+        _ => null,
+    });
 
     public async Task InitializeAsync()
     {
@@ -63,10 +73,13 @@ public sealed class S3Server : IAsyncLifetime, IDisposable
         folder.Dispose();
     }
 
+    public AmazonS3Client Connect() => new(
+        new BasicAWSCredentials("writer", Secret),
+        new AmazonS3Config { ServiceURL = $"http://127.0.0.1:{Port}", ForcePathStyle = true, MaxErrorRetry = 0 });
+
     private async Task CreateBucketAsync()
     {
-        var config = new AmazonS3Config { ServiceURL = $"http://127.0.0.1:{Port}", ForcePathStyle = true, MaxErrorRetry = 0 };
-        using var client = new AmazonS3Client(new BasicAWSCredentials("writer", Secret), config);
+        using var client = Connect();
         await Wait.UntilAsync("SeaweedFS listens", TryCreateAsync, interval: TimeSpan.FromMilliseconds(100));
 
         async Task<bool> TryCreateAsync()

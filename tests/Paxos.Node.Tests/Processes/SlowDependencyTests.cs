@@ -46,6 +46,7 @@ public sealed class SlowDependencyTests : IDisposable
     [Theory]
     [InlineData("AWS_EC2_METADATA_SERVICE_ENDPOINT")]
     [InlineData("AWS_CONTAINER_CREDENTIALS_FULL_URI")]
+    [InlineData("AWS_ENDPOINT_URL_STS")]
     public async Task A_node_serves_while_its_credentials_are_late_and_then_signs_with_them(string endpointVariable)
     {
         var authorization = new TaskCompletionSource<string>();
@@ -59,6 +60,12 @@ public sealed class SlowDependencyTests : IDisposable
         variables["HOME"] = scratch.Path;
         variables["AWS_EC2_METADATA_DISABLED"] = $"{endpointVariable != "AWS_EC2_METADATA_SERVICE_ENDPOINT"}";
         variables[endpointVariable] = provider.Endpoint;
+        if (endpointVariable == "AWS_ENDPOINT_URL_STS")
+        {
+            variables["AWS_ROLE_ARN"] = $"{FakeTokenService.Role}temporary";
+            variables["AWS_WEB_IDENTITY_TOKEN_FILE"] = scratch.Sub("token");
+            await File.WriteAllTextAsync(scratch.Sub("token"), "jwt");
+        }
 
         await using var cluster = Place(s3.Endpoint);
 
@@ -108,6 +115,8 @@ public sealed class SlowDependencyTests : IDisposable
     {
         "/latest/api/token" => context.Response.WriteAsync("token"),
         "/latest/meta-data/iam/security-credentials" => context.Response.WriteAsync("role"),
+        _ when context.Request.HasFormContentType => RespondLateAsync(
+            context, (int)HttpStatusCode.OK, FakeTokenService.Answer("AssumeRoleWithWebIdentity", "temporary", "t", TimeSpan.FromHours(1))),
         _ => RespondLateAsync(
             context,
             (int)HttpStatusCode.OK,

@@ -1,0 +1,137 @@
+using Amazon.Runtime;
+using Amazon.Util;
+
+namespace Paxos.Backup.Storage;
+
+/// <summary>
+/// Chooses the source of credentials, in the order of AWS's library. Its own chain finds the token service by reflection, which native
+/// programs lack, and goes on to the machine's role when a source is set up wrongly.
+/// </summary>
+internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
+{
+    private const string Keys = $"{AwsSettings.KeyId} and {AwsSettings.Secret}";
+
+    // These outlive an opening of the archive, so that they outlast a short outage of their servers.
+    private static readonly Lazy<AWSCredentials> Container = new(() => new GenericContainerCredentials());
+    private static readonly InstanceRoleCredentials Instance = new();
+
+    /// <exception cref="BackupException">The source that counts is incomplete, or not supported.</exception>
+    public AWSCredentials Find()
+    {
+        if (settings.Given is { } given)
+        {
+            return Require(given, []);
+        }
+
+        return FindKeys(settings.FindVariable) ?? FindWebIdentity() ?? FindIn(settings.Shared, []) ?? FindContainer() ?? Instance;
+    }
+
+    private static AWSCredentials? FindKeys(Func<string, string?> find) =>
+        find(AwsSettings.KeyId) is { } id && (find(AwsSettings.Secret) ?? find("AWS_SECRET_KEY")) is { } secret
+            ? S3Credentials.Of(id, secret, find(AwsSettings.Token))
+            : null;
+
+    private static BackupException Absent(AwsProfile profile) => new(
+        $"There is no profile '{profile.Name}' in {profile.All.Source}. Let AWS_PROFILE, or a role's source_profile, name one of those "
+        + $"that are there: {string.Join(", ", profile.All.Names.DefaultIfEmpty("none"))}.");
+
+    private AWSCredentials? FindWebIdentity()
+    {
+        if (settings.FindVariable("AWS_WEB_IDENTITY_TOKEN_FILE") is not { } file)
+        {
+            return null;
+        }
+
+        var role = settings.FindVariable("AWS_ROLE_ARN")
+            ?? throw new BackupException($"AWS_WEB_IDENTITY_TOKEN_FILE is {file}, and needs AWS_ROLE_ARN beside it. Name the role there.");
+        return tokens.AssumeWithToken(new RoleSession(role, settings.FindVariable("AWS_ROLE_SESSION_NAME")), file);
+    }
+
+    private AWSCredentials? FindContainer() =>
+        settings.FindVariable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI") is null
+        && settings.FindVariable("AWS_CONTAINER_CREDENTIALS_FULL_URI") is null ? null : Container.Value;
+
+    private AWSCredentials Require(AwsProfile profile, string[] referrers) => FindIn(profile, referrers)
+        ?? throw (profile.Exists || profile.All.Names.Count == 0 ? new($"{profile} must have {Keys}. Correct it.") : Absent(profile));
+
+    private AWSCredentials? FindIn(AwsProfile profile, string[] referrers)
+    {
+        if (!profile.Exists)
+        {
+            return profile.Name == AwsProfiles.Default ? null : throw Absent(profile);
+        }
+
+        // A source that has keys ends a chain of roles, so a profile may be its own source.
+        var keys = FindKeys(profile.Find);
+        if (profile.Find("role_arn") is { } role && (keys is null || referrers.Length == 0))
+        {
+            return Assume(role, profile, referrers);
+        }
+
+        if (keys is null && profile.Find("credential_process") is { } command)
+        {
+            return new ProcessAWSCredentials(command);
+        }
+
+        RefuseLogins(profile, keys is null ? ["sso_session", "sso_start_url", "login_session"] : []);
+        return keys;
+    }
+
+    private AWSCredentials Assume(string role, AwsProfile profile, string[] referrers)
+    {
+        if (referrers.Contains(profile.Name))
+        {
+            throw new BackupException($"{profile} leads back to itself by source_profile. Name a profile that has credentials.");
+        }
+
+        RefuseLogins(profile, ["mfa_serial"]);
+        var session = new RoleSession(role, profile.Find("role_session_name"), ReadDuration(profile));
+        if (profile.Find("web_identity_token_file") is { } file)
+        {
+            return tokens.AssumeWithToken(session, file);
+        }
+
+        var source = (profile.Find("source_profile"), profile.Find("credential_source")) switch
+        {
+            ({ } other, null) => Require(profile with { Name = other }, [.. referrers, profile.Name]),
+            (null, "Environment") => FindKeys(settings.FindVariable)
+                ?? throw new BackupException($"{profile} has the credential_source Environment. Set {Keys}."),
+            (null, "EcsContainer") => Container.Value,
+            (null, "Ec2InstanceMetadata") => Instance,
+            _ => throw new BackupException(
+                $"{profile} has a role_arn. Give it one of web_identity_token_file, source_profile and credential_source, which is "
+                + "Environment, EcsContainer or Ec2InstanceMetadata."),
+        };
+        return tokens.Assume(session, source, profile.Find("external_id"));
+    }
+
+    private static int? ReadDuration(AwsProfile profile) => profile.Find("duration_seconds") is not { } text ? null
+        : int.TryParse(text, out var seconds) ? seconds
+        : throw new BackupException($"{profile} must have a whole number in duration_seconds. It is '{text}'.");
+
+    private static void RefuseLogins(AwsProfile profile, string[] names)
+    {
+        if (Array.Find(names, name => profile.Find(name) is not null) is { } login)
+        {
+            throw new BackupException(
+                $"{profile} has {login}, and a person's login is not supported. Set the variables that 'aws configure "
+                + "export-credentials --format env' prints.");
+        }
+    }
+
+    // The library's own provider starts a timer which blocks the thread pool.
+    private sealed class InstanceRoleCredentials : RefreshingAWSCredentials
+    {
+        // Their own date is not used: a machine may get another role at any time, and AWS honours expired ones during an outage.
+        private static readonly TimeSpan RenewalInterval = TimeSpan.FromMinutes(2);
+
+        protected override CredentialsRefreshState GenerateNewCredentials()
+        {
+            var role = EC2InstanceMetadata.IsIMDSEnabled ? EC2InstanceMetadata.IAMSecurityCredentials?.Values.FirstOrDefault() : null;
+            var credentials = role is { AccessKeyId: not null }
+                ? new ImmutableCredentials(role.AccessKeyId, role.SecretAccessKey, role.Token)
+                : currentState?.Credentials ?? throw new AmazonClientException("No credentials were found.");
+            return new CredentialsRefreshState(credentials, _timeProvider.CorrectedUtcNow + RenewalInterval + ExpirationBuffer);
+        }
+    }
+}
