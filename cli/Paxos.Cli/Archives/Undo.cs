@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
 using Google.Protobuf;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Output;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
@@ -9,123 +7,147 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Archives;
 
 /// <summary>How many keys an undo creates, overwrites and deletes, and how many it leaves because their leases have ended.</summary>
-internal sealed record UndoPlan(long ComeBack, long Change, long Go, long Expired);
-
-/// <summary>
-/// The difference between two states of some keys, as writes. Each is guarded by the revision that the later state has of its key, so
-/// repeating all of them is harmless. Both states flow past twice, and neither is held.
-/// </summary>
-/// <param name="dropsLeases">Whether a key whose lease has ended is written without one.</param>
-/// <param name="seen">The later state, by key.</param>
-/// <param name="wanted">The earlier one.</param>
-internal sealed class Undo(
-    CommandContext context, bool dropsLeases, Func<IAsyncEnumerable<KeyValue>> seen, Func<IAsyncEnumerable<KeyValue>> wanted)
+internal sealed record UndoPlan(long ComeBack, long Change, long Go, long Expired)
 {
-    // Within etcd's default limits, which count nested transactions too.
-    private const int KeysPerTransaction = 64;
-    private const int BytesPerTransaction = 512 << 10;
+    public long Writes => ComeBack + Change + Go;
+}
 
-    private readonly Dictionary<long, bool> leases = new() { [0] = true };
+/// <summary>The difference between two states of some keys, as writes. All are planned and checked before the first is made.</summary>
+/// <param name="dropsLeases">Whether a key whose lease has ended is written without one.</param>
+internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposable
+{
+    private readonly UndoCalls calls = new(context, dropsLeases);
+    private readonly UndoSpool freeing = new();
+    private readonly UndoSpool enlarging = new();
+    private UndoRoom room = new(new());
+    private (UndoStep? Step, int Bytes) largest;
 
-    public async Task<UndoPlan> PlanAsync(CancellationToken cancellationToken)
+    public UndoPlan Plan { get; private set; } = new(0, 0, 0, 0);
+
+    private IEnumerable<UndoStep[]> Batches => freeing.ReadBatches().Concat(enlarging.ReadBatches());
+
+    /// <param name="seen">The later state, by key.</param>
+    /// <param name="wanted">The earlier one.</param>
+    /// <param name="present">The newest one; null if that is <paramref name="seen"/>.</param>
+    public async Task PlanAsync(
+        IAsyncEnumerable<KeyValue> seen,
+        IAsyncEnumerable<KeyValue> wanted,
+        IAsyncEnumerable<KeyValue>? present,
+        CancellationToken cancellationToken)
     {
-        var plan = new UndoPlan(0, 0, 0, 0);
-        using var progress = new SlowProgress(context.Environment, () => $"Comparing: {plan.ComeBack + plan.Change + plan.Go} keys differ");
-        await foreach (var step in CompareAsync(cancellationToken))
+        room = new UndoRoom(await calls.ReadLimitsAsync(cancellationToken));
+        using var progress = new SlowProgress(context.Environment, () => $"Comparing: {Plan.Writes} keys differ");
+        await foreach (var (key, states) in JoinAsync([seen, wanted, present ?? AsyncEnumerable.Empty<KeyValue>()], cancellationToken))
         {
-            plan = step.IsExpired ? plan with { Expired = plan.Expired + 1 }
-                : step.Wanted is null ? plan with { Go = plan.Go + 1 }
-                : step.SeenRevision == 0 ? plan with { ComeBack = plan.ComeBack + 1 }
-                : plan with { Change = plan.Change + 1 };
             progress.Update();
+            var (later, earlier, newest) = (states[0], states[1], states[2]);
+            var step = new UndoStep(key, later?.ModRevision ?? 0, earlier?.Value, earlier?.Lease ?? 0);
+            var isExpired = !step.IsDone(later) && !await calls.IsAliveAsync(step.Lease, cancellationToken);
+            step = isExpired ? step with { Lease = 0 } : step;
+            if (isExpired && !dropsLeases)
+            {
+                Plan = Plan with { Expired = Plan.Expired + 1 };
+            }
+            else if (!step.IsDone(later))
+            {
+                Add(step, later?.Value.Length, isOpen: present is null || newest?.ModRevision == later?.ModRevision);
+            }
+        }
+    }
+
+    /// <summary>Sentences about what would stop the writes; null if nothing would.</summary>
+    public async Task<string?> FindObstacleAsync(CancellationToken cancellationToken)
+    {
+        if (room.FindExcess() is { } excess)
+        {
+            return excess;
         }
 
-        return plan;
+        // A probe passes through the log, so only the largest step has its value.
+        var probes = Batches.Select(batch => Array.ConvertAll(batch, it => it.Value is null ? it : it with { Value = ByteString.Empty }));
+        var probed = 0L;
+        using (var progress = new SlowProgress(context.Environment, () => $"Checking: {probed} of {Plan.Writes} keys"))
+        {
+            foreach (var probe in largest.Step is { } step ? probes.Append([step]) : probes)
+            {
+                progress.Update();
+                probed += probe.Length;
+                if (await calls.ProbeAsync(probe, cancellationToken) is { } refusal)
+                {
+                    return refusal;
+                }
+            }
+        }
+
+        if (room.NeedsCompaction)
+        {
+            context.WriteWarning("The store compacts its history to make room for these writes. Only an archive has earlier states then.");
+        }
+
+        return null;
     }
 
     /// <returns>How many keys were written, and how many somebody else has changed; those are named.</returns>
-    public async Task<(long Written, long Left)> WriteAsync(long total, CancellationToken cancellationToken)
+    public async Task<(long Written, long Left)> WriteAsync(CancellationToken cancellationToken)
     {
-        var (steps, bytes, written, left) = (new List<Step>(), 0, 0L, 0L);
-        using var progress = new SlowProgress(context.Environment, () => $"Writing: {written} of {total} keys");
-        await foreach (var step in CompareAsync(cancellationToken).Where(step => !step.IsExpired))
+        using var progress = new SlowProgress(context.Environment, () => $"Writing: {calls.Written} of {Plan.Writes} keys");
+        foreach (var batch in Batches)
         {
-            var size = (3 * step.Key.Length) + (step.Wanted?.Value.Length ?? 0);
-            if (steps.Count == KeysPerTransaction || (steps.Count > 0 && bytes + size > BytesPerTransaction))
+            await calls.WriteAsync(batch, cancellationToken);
+            if (room.NeedsCompaction)
             {
-                await SendAsync();
+                await calls.WaitForRoomAsync(cancellationToken);
             }
 
-            steps.Add(step);
-            bytes += size;
-        }
-
-        await (steps.Count > 0 ? SendAsync() : Task.CompletedTask);
-        return (written, left);
-
-        async Task SendAsync()
-        {
-            var request = new TxnRequest { Success = { steps.Select(step => new RequestOp { RequestTxn = step.ToTransaction() }) } };
-
-            // The guards make a repetition at another endpoint harmless.
-            var response = await context.CallAsync(Effect.None, (node, it) => node.Etcd.Keys.TxnAsync(request, it), cancellationToken);
-            foreach (var (step, result) in steps.Zip(response.Responses.Select(it => it.ResponseTxn)))
-            {
-                written += result.Succeeded ? 1 : 0;
-                if (!result.Succeeded && !AreEqual(result.Responses[0].ResponseRange.Kvs.FirstOrDefault(), step.Wanted))
-                {
-                    left++;
-                    context.WriteWarning($"{PrintableText.FromBytes(step.Key.Span)} has changed since the plan, and is left as it is.");
-                }
-            }
-
-            (steps, bytes) = ([], 0);
             progress.Update();
         }
+
+        return (calls.Written, calls.Left);
     }
 
-    private static bool AreEqual(KeyValue? one, KeyValue? other) => one?.Value == other?.Value && one?.Lease == other?.Lease;
-
-    private async IAsyncEnumerable<Step> CompareAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    public void Dispose()
     {
-        await using var later = seen().GetAsyncEnumerator(cancellationToken);
-        await using var earlier = wanted().GetAsyncEnumerator(cancellationToken);
-        var (hasLater, hasEarlier) = (await later.MoveNextAsync(), await earlier.MoveNextAsync());
-        while (hasLater || hasEarlier)
+        freeing.Dispose();
+        enlarging.Dispose();
+    }
+
+    // Each key of any state, with what each state has of it.
+    private static async IAsyncEnumerable<(ByteString Key, KeyValue?[] States)> JoinAsync(
+        IAsyncEnumerable<KeyValue>[] states, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var order = Comparer<ByteString?>.Create((one, other) => one!.Span.SequenceCompareTo(other!.Span));
+        var cursors = Array.ConvertAll(states, state => state.GetAsyncEnumerator(cancellationToken));
+        var heads = new KeyValue?[states.Length];
+        ByteString? key = null;
+        while (true)
         {
-            var order = !hasLater ? 1 : !hasEarlier ? -1 : later.Current.Key.Span.SequenceCompareTo(earlier.Current.Key.Span);
-            var (now, then) = (order <= 0 ? later.Current : null, order >= 0 ? earlier.Current : null);
-            var isExpired = then is not null && !AreEqual(now, then) && !await IsAliveAsync(then.Lease, cancellationToken);
-            then = isExpired && dropsLeases ? new KeyValue { Key = then!.Key, Value = then.Value } : then;
-            if (!AreEqual(now, then))
+            foreach (var (index, cursor) in cursors.Index().Where(it => heads[it.Index]?.Key == key))
             {
-                yield return new Step((now ?? then)!.Key, now?.ModRevision ?? 0, then, isExpired && !dropsLeases);
+                heads[index] = await cursor.MoveNextAsync() ? cursor.Current : null;
             }
 
-            hasLater = order <= 0 ? await later.MoveNextAsync() : hasLater;
-            hasEarlier = order >= 0 ? await earlier.MoveNextAsync() : hasEarlier;
+            key = heads.Select(head => head?.Key).Min(order);
+            if (key is null)
+            {
+                yield break;
+            }
+
+            yield return (key, Array.ConvertAll(heads, head => head?.Key == key ? head : null));
         }
     }
 
-    private async Task<bool> IsAliveAsync(long lease, CancellationToken cancellationToken) => leases.TryGetValue(lease, out var isAlive)
-        ? isAlive
-        : leases[lease] = (await context.CallAsync(
-            Effect.None, (channel, it) => channel.Etcd.Leases.LeaseTimeToLiveAsync(new() { ID = lease }, it), cancellationToken)).TTL > 0;
-
-    /// <param name="SeenRevision">0 if the key did not exist.</param>
-    /// <param name="Wanted">Null if it is to go.</param>
-    private sealed record Step(ByteString Key, long SeenRevision, KeyValue? Wanted, bool IsExpired)
+    /// <param name="isOpen">False if its guard will fail, as after an interrupted run. It then neither needs nor frees room.</param>
+    private void Add(UndoStep step, int? seenBytes, bool isOpen)
     {
-        public TxnRequest ToTransaction() => new()
+        Plan = step.Value is null ? Plan with { Go = Plan.Go + 1 }
+            : seenBytes is null ? Plan with { ComeBack = Plan.ComeBack + 1 }
+            : Plan with { Change = Plan.Change + 1 };
+        (step.Value is null || step.Value.Length <= seenBytes ? freeing : enlarging).Add(step);
+        var bytes = step.ToOperation().CalculateSize();
+        largest = bytes > largest.Bytes ? (step, bytes) : largest;
+        if (isOpen)
         {
-            Compare = { new Compare { Key = Key, Target = Compare.Types.CompareTarget.Mod, ModRevision = SeenRevision } },
-            Success =
-            {
-                Wanted is null
-                    ? new RequestOp { RequestDeleteRange = new() { Key = Key } }
-                    : new RequestOp { RequestPut = new() { Key = Key, Value = Wanted.Value, Lease = Wanted.Lease } },
-            },
-            Failure = { new RequestOp { RequestRange = new() { Key = Key } } },
-        };
+            room.Add(step.Key, seenBytes, step.Value?.Length);
+        }
     }
 }

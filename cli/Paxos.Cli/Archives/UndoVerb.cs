@@ -51,8 +51,12 @@ internal static class UndoVerb
                 revision = view.Revision;
             }
 
-            var undo = new Undo(context, parsed.GetValue(unleased), () => store.ReadAsync(now, cancellationToken), () =>
-                view is null ? store.ReadAsync(revision, cancellationToken) : Select(view, selection).ToAsyncEnumerable());
+            using var undo = new Undo(context, parsed.GetValue(unleased));
+            await undo.PlanAsync(
+                store.ReadAsync(now, cancellationToken),
+                view is null ? store.ReadAsync(revision, cancellationToken) : Select(view, selection).ToAsyncEnumerable(),
+                now == header.Revision ? null : store.ReadAsync(header.Revision, cancellationToken),
+                cancellationToken);
             await RunAsync(undo, $"--to-revision {revision} --seen-revision {now} --yes", parsed.GetValue(yes), context, cancellationToken);
         });
     }
@@ -74,12 +78,19 @@ internal static class UndoVerb
 
     private static async Task RunAsync(Undo undo, string options, bool writes, CommandContext context, CancellationToken cancellationToken)
     {
-        var plan = await undo.PlanAsync(cancellationToken);
+        var plan = undo.Plan;
         var expired = plan.Expired == 0 ? ""
             : $" Left because their leases have ended: {plan.Expired}; --without-leases brings them back too.";
         context.Printer.PrintMessage($"Keys to bring back: {plan.ComeBack}, to change: {plan.Change}, to delete: {plan.Go}.{expired}");
         var document = new JsonObject { ["comeBack"] = plan.ComeBack, ["change"] = plan.Change, ["go"] = plan.Go };
         document["expired"] = plan.Expired;
+        if (await undo.FindObstacleAsync(cancellationToken) is { } obstacle)
+        {
+            var refusal = $"Nothing was written, because the undo could not finish. {obstacle}";
+            document["obstacle"] = writes ? throw CommandFailure.Rejected(refusal) : obstacle;
+            context.WriteWarning(refusal);
+        }
+
         if (!writes)
         {
             document["options"] = options;
@@ -88,7 +99,7 @@ internal static class UndoVerb
         }
 
         context.WriteError($"If this is interrupted, go on with: {options}");
-        var (written, left) = await undo.WriteAsync(plan.ComeBack + plan.Change + plan.Go, cancellationToken);
+        var (written, left) = await undo.WriteAsync(cancellationToken);
         (document["written"], document["left"]) = (written, left);
         context.Printer.Print(document, output => output.WriteLine($"Keys written: {written}, left because they had changed: {left}."));
     }

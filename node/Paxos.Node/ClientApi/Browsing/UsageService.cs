@@ -1,7 +1,9 @@
 using Grpc.Core;
 using Paxos.Backup.Etcd;
 using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.Monitoring;
 using Paxos.Node.Protos;
+using Paxos.Node.Settings;
 using Paxos.Node.Traffic;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
@@ -11,7 +13,9 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Browsing;
 
 /// <summary>The service Usage of usage.proto.</summary>
-internal sealed class UsageService(EtcdStore store, StoreBrowser browser, MemberCalls members, CallAudit audit) : Usage.UsageBase
+internal sealed class UsageService(
+    EtcdStore store, StoreBrowser browser, MemberCalls members, CallAudit audit, INodeStatusSource status, NodeOptions options)
+    : Usage.UsageBase
 {
     private static readonly Version QuotasSince = new(0, 5, 0);
 
@@ -45,7 +49,8 @@ internal sealed class UsageService(EtcdStore store, StoreBrowser browser, Member
     public override async Task<ListQuotasResponse> ListQuotas(ListQuotasRequest request, ServerCallContext context)
     {
         var quotas = await store.ReadQuotasAsync(Credentials.Of(context), context.CancellationToken);
-        return new() { Quotas = { quotas.Select(use => use.Quota.ToWire(use.Bytes)) } };
+        var bounds = request.StoreBounds ? await ReadBoundsAsync(Credentials.Of(context), context.CancellationToken) : [];
+        return new() { Quotas = { quotas.Select(use => use.Quota.ToWire(use.Bytes)) }, StoreBounds = { bounds } };
     }
 
     public override async Task<SetQuotaResponse> SetQuota(SetQuotaRequest request, ServerCallContext context)
@@ -84,5 +89,14 @@ internal sealed class UsageService(EtcdStore store, StoreBrowser browser, Member
 
         SetQuotaResponse Explain(long bytes) =>
             new() { UsedBytes = bytes, Warnings = { QuotaWarnings.For(wanted, bytes, [.. present.Select(use => use.Quota)]) } };
+    }
+
+    private async Task<IEnumerable<StoreBound>> ReadBoundsAsync(Credentials caller, CancellationToken cancellationToken)
+    {
+        var live = options.CompactsForQuota ? await ReadAsync(omitsHistory: true) : null;
+        return StoreBounds.List(options.QuotaBytes, status.Current.StoreRooms, await ReadAsync(omitsHistory: false), live?.Bytes);
+
+        Task<StatisticsResult> ReadAsync(bool omitsHistory) => store.RunAsync<StatisticsResult>(
+            caller, new StatisticsOperation(omitsHistory), RequestKind.LinearizableRead, cancellationToken);
     }
 }

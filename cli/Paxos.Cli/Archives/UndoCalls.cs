@@ -1,0 +1,179 @@
+using Grpc.Core;
+using Paxos.Api.Backups;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Inspecting;
+using Paxos.Cli.Output;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos;
+using Paxos.Node.Protos.Etcd;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary>What an undo asks of the cluster. Its limits for a transaction are not known, so one that is refused is halved.</summary>
+/// <param name="dropsLeases">Whether a key whose lease has ended is written without one.</param>
+internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
+{
+    private const int ShownKeyBytes = 200;
+
+    /// <summary>After this time the next write meets the cause itself.</summary>
+    private static readonly TimeSpan CompactionWaitMax = TimeSpan.FromMinutes(1);
+
+    private readonly Dictionary<long, bool> leases = new() { [0] = true };
+
+    public long Written { get; private set; }
+
+    /// <summary>How many keys have changed since the plan, or lost their leases. Each was named.</summary>
+    public long Left { get; private set; }
+
+    public async Task<bool> IsAliveAsync(long lease, CancellationToken cancellationToken) => leases.TryGetValue(lease, out var isAlive)
+        ? isAlive
+        : leases[lease] = (await context.CallAsync(
+            Effect.None, (channel, it) => channel.Etcd.Leases.LeaseTimeToLiveAsync(new() { ID = lease }, it), cancellationToken)).TTL > 0;
+
+    public Task<ListQuotasResponse> ReadLimitsAsync(CancellationToken cancellationToken) =>
+        context.QueryAsync(ReadLimitsAsync, cancellationToken);
+
+    /// <summary>Waits while the store is beyond a bound. Further writes would outrun the compaction, and so raise the alarm.</summary>
+    public async Task WaitForRoomAsync(CancellationToken cancellationToken)
+    {
+        var time = context.Environment.Time;
+        var start = time.GetTimestamp();
+        while ((await ReadLimitsAsync(cancellationToken)).StoreBounds.Any(bound => bound.UsedBytes > bound.LimitBytes)
+            && time.GetElapsedTime(start) < CompactionWaitMax)
+        {
+            await Task.Delay(CommandContext.PauseAfterFailure, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Lets the cluster judge rights, alarms and sizes, which it does even for a branch that never runs.</summary>
+    /// <returns>Sentences about the first step that it refuses; null if there is none.</returns>
+    public async Task<string?> ProbeAsync(UndoStep[] steps, CancellationToken cancellationToken)
+    {
+        var request = new TxnRequest { Failure = { steps.Select(step => step.ToOperation()) } };
+        var (_, refusal) = await SendAsync(request, IsVerdict, cancellationToken);
+        return refusal is null ? null
+            : steps is [var only] ? Explain(only, refusal.Value)
+            : await ProbeAsync(steps[..(steps.Length / 2)], cancellationToken)
+                ?? await ProbeAsync(steps[(steps.Length / 2)..], cancellationToken);
+
+        static bool IsVerdict(StatusCode code) =>
+            code is StatusCode.InvalidArgument or StatusCode.PermissionDenied or StatusCode.ResourceExhausted or StatusCode.DataLoss;
+    }
+
+    public async Task WriteAsync(UndoStep[] steps, CancellationToken cancellationToken)
+    {
+        var request = new TxnRequest { Success = { steps.Select(step => step.ToOperation()) } };
+        var (response, _) = await SendAsync(request, IsCurable, cancellationToken);
+        if (response is not null)
+        {
+            Count(steps, response);
+        }
+        else if (steps.Length > 1)
+        {
+            await WriteAsync(steps[..(steps.Length / 2)], cancellationToken);
+            await WriteAsync(steps[(steps.Length / 2)..], cancellationToken);
+        }
+        else if (dropsLeases)
+        {
+            await WriteAsync([steps[0] with { Lease = 0 }], cancellationToken);
+        }
+        else
+        {
+            Leave(steps[0], "has lost its lease");
+        }
+
+        bool IsCurable(StatusCode code) => code == StatusCode.NotFound
+            ? steps.Any(step => step.Lease != 0)
+            : steps.Length > 1 && code is StatusCode.InvalidArgument or StatusCode.ResourceExhausted;
+    }
+
+    private static async Task<ListQuotasResponse> ReadLimitsAsync(EndpointChannel channel, CallOptions options)
+    {
+        var limits = new ListQuotasResponse();
+        try
+        {
+            limits = await channel.Usage.ListQuotasAsync(new() { StoreBounds = true }, options);
+        }
+        catch (RpcException absent) when (absent.StatusCode == StatusCode.Unimplemented)
+        {
+            // etcd has no quotas of prefixes.
+        }
+
+        if (limits.StoreBounds.Count == 0 && await ReadQuotaAsync(channel, options) is { LimitBytes: > 0 } quota)
+        {
+            limits.StoreBounds.Add(quota);
+        }
+
+        return limits;
+    }
+
+    // This is all that etcd and older nodes tell, and etcd may tell only root.
+    private static async Task<StoreBound?> ReadQuotaAsync(EndpointChannel channel, CallOptions options)
+    {
+        try
+        {
+            using var call = channel.Etcd.Maintenance.StatusAsync(new(), options);
+            var status = await call;
+            var quota = MemoryBound.From(call.GetTrailers())?.QuotaBytes ?? status.DbSizeQuota;
+            var description = $"the quota is {ByteSize.Format(quota)}; raise that";
+            return new StoreBound { Description = description, LimitBytes = quota, UsedBytes = status.DbSizeInUse };
+        }
+        catch (RpcException denied) when (denied.StatusCode == StatusCode.PermissionDenied)
+        {
+            return null;
+        }
+    }
+
+    private static string Explain(UndoStep step, Status refusal)
+    {
+        var advice = refusal.StatusCode switch
+        {
+            StatusCode.PermissionDenied => "Undo as a user who may write it and the other keys of its lease, or undo fewer keys.",
+            _ when refusal.StatusCode == StatusCode.DataLoss || Says("space exceeded") =>
+                "'paxosctl status' names the cause. Remove it, and end an alarm with 'paxosctl alarm disarm'.",
+            _ when Says("too many requests") => "Try again when the cluster has less load.",
+            _ when Says("too many operations") => "Raise max-txn-ops.",
+            _ => $"Its value has {step.Value?.Length ?? 0} bytes, and the request has the key three times. Raise max-request-bytes.",
+        };
+        var key = PrintableText.FromBytes(step.Key.Span[..Math.Min(ShownKeyBytes, step.Key.Length)]);
+        return $"The cluster would refuse to write {key} ({refusal.Detail.TrimEnd('.')}). {advice}";
+
+        bool Says(string words) => refusal.Detail.Contains(words, StringComparison.Ordinal);
+    }
+
+    private void Count(UndoStep[] steps, TxnResponse response)
+    {
+        foreach (var (step, result) in steps.Zip(response.Responses.Select(it => it.ResponseTxn)))
+        {
+            Written += result.Succeeded ? 1 : 0;
+            if (!result.Succeeded && !step.IsDone(result.Responses[0].ResponseRange.Kvs.FirstOrDefault()))
+            {
+                Leave(step, "has changed");
+            }
+        }
+    }
+
+    private void Leave(UndoStep step, string reason)
+    {
+        Left++;
+        context.WriteWarning($"{PrintableText.FromBytes(step.Key.Span)} {reason} since the plan, and is left as it is.");
+    }
+
+    // The guards make a repetition at another endpoint harmless.
+    private Task<(TxnResponse? Response, Status? Refusal)> SendAsync(
+        TxnRequest request, Func<StatusCode, bool> isExpected, CancellationToken cancellationToken) =>
+        context.RunAsync<(TxnResponse?, Status?)>(
+            Effect.None,
+            async (channel, options) =>
+            {
+                try
+                {
+                    return (await channel.Etcd.Keys.TxnAsync(request, options), null);
+                }
+                catch (RpcException refusal) when (isExpected(refusal.StatusCode))
+                {
+                    return (null, refusal.Status);
+                }
+            },
+            cancellationToken);
+}

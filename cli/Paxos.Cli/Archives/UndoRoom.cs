@@ -1,0 +1,86 @@
+using Google.Protobuf;
+using Paxos.Cli.Inspecting;
+using Paxos.Cli.Output;
+using Paxos.Node.Protos;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary>
+/// Whether the writes of an undo fit into quotas, memory and disks. Those that free room come first, so the present keys never take more
+/// than at the start or at the end.
+/// </summary>
+internal sealed class UndoRoom(ListQuotasResponse limits)
+{
+    // What the store counts beside the bytes of a key, and of each of its versions.
+    private const int KeyOverheadBytes = 160;
+    private const int VersionOverheadBytes = 80;
+
+    private readonly List<(Quota Quota, Growth Growth)> prefixes = [.. limits.Quotas.Select(quota => (quota, new Growth(0)))];
+    private readonly List<(StoreBound Bound, Growth Growth)> bounds =
+        [.. limits.StoreBounds.Select(bound => (bound, new Growth(bound.ValueBytesMax)))];
+
+    private bool hasPuts;
+
+    /// <summary>Whether the writes fit only if history is compacted meanwhile.</summary>
+    public bool NeedsCompaction => hasPuts && bounds.Exists(it => it.Bound.UsedBytes + it.Growth.WithHistory > it.Bound.LimitBytes);
+
+    /// <param name="before">The length of the key's value; null if it has none.</param>
+    /// <param name="after">The same after the write.</param>
+    public void Add(ByteString key, int? before, int? after)
+    {
+        hasPuts |= after is not null;
+        var affected = prefixes.Where(it => key.Span.StartsWith(it.Quota.Prefix.Span)).Select(it => it.Growth);
+        foreach (var growth in affected.Concat(bounds.Select(it => it.Growth)))
+        {
+            growth.Add(key.Length, before, after);
+        }
+    }
+
+    /// <summary>Sentences about the limit that would refuse a write; null if none would.</summary>
+    public string? FindExcess()
+    {
+        foreach (var (quota, growth) in prefixes.Where(it => it.Growth.HasLargerKey))
+        {
+            if (quota.UsedBytes + growth.Live > quota.LimitBytes)
+            {
+                return $"The prefix {PrintableText.FromBytes(quota.Prefix.Span)} would take {quota.UsedBytes + growth.Live} bytes, and its "
+                    + $"quota is {quota.LimitBytes}. Raise that with 'paxosctl quota set', or undo fewer keys.";
+            }
+        }
+
+        // A full store still takes deletions.
+        foreach (var (bound, growth) in hasPuts ? bounds : [])
+        {
+            var needed = bound.HasCompactedBytes ? bound.CompactedBytes + growth.Live : bound.UsedBytes + growth.WithHistory;
+            if (needed > bound.LimitBytes)
+            {
+                return $"The store would take {ByteSize.Format(needed)}{(bound.HasCompactedBytes ? "" : " with its history")}, and "
+                    + $"{bound.Description}. Or undo fewer keys.";
+            }
+        }
+
+        return null;
+    }
+
+    /// <param name="valueBytesMax">Longer values do not count; 0 if all do.</param>
+    private sealed class Growth(long valueBytesMax)
+    {
+        public long Live { get; private set; }
+
+        public long WithHistory { get; private set; }
+
+        public bool HasLargerKey { get; private set; }
+
+        public void Add(int keyBytes, int? before, int? after)
+        {
+            var change = SizeOf(keyBytes, after) - SizeOf(keyBytes, before);
+            Live += change;
+            WithHistory += before is null ? change : SizeOfVersion(after ?? 0);
+            HasLargerKey |= change > 0;
+        }
+
+        private long SizeOf(int keyBytes, int? value) => value is { } bytes ? keyBytes + KeyOverheadBytes + SizeOfVersion(bytes) : 0;
+
+        private long SizeOfVersion(int bytes) => VersionOverheadBytes + (valueBytesMax == 0 || bytes <= valueBytesMax ? bytes : 0);
+    }
+}

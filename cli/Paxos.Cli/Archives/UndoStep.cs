@@ -1,0 +1,31 @@
+using Google.Protobuf;
+using Paxos.Node.Protos.Etcd;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary>One write of an undo. It is guarded by the revision that the later state has of its key, so repeating it is harmless.</summary>
+/// <param name="SeenRevision">0 if the key did not exist.</param>
+/// <param name="Value">Null if the key is to go.</param>
+internal sealed record UndoStep(ByteString Key, long SeenRevision, ByteString? Value, long Lease)
+{
+    /// <summary>About its size in a request.</summary>
+    public int Bytes => (3 * Key.Length) + (Value?.Length ?? 0);
+
+    /// <param name="present">Null if the key does not exist.</param>
+    public bool IsDone(KeyValue? present) => present?.Value == Value && (present?.Lease ?? 0) == Lease;
+
+    public RequestOp ToOperation() => new()
+    {
+        RequestTxn = new()
+        {
+            Compare = { new Compare { Key = Key, Target = Compare.Types.CompareTarget.Mod, ModRevision = SeenRevision } },
+            Success =
+            {
+                Value is null
+                    ? new RequestOp { RequestDeleteRange = new() { Key = Key } }
+                    : new RequestOp { RequestPut = new() { Key = Key, Value = Value, Lease = Lease } },
+            },
+            Failure = { new RequestOp { RequestRange = new() { Key = Key } } },
+        },
+    };
+}

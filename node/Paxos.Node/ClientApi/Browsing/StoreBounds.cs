@@ -1,0 +1,42 @@
+using Paxos.Node.Memory;
+using Paxos.Node.Protos;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Node.ClientApi.Browsing;
+
+/// <summary>The limits of the whole store, for a caller that wants to know whether many writes will fit.</summary>
+internal static class StoreBounds
+{
+    /// <param name="liveBytes">The size without history; null if this node does not compact to make room.</param>
+    public static IEnumerable<StoreBound> List(long quotaBytes, StoreRooms rooms, StatisticsResult store, long? liveBytes)
+    {
+        if (quotaBytes > 0)
+        {
+            yield return Create(new StoreLimit(quotaBytes, Room: null).Describe(), quotaBytes, store.Bytes, liveBytes);
+        }
+
+        if (rooms.Memory is { } memory)
+        {
+            var bound = Create(memory.Describe(), memory.Bytes, store.Bytes - store.ApartBytes, liveBytes);
+            bound.ValueBytesMax = ValuePlace.SmallBytesMax;
+            yield return bound;
+        }
+
+        if (rooms.Disk is { } disk)
+        {
+            yield return Create(disk.Describe(), disk.Bytes, store.Bytes, liveBytes: null);
+        }
+    }
+
+    private static StoreBound Create(string description, long limitBytes, long usedBytes, long? liveBytes)
+    {
+        var bound = new StoreBound { Description = description, LimitBytes = limitBytes, UsedBytes = usedBytes };
+        if (liveBytes is { } live)
+        {
+            bound.CompactedBytes = Math.Min(live, usedBytes);
+        }
+
+        return bound;
+    }
+}
