@@ -15,8 +15,10 @@ public static partial class Moment
     public static DateTimeOffset Parse(string text, DateTimeOffset now, TimeZoneInfo? zone)
     {
         var words = string.Join(' ', text.ToUpperInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        words = words is ['[', .., ']'] or ['"', .., '"'] ? words[1..^1] : words;
         var moment = zone is not null && Ago().Match(words) is { Success: true } ago ? now - ParseAge(ago.Groups[1].Value, text)
-            : DateAndTime().Match(words) is { Success: true } parts ? Parse(parts.Groups, text, now, zone)
+            : UnixTime().Match(words) is { Success: true } unix ? FromUnixTime(unix.Groups["seconds"].Value, unix.Groups["fraction"].Value)
+            : MomentText.Split(words) is { } parts ? Parse(parts, text, now, zone)
             : throw Refusal(text, $"is no moment. Give year, month, day and time, {Forms}");
         return moment <= now ? moment : throw Refusal(text, $"is in the future: it is {Format(now)} now. Check the date and the zone");
     }
@@ -37,28 +39,45 @@ public static partial class Moment
         ParseDuration(UnitWord().Replace(age, unit => unit.Value[..1]).Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant())
             ?? throw Refusal(text, "has no duration. Give seconds, minutes, hours or days, such as '10 minutes ago' or '1h30m ago'");
 
-    private static DateTimeOffset Parse(GroupCollection parts, string text, DateTimeOffset now, TimeZoneInfo? zone)
+    private static DateTimeOffset FromUnixTime(string seconds, string fraction) =>
+        DateTimeOffset.UnixEpoch.AddTicks(long.Parse(seconds + fraction.PadRight(7, '0')[..7], CultureInfo.InvariantCulture));
+
+    private static DateTimeOffset Parse(MomentText parts, string text, DateTimeOffset now, TimeZoneInfo? zone)
     {
-        var (day, offset) = (parts["day"].Value, parts["zone"].Value);
-        if (zone is null && (offset.Length == 0 || day is not [>= '0' and <= '9', ..]))
+        if (zone is null && (parts.IsRelative || parts is { Offset: "", Zone: "" }))
         {
             throw Refusal(text, "must have a date and a zone, so that it means the same everywhere, such as 2026-12-18T14:05:00Z");
         }
 
-        var today = TimeZoneInfo.ConvertTime(now, zone ?? TimeZoneInfo.Utc).Date;
-        day = day is "" or "TODAY" or "YESTERDAY" ? $"{today.AddDays(day == "YESTERDAY" ? -1 : 0):yyyy-MM-dd}" : day;
-        var stamp = $"{day}T{parts["time"].Value.PadLeft(5, '0')}{(offset is "" or "UTC" ? "Z" : offset)}";
-        if (!DateTimeOffset.TryParse(stamp, CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment) || moment.Year < 1970)
+        var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, zone ?? TimeZoneInfo.Utc).Date);
+        var local = (parts.ListDates(today).ToList(), parts.Time) switch
         {
-            throw Refusal(text, $"is in no calendar. Give a moment {Forms}");
+            ([var date], { } time) => date.ToDateTime(time),
+            ([var one, var other], _) => throw Refusal(text, $"may be on {one:O} or on {other:O}. Give the date in that form"),
+            _ => throw Refusal(text, $"is in no calendar. Give a moment {Forms}"),
+        };
+        if (parts.Offset.Length > 0)
+        {
+            return DateTimeOffset.TryParse($"{local:O}{parts.Offset}", CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment)
+                ? moment
+                : throw Refusal(text, "must have an offset from -14:00 to +14:00");
         }
 
-        var local = moment.DateTime;
-        return offset.Length > 0 ? moment
-            : zone!.IsInvalidTime(local) ? throw Refusal(text, $"does not exist in {zone.Id}: the clocks skipped it. Add a zone, such as Z")
+        return new(local, parts.ZoneHours is { } hours ? TimeSpan.FromHours(hours) : FindLocalOffset(local, parts.Zone, text, zone));
+    }
+
+    /// <param name="name">If it is not empty, the zone must have this abbreviation at that time.</param>
+    private static TimeSpan FindLocalOffset(DateTime local, string name, string text, TimeZoneInfo? zone)
+    {
+        if (zone is null || (name.Length > 0 && name != (zone.IsDaylightSavingTime(local) ? zone.DaylightName : zone.StandardName)))
+        {
+            throw Refusal(text, $"has {name}, which names no zone or several. Give an offset in its place, such as -06:00");
+        }
+
+        return zone.IsInvalidTime(local) ? throw Refusal(text, $"does not exist in {zone.Id}: the clocks skipped it. Add a zone, such as Z")
             : zone.IsAmbiguousTime(local) ? throw Refusal(text, $"occurs twice in {zone.Id}. Add the offset that you mean: "
                 + string.Join(" or ", zone.GetAmbiguousTimeOffsets(local).Select(it => $"{new DateTimeOffset(local, it):zzz}")))
-            : new DateTimeOffset(local, zone.GetUtcOffset(local));
+            : zone.GetUtcOffset(local);
     }
 
     private static BackupException Refusal(string text, string reason) => new($"'{text}' {reason}.");
@@ -69,7 +88,7 @@ public static partial class Moment
     [GeneratedRegex(@"(?<![A-Z])(SEC(OND)?|MIN(UTE)?|HOUR|DAY)S?(?![A-Z])")]
     private static partial Regex UnitWord();
 
-    [GeneratedRegex(@"^((?<day>[0-9]{4}-[0-9]{2}-[0-9]{2}|TODAY|YESTERDAY)[T ])?(?<time>[0-9]{1,2}:[0-9]{2}(:[0-9]{2}(\.[0-9]{1,9})?)?)"
-        + " ?(?<zone>Z|UTC|[-+][0-9]{2}:?[0-9]{2})?$")]
-    private static partial Regex DateAndTime();
+    // Seconds have ten digits from 2001 to 2286, so the length tells them from milliseconds, microseconds and nanoseconds.
+    [GeneratedRegex(@"^@?(?<seconds>[0-9]{10})(\.(?<fraction>[0-9]{1,9})|(?<fraction>([0-9]{3}){0,3}))$")]
+    private static partial Regex UnixTime();
 }
