@@ -11,7 +11,9 @@ Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archi
                                  --acceptors changes their number while the cluster answers;
                                  --tls: TLS on every port, with certificates in .paxos/tls/, until --tls=false or --fresh;
                                  --archive: backups and the log go to a folder or to S3, for a restore to any second;
-                                 --begin-from: a new cluster begins from such an archive, or from a snapshot file
+                                 --begin-from: a new cluster begins from such an archive, or from a snapshot file;
+                                 --archive-key-file FILE: the keys of both, if they are encrypted;
+                                 paths are relative to this script's folder
        ./run.sh stop             stop the nodes, the ten or the three; their data stays in .paxos/
        ./run.sh status           show each node's process and whether it is ready
        ./run.sh swarm            run them on Docker Swarm instead; see docs/operate/swarm.md

@@ -9,6 +9,7 @@ using Paxos.Cli.Failures;
 using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Yaml;
 using Paxos.Protocol.Messages;
+using YamlDotNet.RepresentationModel;
 
 namespace Paxos.Cli.Local;
 
@@ -23,12 +24,6 @@ internal sealed class LocalArchive
         HelpName = "URL",
     };
 
-    private readonly Option<string?> keyFile = new("--archive-key-file")
-    {
-        Description = "The keys of the archives in --archive and --begin-from.",
-        HelpName = "FILE",
-    };
-
     private readonly Option<string?> beginFrom = new("--begin-from")
     {
         Description = "The archive or snapshot file that a new cluster begins from; the next four options choose a state of an archive.",
@@ -36,11 +31,16 @@ internal sealed class LocalArchive
     };
 
     private readonly PointArguments points;
+    private readonly ArchiveFileOptions archiveFiles;
+    private readonly ArchiveFileOptions beginFiles;
 
     public LocalArchive(Command up)
     {
-        Array.ForEach<Option>([archive, keyFile, beginFrom], up.Add);
+        up.Add(archive);
+        archiveFiles = new ArchiveFileOptions(up, "archive", "the archives in --archive and --begin-from");
+        up.Add(beginFrom);
         points = new PointArguments(up);
+        beginFiles = new ArchiveFileOptions(up, "begin", "the archive in --begin-from alone");
     }
 
     /// <summary>Checks the options, and tries the restore. Nothing is changed.</summary>
@@ -48,37 +48,47 @@ internal sealed class LocalArchive
     public async Task<(string Lasting, string Once)> ReadAsync(
         ParseResult parsed, CommandContext context, LocalDirectory directory, bool isFresh, CancellationToken cancellationToken)
     {
-        var keys = parsed.GetValue(keyFile) is { Length: > 0 } file ? Path.GetFullPath(file) : null;
-        var once = await ReadOriginAsync(parsed, context, keys, isOccupied: directory.HasData && !isFresh, cancellationToken);
-        return (parsed.GetValue(archive) switch
+        var once = await ReadOriginAsync(parsed, context, directory, isFresh, cancellationToken);
+        var url = parsed.GetValue(archive);
+        if (once.Length == 0 && beginFiles.FindGiven(parsed) is { } beginOption)
         {
-            null when keys is not null && once.Length == 0 => throw CommandFailure.Usage("--archive-key-file needs --archive beside it."),
+            throw CommandFailure.Usage($"{beginOption} needs --begin-from beside it.");
+        }
+
+        if (once.Length == 0 && url is null && archiveFiles.FindGiven(parsed) is { } option)
+        {
+            throw CommandFailure.Usage($"{option} needs --archive beside it.");
+        }
+
+        return (url switch
+        {
             null => isFresh && once.Length == 0 ? "" : directory.ArchiveSettings,
             NoArchive => "",
-            var url => await CheckArchiveAsync(url, keys, context, cancellationToken),
+            _ => await CheckArchiveAsync(url, parsed, context, cancellationToken),
         }, once);
     }
 
-    private static string ToYaml(params (string Name, string? Value)[] settings) => YamlWriter.Write(new JsonObject(
+    private static string ToYaml((string Name, string? Value)[] settings) => YamlWriter.Write(new JsonObject(
         settings.Where(it => it.Value is not null).Select(it => KeyValuePair.Create<string, JsonNode?>(it.Name, it.Value))));
 
-    private static Task<string> CheckArchiveAsync(string url, string? keys, CommandContext context, CancellationToken cancellationToken)
+    private Task<string> CheckArchiveAsync(string url, ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
     {
         var location = ArchiveLocation.Parse(url)
             ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{Output.PrintableText.FromText(url)}'.");
+        var access = archiveFiles.ApplyTo(new ArchiveAccess(location), parsed, context.Environment.ReadVariable);
         return ArchiveArguments.RunAsync(
             context,
             _ =>
             {
-                using var opened = new ArchiveAccess(location, keys).Open(context.Environment.ReadVariable, cancellationToken);
+                using var opened = access.Open(context.Environment.ReadVariable, cancellationToken);
                 opened.ListClusters();
-                return ToYaml(("archive", location.ToString()), ("archiveKeyFile", keys));
+                return ToYaml([("archive", location.ToString()), .. archiveFiles.ToSettings(access)]);
             },
             cancellationToken);
     }
 
     private async Task<string> ReadOriginAsync(
-        ParseResult parsed, CommandContext context, string? keys, bool isOccupied, CancellationToken cancellationToken)
+        ParseResult parsed, CommandContext context, LocalDirectory directory, bool isFresh, CancellationToken cancellationToken)
     {
         var chosen = points.Read(parsed, context.Environment);
         if (parsed.GetValue(beginFrom) is not { } text)
@@ -90,14 +100,16 @@ internal sealed class LocalArchive
         point = chosen == new RestorePoint() ? point
             : point == new RestorePoint() ? chosen
             : throw CommandFailure.Usage($"--begin-from names the state {point}, and the options {chosen}. Leave out one of the two.");
-        if (isOccupied)
+        if (directory.HasData && !isFresh)
         {
             throw CommandFailure.Rejected(
                 "--begin-from starts a new cluster, and the nodes have data. Nothing was changed. Add --fresh to delete it, or give "
                 + "another --directory.");
         }
 
-        var source = new OriginSource(new ArchiveAccess(location, keys), point, Bump: 0);
+        var access = archiveFiles.ApplyTo(ReadKept(location, parsed, directory), parsed, context.Environment.ReadVariable);
+        access = beginFiles.ApplyTo(access, parsed, context.Environment.ReadVariable);
+        var source = new OriginSource(access, point, Bump: 0);
         var check = new LoadOrigin(Decided: null) { Spill = ScratchValues.CreateSpill() };
         var loaded = await ArchiveArguments.RunAsync(
             context,
@@ -106,6 +118,17 @@ internal sealed class LocalArchive
         context.WriteError($"{location} can be restored: {loaded.Store.KeyCount} keys at {loaded.Command.Origin}.");
 
         // Not that very state: nodes that still run upload the rest of their log when they stop.
-        return ToYaml(("beginFrom", $"{location}#{point}".TrimEnd('#')), ("beginKeyFile", keys));
+        return ToYaml([("beginFrom", $"{location}#{point}".TrimEnd('#')), .. beginFiles.ToSettings(access)]);
+    }
+
+    // The files of the last start's archive open the source if it is that archive, or if the nodes keep them and so would use them.
+    private ArchiveAccess ReadKept(ArchiveLocation source, ParseResult parsed, LocalDirectory directory)
+    {
+        var kept = new YamlStream();
+        kept.Load(new StringReader(directory.ArchiveSettings));
+        return parsed.GetValue(archive) is null || Find("archive") == $"{source}" ? archiveFiles.FromSettings(source, Find) : new(source);
+
+        string? Find(string name) =>
+            kept.Documents is [{ RootNode: YamlMappingNode all }] && all.Children.TryGetValue(name, out var value) ? $"{value}" : null;
     }
 }

@@ -49,6 +49,13 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     {
         var decided = request.Decided;
         var isFile = Access.Location.Bucket is null && File.Exists(Access.Location.Path);
+        if (Access.Location.Bucket is null && !Path.Exists(Access.Location.Path))
+        {
+            throw new BackupException(
+                $"{Access.Location} does not exist, or is hidden from this program's user. Check the path, the mount and the rights of the "
+                + "folders above it. The Debian package's unit sees neither /home, /root nor /tmp.");
+        }
+
         var (store, origin) = isFile ? LoadFile(progress, warn, request.Spill) : LoadArchive();
         return decided is null || decided == origin with { NextRevision = decided.NextRevision }
             ? Offer(store, decided ?? origin)

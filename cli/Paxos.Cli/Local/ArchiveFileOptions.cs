@@ -1,0 +1,54 @@
+using System.CommandLine;
+using Paxos.Backup.Format;
+using Paxos.Backup.Storage;
+
+namespace Paxos.Cli.Local;
+
+/// <summary>The options of <c>local up</c> for the files that open one archive, with the names and variables of a node's.</summary>
+internal sealed class ArchiveFileOptions
+{
+    private readonly string prefix;
+    private readonly Option<string?> keyFile;
+    private readonly Option<string?> credentials;
+    private readonly Option<string?> caFile;
+
+    /// <param name="prefix">The first word of their names.</param>
+    /// <param name="subject">Whose files they are, for the help.</param>
+    public ArchiveFileOptions(Command up, string prefix, string subject)
+    {
+        this.prefix = prefix;
+        keyFile = Add("key-file", "The keys");
+        credentials = Add("credentials", "The credentials for S3");
+        caFile = Add("ca-file", "The private CA");
+
+        Option<string?> Add(string name, string what)
+        {
+            var option = new Option<string?>($"--{prefix}-{name}") { HelpName = "FILE" };
+            option.Description = $"{what} of {subject}. [{VariableOf(option)}]";
+            up.Add(option);
+            return option;
+        }
+    }
+
+    /// <summary>The name of one that is on the command line; null if none is.</summary>
+    public string? FindGiven(ParseResult parsed) =>
+        Array.Find([keyFile, credentials, caFile], option => parsed.GetValue(option) is { Length: > 0 })?.Name;
+
+    /// <summary>Replaces the files that are given. Their paths become absolute, because the nodes run in another folder.</summary>
+    public ArchiveAccess ApplyTo(ArchiveAccess access, ParseResult parsed, Func<string, string?> readVariable)
+    {
+        return new ArchiveAccess(
+            access.Location, Find(keyFile) ?? access.KeyFile, Find(credentials) ?? access.Credentials, Find(caFile) ?? access.CaFile);
+
+        string? Find(Option<string?> option) =>
+            (parsed.GetValue(option) ?? readVariable(VariableOf(option))) is { Length: > 0 } path ? Path.GetFullPath(path) : null;
+    }
+
+    public (string Name, string? Value)[] ToSettings(ArchiveAccess access) =>
+        [($"{prefix}KeyFile", access.KeyFile), ($"{prefix}Credentials", access.Credentials), ($"{prefix}CaFile", access.CaFile)];
+
+    public ArchiveAccess FromSettings(ArchiveLocation location, Func<string, string?> find) =>
+        new(location, find($"{prefix}KeyFile"), find($"{prefix}Credentials"), find($"{prefix}CaFile"));
+
+    private static string VariableOf(Option option) => $"PAXOS_{option.Name[2..].ToUpperInvariant().Replace('-', '_')}";
+}
