@@ -153,7 +153,8 @@ autoCompactionRetention: 1h
 # gossipSuspicionMultiplier: 4
 
 # Where backups and the log go, for a restore to any second. Learners read this setting, and those from here to
-# bump-revision. Must be a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME where needed. Default: none.
+# bump-revision. Must be a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where
+# needed. Default: none.
 # archive:
 
 # How often the log is uploaded. If all disks are lost, so are the writes of this time. Must be a duration from 100ms
@@ -168,9 +169,13 @@ autoCompactionRetention: 1h
 # Default: no encryption.
 # archiveKeyFile:
 
-# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3, as lines NAME=VALUE or as a file each. Must be a text that is
-# not empty. Default: as any S3 program finds them.
+# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3, as lines NAME=VALUE, as AWS's profiles, or as a file each. Must
+# be a text that is not empty. Default: as any S3 program finds them.
 # archiveCredentials:
+
+# The private CA of the S3 server, as PEM; it counts beside the system's. Must be a text that is not empty. Default:
+# none.
+# archiveCaFile:
 
 # How fast it is uploaded at most. Must be a whole number from 1 to 10000.
 # archiveMebibytesPerSecond: 100
@@ -180,16 +185,23 @@ autoCompactionRetention: 1h
 # archiveBacklogMebibytes: 4096
 
 # The state that a new cluster begins from; a store that has data ignores it. Must be a snapshot file or an archive (a
-# folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME where needed), and after a # cluster=ID, and one of
-# at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, with commas between; a moment has a zone. Default: an empty
-# store.
+# folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where needed), and after a #
+# cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, with commas between; a moment has a
+# zone. Default: an empty store.
 # beginFrom:
+
+# Whether the cluster begins with an empty store if the archive in begin-from is empty and no state of it is named.
+# The option alone means true. Must be true or false.
+# beginAllowEmpty: false
 
 # The keys of the archive in begin-from. Must be a text that is not empty. Default: archive-key-file.
 # beginKeyFile:
 
 # The credentials of the archive in begin-from. Must be a text that is not empty. Default: archive-credentials.
 # beginCredentials:
+
+# The private CA of the archive in begin-from. Must be a text that is not empty. Default: archive-ca-file.
+# beginCaFile:
 
 # How far revisions jump at begin-from, so that none is used twice; 0 keeps the history, and is right only if nothing
 # was written after that state. Must be a whole number from 0 to 2147483647.

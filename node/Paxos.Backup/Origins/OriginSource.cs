@@ -18,6 +18,12 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
 {
     public const int BumpDefault = 1_000_000_000;
 
+    /// <summary>Whether an empty archive begins an empty store.</summary>
+    public bool AllowsEmpty { get; init; }
+
+    /// <summary>Whether a start without a restore is as intended. It never is where <see cref="Point"/> names a state.</summary>
+    public bool IsOptional => AllowsEmpty && Point == new RestorePoint();
+
     /// <summary>Splits <c>SOURCE#POINT</c>.</summary>
     /// <exception cref="BackupException">It has another form.</exception>
     public static (ArchiveLocation Location, RestorePoint Point) Parse(string text)
@@ -56,10 +62,21 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
                 + "folders above it. The Debian package's unit sees neither /home, /root nor /tmp.");
         }
 
+        if (IsOptional && !isFile && decided is null && IsEmpty())
+        {
+            return OriginLoaded.CreateEmpty();
+        }
+
         var (store, origin) = isFile ? LoadFile(progress, warn, request.Spill) : LoadArchive();
         return decided is null || decided == origin with { NextRevision = decided.NextRevision }
             ? Offer(store, decided ?? origin)
             : throw Mismatch(decided);
+
+        bool IsEmpty()
+        {
+            using var archive = Access.Open(readVariable, cancellationToken);
+            return EmptyArchive.IsEmpty(archive, Access.Location, request.ClusterId);
+        }
 
         (KeyValueStore, Origin) LoadArchive()
         {

@@ -72,7 +72,7 @@ internal sealed partial class OriginLoader(
                 : folder.MoveAside();
             LogLoaded(folder.KeyCount, folder.Revision, moved);
         }
-        else if (!wasAsked)
+        else if (!wasAsked && !options.BeginFrom!.IsOptional)
         {
             LogIgnored(await ReadAsync(learner => learner.Store.Revision, cancellationToken));
         }

@@ -81,6 +81,17 @@ internal static class ArchiveSettings
         DefaultText = "an empty store",
     };
 
+    public static Setting BeginAllowEmpty { get; } = new(
+        "begin-allow-empty",
+        "word",
+        "false",
+        SettingRule.Boolean,
+        "Whether the cluster begins with an empty store if the archive in begin-from is empty and no state of it is named. The option "
+            + "alone means true")
+    {
+        IsSwitch = true,
+    };
+
     public static Setting BeginKeyFile { get; } = new(
         "begin-key-file", "file", null, SettingRule.NotEmpty, "The keys of the archive in begin-from")
     {
@@ -110,7 +121,7 @@ internal static class ArchiveSettings
     public static IReadOnlyList<Setting> All { get; } =
     [
         Archive, Interval, Keep, KeyFile, Credentials, CaFile, Rate, Backlog,
-        BeginFrom, BeginKeyFile, BeginCredentials, BeginCaFile, Bump,
+        BeginFrom, BeginAllowEmpty, BeginKeyFile, BeginCredentials, BeginCaFile, Bump,
     ];
 
     public static ArchiveAccess? BindAccess(GivenSettings settings) => settings.Optional(Archive) is not { } url ? null
@@ -135,7 +146,7 @@ internal static class ArchiveSettings
             settings.Optional(BeginKeyFile) ?? settings.Optional(KeyFile),
             settings.Optional(BeginCredentials) ?? settings.Optional(Credentials),
             settings.Optional(BeginCaFile) ?? settings.Optional(CaFile));
-        return new OriginSource(access, point, settings.Number(Bump));
+        return new OriginSource(access, point, settings.Number(Bump)) { AllowsEmpty = settings.Text(BeginAllowEmpty) == "true" };
     }
 
     // Other roles take the settings too, so that all nodes can share a file.

@@ -20,6 +20,7 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
         CheckDurations();
         CheckRetention();
         CheckRequestSize();
+        CheckOrigin();
         TlsOptionsReader.Check(settings, errors);
     }
 
@@ -31,6 +32,14 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
         {
             errors.Add($"journal-segment-mebibytes must be at least {LargeRequestSegmentMebibytes}, here and on every acceptor, while "
                 + $"max-request-bytes is above {NodeOptions.DefaultMaxRequestBytes}. They are {segment} and {request}.");
+        }
+    }
+
+    private void CheckOrigin()
+    {
+        if (settings.Text(ArchiveSettings.BeginAllowEmpty) == "true" && !settings.Has(ArchiveSettings.BeginFrom))
+        {
+            errors.Add("begin-allow-empty is true and begin-from is missing, so nothing would be restored. Give that the archive's URL.");
         }
     }
 

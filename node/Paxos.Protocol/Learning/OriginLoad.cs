@@ -42,7 +42,7 @@ internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWrit
     private bool IsDurable => state.BegunIn <= (snapshots.Durable?.Slot ?? Slot.None);
 
     /// <param name="mayStart">Whether it has applied all that it knows to be chosen, and so knows that the store is still blank.</param>
-    public void Tick(NodeId? leader, bool mayStart)
+    public void Tick(ulong clusterId, NodeId? leader, bool mayStart)
     {
         if (!state.Machine.Store.IsBlank || snapshots.IsFetching)
         {
@@ -58,7 +58,7 @@ internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWrit
         if (loaded is null && (decided is not null || (leader is not null && mayStart)))
         {
             loading = values.CreateSpill();
-            node.SendToHost(new LoadOrigin(decided) { Spill = loading });
+            node.SendToHost(new LoadOrigin(decided) { Spill = loading, ClusterId = clusterId });
         }
         else if (loaded is not null && decided is null && leader is { } known)
         {
@@ -87,7 +87,9 @@ internal sealed class OriginLoad(BaseNode node, AppliedState state, SnapshotWrit
             return true;
         }
 
-        var (own, isSame) = (loaded, loaded?.Command.Origin == command.Origin);
+        // An empty store needs no source, so it does not matter what that has by now.
+        var own = command.Origin == Origin.Empty ? OriginLoaded.CreateEmpty() : loaded;
+        var isSame = own?.Command.Origin == command.Origin;
         (loaded, decided) = (null, isSame ? null : command.Origin);
         if (isSame)
         {

@@ -10,9 +10,13 @@ namespace Paxos.Protocol.Log;
 /// <param name="NextRevision">The revision at which the new store begins, compacted; <paramref name="Revision"/> keeps the history.</param>
 public sealed record Origin(ulong ClusterId, Slot Slot, long Revision, ulong Hash, long NextRevision)
 {
+    /// <summary>A store without anything. As an origin it settles, for every learner and for good, that nothing is restored.</summary>
+    public static Origin Empty { get; } = new(ClusterId: 0, Slot.None, Revision: 0, Hash: 0, NextRevision: 0);
+
     /// <summary>For people.</summary>
-    public override string ToString() =>
-        $"revision {Revision} of " + (ClusterId == 0 ? $"the snapshot {Hash:x16}" : $"cluster {ClusterId:x16}");
+    public override string ToString() => this == Empty
+        ? "an empty store"
+        : $"revision {Revision} of " + (ClusterId == 0 ? $"the snapshot {Hash:x16}" : $"cluster {ClusterId:x16}");
 }
 
 /// <summary>Makes a blank store begin from an earlier state, and does nothing to any other (rule O1).</summary>

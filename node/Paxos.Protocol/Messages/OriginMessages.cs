@@ -11,11 +11,23 @@ public sealed record LoadOrigin(Origin? Decided) : Message
 {
     /// <summary>Takes the large values out of memory during the load. It is the host's until the response.</summary>
     public ValueSpill? Spill { get; init; }
+
+    /// <summary>The cluster that is to begin.</summary>
+    public ulong ClusterId { get; init; }
 }
 
 /// <summary>The host has a state.</summary>
 /// <param name="Store">Has passed <see cref="OriginStep.Prepare"/>, and is the learner's from now on.</param>
-public sealed record OriginLoaded(BeginFrom Command, KeyValueStore Store) : Message;
+public sealed record OriginLoaded(BeginFrom Command, KeyValueStore Store) : Message
+{
+    /// <summary>The state of <see cref="Origin.Empty"/>. It has no users, so its key of tokens is never used.</summary>
+    public static OriginLoaded CreateEmpty()
+    {
+        var store = new KeyValueStore();
+        OriginStep.Prepare(store, Origin.Empty.NextRevision, keepsTimeLeft: false);
+        return new OriginLoaded(new BeginFrom(Origin.Empty, new byte[BeginFrom.TokenKeyBytes]), store);
+    }
+}
 
 /// <summary>The host cannot load the state now.</summary>
 /// <param name="Reason">For users.</param>

@@ -238,7 +238,7 @@ public sealed partial class Learner : AdoptingNode
             return;
         }
 
-        origin.Tick(leader.Node, mayStart: AppliedTo >= KnownChosenTo);
+        origin.Tick(Configuration.ClusterId, leader.Node, mayStart: AppliedTo >= KnownChosenTo);
         transfer.Tick();
         snapshots.Tick();
         Store.Repack();

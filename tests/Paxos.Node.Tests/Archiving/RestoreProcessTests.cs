@@ -53,6 +53,22 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    public async Task The_same_settings_begin_empty_on_the_first_day_and_restore_after_a_disaster()
+    {
+        await File.WriteAllTextAsync(archive.Sub(".allow-empty"), "");
+        string[] settings = [$"beginFrom: {archive.Path}", "beginAllowEmpty: true"];
+        await using (var first = await ArchivingCluster.StartAsync(1, archive.Path, settings))
+        {
+            Assert.Equal(2, await first.Clients[0].PutAsync("colour", "red"));
+            await first.UntilArchivedAsync();
+        }
+
+        await using var second = await ArchivingCluster.StartAsync(1, archive.Path, settings);
+
+        Assert.Equal(["colour", "red"], (await second.ControlAsync("get", "colour")).Lines);
+    }
+
+    [Fact]
     public async Task A_cluster_whose_source_is_wrong_serves_nothing_and_says_why()
     {
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), $"beginFrom: {archive.Path}");

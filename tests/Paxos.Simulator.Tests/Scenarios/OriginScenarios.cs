@@ -45,6 +45,31 @@ public sealed class OriginScenarios
         AssertEqualLearners(cluster);
     }
 
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    [Trait("Rule", "O1")]
+    public void O1_An_empty_beginning_holds_without_a_write_whatever_the_source_has_later(ulong seed)
+    {
+        using var cluster = new ScenarioCluster(Documented, seed);
+        Array.ForEach(Learners, name => cluster.World.Origins[name] = _ => new OriginNotLoaded("unreachable"));
+        cluster.World.Origins["learner1"] = _ => OriginLoaded.CreateEmpty();
+        cluster.Lose(envelope => envelope.Message is OfferRequest);
+        cluster.World.StartAll();
+        cluster.RunUntil(() => cluster.World.Learners().Any(learner => !learner.Store.IsBlank), "a learner has begun");
+
+        foreach (var name in Learners)
+        {
+            cluster.World.Origins[name] = Source("another cluster's");
+            cluster.World.Find(name)!.Crash();
+            cluster.World.Find(name)!.Start();
+        }
+
+        cluster.Run(5_000);
+
+        Assert.Equal(["first"], WriteAndRead(cluster, "first"));
+        AssertEqualLearners(cluster);
+    }
+
     [Fact]
     [Trait("Rule", "O1")]
     public void O1_A_store_with_data_is_not_begun_again()

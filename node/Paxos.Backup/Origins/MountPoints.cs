@@ -1,0 +1,23 @@
+namespace Paxos.Backup.Origins;
+
+/// <summary>Reads Linux's <c>mountinfo</c>.</summary>
+public static class MountPoints
+{
+    /// <summary>Whether something is mounted at this very folder. ReadWritePaths= mounts a folder on itself, which is nothing.</summary>
+    public static bool HasVolume(IEnumerable<string> lines, string folder)
+    {
+        var mounts = lines.Select(Parse).OfType<Mount>().ToList();
+        var place = folder.Replace(" ", @"\040", StringComparison.Ordinal);
+        return mounts.Exists(mount => mount.Place == place && !mounts.Exists(parent => IsOnItself(mount, parent)));
+    }
+
+    private static Mount? Parse(string line) => line.Split(' ') is [var id, var parent, var device, var root, var place, ..]
+        ? new Mount(id, parent, device, root.TrimEnd('/'), place.TrimEnd('/'))
+        : null;
+
+    private static bool IsOnItself(Mount mount, Mount parent) =>
+        mount.Parent == parent.Id && mount.Device == parent.Device && mount.Root == parent.Root + mount.Place[parent.Place.Length..];
+
+    /// <param name="Root">The device's folder that is seen at <paramref name="Place"/>.</param>
+    private sealed record Mount(string Id, string Parent, string Device, string Root, string Place);
+}
