@@ -2309,6 +2309,21 @@ spec:
                         - Delete
                         default: Retain
                     default: {}
+                  serviceAccount:
+                    description: "The service account of the learners and of the Job that verifies, by which a cloud lets them reach the archive."
+                    type: object
+                    properties:
+                      name:
+                        description: "An account that exists. Without it the operator makes one, CLUSTER-learner. It must be a name of lower-case letters, digits, hyphens and dots."
+                        type: string
+                        pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                        maxLength: 253
+                      annotations:
+                        description: "Annotations of the account that the operator makes, such as eks.amazonaws.com/role-arn."
+                        type: object
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
                   resources:
                     description: "Processor and memory of each of these nodes."
                     type: object
@@ -4665,6 +4680,16 @@ spec:
                             description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's identity counts. It must be a name of lower-case letters, digits, hyphens and dots."
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                          caSecret:
+                            description: "A Secret with the server's private CA as PEM; in Kubernetes under the name ca.crt. For nodes from 0.6.0 on. It must be a name of lower-case letters, digits, hyphens and dots."
+                            type: string
+                            pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                          addressing:
+                            description: "Where a request names the bucket: Virtual in the host's name. Path where only an endpoint is given. For nodes from 0.6.0 on."
+                            type: string
+                            enum:
+                            - Path
+                            - Virtual
                       volume:
                         description: "A claim that all learners can mount at once, in Kubernetes. Either this or s3."
                         type: object
@@ -4740,6 +4765,16 @@ spec:
                                 description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; in Swarm as lines NAME=VALUE. Without one the pod's identity counts. It must be a name of lower-case letters, digits, hyphens and dots."
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                              caSecret:
+                                description: "A Secret with the server's private CA as PEM; in Kubernetes under the name ca.crt. For nodes from 0.6.0 on. It must be a name of lower-case letters, digits, hyphens and dots."
+                                type: string
+                                pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                              addressing:
+                                description: "Where a request names the bucket: Virtual in the host's name. Path where only an endpoint is given. For nodes from 0.6.0 on."
+                                type: string
+                                enum:
+                                - Path
+                                - Virtual
                           volume:
                             description: "A claim that all learners can mount at once, in Kubernetes. Either this or s3."
                             type: object
@@ -4754,15 +4789,22 @@ spec:
                         description: "The Secret with its keys. It must be a name of lower-case letters, digits, hyphens and dots."
                         type: string
                         pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
+                      allowEmpty:
+                        description: "Whether the cluster begins with an empty store if the archive is empty and no state of it is named. So one manifest serves the first day and a disaster. For nodes from 0.6.0 on."
+                        type: boolean
                       clusterId:
                         description: "Whose state, where the archive has several clusters. It must be 16 hexadecimal digits, in quotes."
                         type: string
                         pattern: "^([0-9a-f]{16})?$"
+                      timeline:
+                        description: "Which history of that cluster, where it has several. For nodes from 0.6.0 on. It must be 8 hexadecimal digits, in quotes."
+                        type: string
+                        pattern: "^[0-9a-f]{8}$"
                       at:
                         description: "The moment. It must be a date and a time with a zone, such as 2026-12-18T14:05:00Z."
                         type: string
-                        pattern: "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]T[0-2][0-9]:[0-5][0-9]:[0-5][0-9]([.][0-9]{1,3})?(Z|[-+][01][0-9]:[0-5][0-9])$"
-                        maxLength: 29
+                        pattern: "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9][Tt ][0-2][0-9]:[0-5][0-9](:[0-5][0-9]([.][0-9]{1,9})?)? ?([Zz]|UTC|[-+][01][0-9](:?[0-5][0-9])?( [A-Z]{3,5})?)$"
+                        maxLength: 42
                       revision:
                         description: "The revision. It must be a whole number in quotes."
                         type: string
@@ -6194,6 +6236,14 @@ spec:
               message: "spec.version must be 0.5.0 or later with spec.backup or spec.bootstrap: older nodes have no archive. (rule backup-version)"
               messageExpression: "'spec.version must be 0.5.0 or later with spec.backup or spec.bootstrap: older nodes have no archive. Given: %s (rule backup-version).'.format([self.version])"
               fieldPath: ".version"
+            - rule: "!self.version.matches('^0+[.]0*[0-5][.]') || !((has(self.backup) && (has(self.backup.destination.s3) && (has(self.backup.destination.s3.caSecret) || has(self.backup.destination.s3.addressing)))) || (has(self.bootstrap) && ((has(self.bootstrap.fromBackup.destination.s3) && (has(self.bootstrap.fromBackup.destination.s3.caSecret) || has(self.bootstrap.fromBackup.destination.s3.addressing))) || has(self.bootstrap.fromBackup.timeline) || (has(self.bootstrap.fromBackup.allowEmpty) && self.bootstrap.fromBackup.allowEmpty))))"
+              message: "spec.version must be 0.6.0 or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them. (rule backup-fields-version)"
+              messageExpression: "'spec.version must be 0.6.0 or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them. Given: %s (rule backup-fields-version).'.format([self.version])"
+              fieldPath: ".version"
+            - rule: "!has(self.learners.serviceAccount) || !has(self.learners.serviceAccount.name) || !has(self.learners.serviceAccount.annotations) || size(self.learners.serviceAccount.annotations) == 0"
+              message: "spec.learners.serviceAccount.name must not be given with annotations: annotate an account of your own yourself. (rule service-account)"
+              messageExpression: "'spec.learners.serviceAccount.name must not be given with annotations: annotate an account of your own yourself. Given: %s (rule service-account).'.format([self.learners.serviceAccount.name])"
+              fieldPath: ".learners.serviceAccount.name"
             - rule: "!has(self.quotas) || size(self.quotas) == 0 || !self.version.matches('^0+[.]0*[0-4][.]')"
               message: "spec.version must be 0.5.0 or later with spec.quotas: older nodes have no quotas of prefixes. (rule quota-version)"
               messageExpression: "'spec.version must be 0.5.0 or later with spec.quotas: older nodes have no quotas of prefixes. Given: %s (rule quota-version).'.format([self.version])"
@@ -6254,6 +6304,9 @@ spec:
                 type: string
               clusterId:
                 description: "The id that the acceptors gave the cluster when they formed it: 16 hexadecimal digits. Written once."
+                type: string
+              timeline:
+                description: "The timeline that the cluster writes in its archive: 8 hexadecimal digits. For nodes from 0.6.0 on."
                 type: string
               initialized:
                 description: "Whether the acceptors have formed the cluster. From then on an empty disk only joins it, and never forms another."
@@ -6547,7 +6600,7 @@ spec:
                     type: string
                     default: ""
               conditions:
-                description: "Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; Reconciling, Stalled, Paused and Advice only while they are true."
+                description: "Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; BackupNotRestored, Reconciling, Stalled, Paused and Advice only while they are true."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map

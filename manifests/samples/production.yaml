@@ -1,4 +1,4 @@
-# For production: each acceptor on a host of its own, with sizes and limits. Insert your registry and your storage class.
+# For production: each acceptor on a host of its own, with sizes and limits. Insert your registry, storage class and bucket.
 apiVersion: paxos.dev/v1alpha1
 kind: PaxosCluster
 metadata:
@@ -43,6 +43,16 @@ spec:
   # A cluster that runs without TLS needs clients: Optional first. secure.yaml adds users.
   tls:
     source: Operator
+  # The Secret has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For a cloud's role instead, see docs/reference/s3.md.
+  backup:
+    destination:
+      s3: {bucket: example-backups, prefix: production, credentialsSecret: production-s3}
+  # Applied anew after a disaster, this restores the newest state. On the first day the archive is empty, and so is the store.
+  bootstrap:
+    fromBackup:
+      destination:
+        s3: {bucket: example-backups, prefix: production, credentialsSecret: production-s3}
+      allowEmpty: true
   logging:
     format: json
   placement:

@@ -20,7 +20,7 @@ internal static class ServiceBuilder
             Name = name,
             Image = NodeImage.Reference(spec),
             Environment = Environment(cluster, role, name, roleSpec.PodTemplate),
-            Secrets = role == NodeNames.Learner ? [.. NodeArchive.SecretsOf(spec).Select(ToSecret)] : [],
+            Secrets = role == NodeNames.Learner ? ArchiveSecrets(spec) : [],
             Labels = Labels(cluster, role, name, roleSpec.PodTemplate),
             ServiceLabels = new (string Name, bool IsSet)[]
             {
@@ -33,7 +33,9 @@ internal static class ServiceBuilder
         };
     }
 
-    private static ServiceSecret ToSecret(ArchiveSecret secret) => new(secret.Setting, secret.Name, File: null);
+    // Each is mounted once. Docker's client gives two targets of one secret no stable order, and a new order restarts the service.
+    private static List<ServiceSecret> ArchiveSecrets(ClusterSpec spec) =>
+        [.. NodeArchive.SecretsOf(spec).DistinctBy(it => it.Name).Select(it => new ServiceSecret(it.Setting, it.Name, File: null))];
 
     // Settings are variables and not a config: a stack with a config would need a second file.
     private static OrderedDictionary<string, string> Environment(PaxosCluster cluster, string role, string name, PodTemplateSpec template)
@@ -42,7 +44,8 @@ internal static class ServiceBuilder
         var environment = new OrderedDictionary<string, string>(
             NodeSettings.Variables(cluster, role, "0.0.0.0", name, acceptors.Select(acceptor => (acceptor, Host: acceptor))));
 
-        foreach (var (variable, value) in role == NodeNames.Learner ? NodeArchive.Variables(cluster.Spec, it => ToSecret(it).Path) : [])
+        var paths = ArchiveSecrets(cluster.Spec).ToDictionary(secret => secret.Name, secret => secret.Path);
+        foreach (var (variable, value) in role == NodeNames.Learner ? NodeArchive.Variables(cluster.Spec, it => paths[it.Name]) : [])
         {
             environment[variable] = value;
         }

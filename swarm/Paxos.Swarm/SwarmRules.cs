@@ -15,6 +15,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
     private const string IgnoredRule = "swarm-ignores";
     private const string DomainsText = "Swarm knows hosts and no other failure domains";
     private const string PublishText = "spec.publish says how applications come in";
+    private const string AccountText = "there are no service accounts; give a credentialsSecret, or give the hosts a role";
     private const string LossText = "nothing watches a stack; a blank volume joins after spec.consensus.replaceAfterSeconds";
 
     private readonly FindingList findings = new();
@@ -141,6 +142,9 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                 $"{path} must have s3 for Swarm, where each host has its own volumes. It has the claim {destination.Volume!.ClaimName}.");
         }
 
+        var account = spec.Learners.ServiceAccount ?? new();
+        Ignore("spec.learners.serviceAccount.name", account.Name, AccountText);
+        Ignore("spec.learners.serviceAccount.annotations", Keys(account.Annotations), AccountText);
         Ignore("spec.backup.verifySchedule", Unless(new BackupSpec().VerifySchedule, (spec.Backup ?? new()).VerifySchedule),
             "Swarm has no schedules; let cron run 'paxosctl backup verify'");
     }

@@ -6,7 +6,8 @@ namespace Paxos.Swarm.Tests;
 public sealed class GoldenStackTests
 {
     // Each stands in place of a field that the case has.
-    private static readonly string[] Excluded = [".volume.claimName", ".fromBackup.revision", ".fromBackup.name"];
+    private static readonly string[] Excluded =
+        [".volume.claimName", ".fromBackup.revision", ".fromBackup.name", ".serviceAccount.name", ".fromBackup.timeline"];
 
     public static TheoryData<string> Names => StackCase.Names;
 

@@ -238,10 +238,22 @@ public static class CelRules
             "!(has(self.backup) || has(self.bootstrap)) || !self.version.matches('^0+[.]0*[0-4][.]')",
             $"spec.version must be {NodeVersion.Archive} or later with spec.backup or spec.bootstrap: older nodes have no archive.",
             "self.version");
+        yield return new("backup-fields-version", Spec, "spec.version",
+            $"!self.version.matches('^0+[.]0*[0-5][.]') || !((has(self.backup) && {HasNewerS3("self.backup")}) || (has(self.bootstrap) && "
+                + $"({HasNewerS3(From)} || has({From}.timeline) || (has({From}.allowEmpty) && {From}.allowEmpty))))",
+            BackupRules.NewerFieldsRule, "self.version");
+
+        const string Account = "self.learners.serviceAccount";
+        yield return new("service-account", Spec, "spec.learners.serviceAccount.name",
+            $"!has({Account}) || !has({Account}.name) || !has({Account}.annotations) || size({Account}.annotations) == 0",
+            BackupRules.AccountRule, $"{Account}.name");
         yield return new("quota-version", Spec, "spec.version",
             "!has(self.quotas) || size(self.quotas) == 0 || !self.version.matches('^0+[.]0*[0-4][.]')",
             $"spec.version must be {NodeVersion.Quotas} or later with spec.quotas: older nodes have no quotas of prefixes.",
             "self.version");
+
+        static string HasNewerS3(string owner) =>
+            $"(has({owner}.destination.s3) && (has({owner}.destination.s3.caSecret) || has({owner}.destination.s3.addressing)))";
     }
 
     private static IEnumerable<CelRule> ReservedKeys(string template)

@@ -1,15 +1,18 @@
+using System.Text.RegularExpressions;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Nodes;
 
 /// <summary>A secret that a learner reads.</summary>
 /// <param name="Setting">The learner's setting with its path.</param>
-/// <param name="HasKeys">Whether it has the archive's keys; otherwise S3's credentials.</param>
-public sealed record ArchiveSecret(string Setting, string Name, bool HasKeys);
+/// <param name="Entry">The one that is read of a Secret in Kubernetes; null for all.</param>
+public sealed record ArchiveSecret(string Setting, string Name, string? Entry);
 
 /// <summary>What <c>spec.backup</c> and <c>spec.bootstrap</c> mean for a learner, on every platform.</summary>
-public static class NodeArchive
+public static partial class NodeArchive
 {
+    private const string KeysEntry = "keys";
+
     public static IEnumerable<(string Path, DestinationSpec Place)> DestinationsOf(ClusterSpec spec)
     {
         if (spec.Backup is { } backup)
@@ -29,36 +32,56 @@ public static class NodeArchive
     public static IReadOnlyList<ArchiveSecret> SecretsOf(ClusterSpec spec)
     {
         var (backup, from) = (spec.Backup, spec.Bootstrap?.FromBackup);
-        (string Setting, string? Name, bool HasKeys)[] secrets =
+        (string Setting, string? Name, string? Entry)[] secrets =
         [
-            ("archive-key-file", backup?.EncryptionSecret, true),
-            ("archive-credentials", backup?.Destination.S3?.CredentialsSecret, false),
-            ("begin-key-file", from?.EncryptionSecret, true),
-            ("begin-credentials", from?.Destination.S3?.CredentialsSecret, false),
+            ("archive-key-file", backup?.EncryptionSecret, KeysEntry),
+            ("archive-credentials", backup?.Destination.S3?.CredentialsSecret, null),
+            ("archive-ca-file", backup?.Destination.S3?.CaSecret, ClusterSecrets.AuthorityKey),
+            ("begin-key-file", from?.EncryptionSecret, KeysEntry),
+            ("begin-credentials", from?.Destination.S3?.CredentialsSecret, null),
+            ("begin-ca-file", from?.Destination.S3?.CaSecret, ClusterSecrets.AuthorityKey),
         ];
-        return [.. secrets.Where(it => it.Name is not null).Select(it => new ArchiveSecret(it.Setting, it.Name!, it.HasKeys))];
+        return [.. secrets.Where(it => it.Name is not null).Select(it => new ArchiveSecret(it.Setting, it.Name!, it.Entry))];
     }
 
     /// <param name="pathOf">Where the platform puts a secret.</param>
     public static IEnumerable<KeyValuePair<string, string>> Variables(ClusterSpec spec, Func<ArchiveSecret, string> pathOf)
     {
         var (backup, from) = (spec.Backup, spec.Bootstrap?.FromBackup);
-        var state = Join(',', ("cluster", from?.ClusterId), ("at", from?.At), ("revision", from?.Revision), ("backup", from?.Name));
         (string Setting, string? Value)[] settings =
         [
             ("archive", backup is null ? null : UrlOf(backup.Destination)),
             ("archive-interval", backup is null ? null : $"{backup.IntervalSeconds}s"),
             ("archive-keep", backup?.Keep),
-            ("begin-from", from is null ? null : $"{UrlOf(from.Destination)}#{state}".TrimEnd('#')),
+            ("begin-from", from is null ? null : $"{UrlOf(from.Destination)}#{StateOf(from)}".TrimEnd('#')),
+            ("begin-allow-empty", from?.AllowEmpty == true ? "true" : null),
             .. SecretsOf(spec).Select(secret => (secret.Setting, pathOf(secret))),
         ];
         return settings.Where(it => it.Value is not null).Select(it => KeyValuePair.Create(NodeImage.VariableOf(it.Setting), it.Value!));
     }
 
     private static string UrlOf(DestinationSpec destination) => destination.S3 is { } s3
-        ? $"s3://{s3.Bucket}/{s3.Prefix}?{Join('&', ("endpoint", s3.Endpoint), ("region", s3.Region))}".TrimEnd('?')
+        ? $"s3://{s3.Bucket}/{s3.Prefix}?{OptionsOf(s3)}".TrimEnd('?')
         : FolderOf(destination.Volume!);
+
+    private static string OptionsOf(S3Spec s3) =>
+        Join('&', ("endpoint", s3.Endpoint), ("region", s3.Region), ("addressing", s3.Addressing?.ToString().ToLowerInvariant()));
+
+    private static string StateOf(FromBackupSpec from) => Join(
+        ',',
+        ("cluster", from.ClusterId),
+        ("timeline", from.Timeline),
+        ("at", WithWholeOffset(from.At ?? "")),
+        ("revision", from.Revision),
+        ("backup", from.Name));
+
+    // Nodes of 0.5.0 take an offset only with its minutes, and without a zone's name behind it.
+    private static string WithWholeOffset(string moment) =>
+        Offset().Replace(moment, offset => $"{offset.Groups[1]}:{offset.Groups[2].Value.PadLeft(2, '0')}");
 
     private static string Join(char separator, params (string Name, string? Value)[] pairs) =>
         string.Join(separator, pairs.Where(pair => !string.IsNullOrEmpty(pair.Value)).Select(pair => $"{pair.Name}={pair.Value}"));
+
+    [GeneratedRegex("([-+][0-9]{2}):?([0-9]{2})?( [A-Z]+)?$")]
+    private static partial Regex Offset();
 }

@@ -78,6 +78,9 @@ public static class NodeVersion
     /// <summary>The first version whose learners have an archive, and can begin from one.</summary>
     public const string Archive = "0.5.0";
 
+    /// <summary>The first version with timelines, an empty beginning, and a private CA and virtual addressing for S3.</summary>
+    public const string Timelines = "0.6.0";
+
     public const string Quotas = "0.5.0";
 
     /// <summary>Whether nodes of this version can change their acceptors.</summary>

@@ -66,6 +66,21 @@ public sealed record S3Spec
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText)]
     public string? CredentialsSecret { get; init; }
+
+    [Field(
+        "A Secret with the server's private CA as PEM; in Kubernetes under the name ca.crt. For nodes from 0.6.0 on.",
+        Pattern = TextPatterns.ObjectPattern,
+        PatternText = TextPatterns.ObjectText)]
+    public string? CaSecret { get; init; }
+
+    [Field("Where a request names the bucket: Virtual in the host's name. Path where only an endpoint is given. For nodes from 0.6.0 on.")]
+    public S3Addressing? Addressing { get; init; }
+}
+
+public enum S3Addressing
+{
+    Path,
+    Virtual,
 }
 
 public sealed record VolumeSpec
@@ -91,6 +106,10 @@ public sealed record FromBackupSpec
     [Field("The Secret with its keys.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
     public string? EncryptionSecret { get; init; }
 
+    [Field("Whether the cluster begins with an empty store if the archive is empty and no state of it is named. So one manifest serves "
+        + "the first day and a disaster. For nodes from 0.6.0 on.")]
+    public bool? AllowEmpty { get; init; }
+
     [Field(
         "Whose state, where the archive has several clusters.",
         Pattern = "^([0-9a-f]{16})?$",
@@ -98,10 +117,17 @@ public sealed record FromBackupSpec
     public string? ClusterId { get; init; }
 
     [Field(
+        "Which history of that cluster, where it has several. For nodes from 0.6.0 on.",
+        Pattern = "^[0-9a-f]{8}$",
+        PatternText = "8 hexadecimal digits, in quotes")]
+    public string? Timeline { get; init; }
+
+    [Field(
         "The moment.",
-        Pattern = "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]T[0-2][0-9]:[0-5][0-9]:[0-5][0-9]([.][0-9]{1,3})?(Z|[-+][01][0-9]:[0-5][0-9])$",
+        Pattern = "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9][Tt ][0-2][0-9]:[0-5][0-9](:[0-5][0-9]([.][0-9]{1,9})?)?"
+            + " ?([Zz]|UTC|[-+][01][0-9](:?[0-5][0-9])?( [A-Z]{3,5})?)$",
         PatternText = "a date and a time with a zone, such as 2026-12-18T14:05:00Z",
-        LengthMax = 29)]
+        LengthMax = 42)]
     public string? At { get; init; }
 
     [Field("The revision.", Pattern = "^[1-9][0-9]{0,17}$", PatternText = "a whole number in quotes", LengthMax = 18)]

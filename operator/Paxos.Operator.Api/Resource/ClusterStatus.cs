@@ -22,6 +22,9 @@ public sealed record ClusterStatus
     [Field("The id that the acceptors gave the cluster when they formed it: 16 hexadecimal digits. Written once.")]
     public string? ClusterId { get; init; }
 
+    [Field("The timeline that the cluster writes in its archive: 8 hexadecimal digits. For nodes from 0.6.0 on.")]
+    public string? Timeline { get; init; }
+
     [Field("Whether the acceptors have formed the cluster. From then on an empty disk only joins it, and never forms another.")]
     public bool? Initialized { get; init; }
 
@@ -59,7 +62,7 @@ public sealed record ClusterStatus
     public EndpointsStatus? Endpoints { get; init; }
 
     [Field("Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; "
-        + "Reconciling, Stalled, Paused and Advice only while they are true.", Key = "type", ItemsMax = 16)]
+        + "BackupNotRestored, Reconciling, Stalled, Paused and Advice only while they are true.", Key = "type", ItemsMax = 16)]
     public IReadOnlyList<StatusCondition> Conditions { get; init; } = [];
 }
 

@@ -68,6 +68,22 @@ public sealed record LearnersSpec : RoleSpec
 
     [Field("The disk of each learner: its log and its snapshots. A lost one is filled again by the other learners.")]
     public LearnerStorageSpec Storage { get; init; } = new();
+
+    [Field("The service account of the learners and of the Job that verifies, by which a cloud lets them reach the archive.")]
+    public ServiceAccountSpec? ServiceAccount { get; init; }
+}
+
+public sealed record ServiceAccountSpec
+{
+    [Field(
+        "An account that exists. Without it the operator makes one, CLUSTER-learner.",
+        Pattern = TextPatterns.ObjectPattern,
+        PatternText = TextPatterns.ObjectText,
+        LengthMax = 253)]
+    public string? Name { get; init; }
+
+    [Field("Annotations of the account that the operator makes, such as eks.amazonaws.com/role-arn.", ItemsMax = 32)]
+    public IReadOnlyDictionary<string, string> Annotations { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 }
 
 public sealed record ClientsSpec : RoleSpec

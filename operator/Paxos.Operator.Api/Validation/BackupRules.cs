@@ -6,6 +6,12 @@ namespace Paxos.Operator.Api.Validation;
 /// <summary>Rules about the archive, and about the state that a new cluster begins from.</summary>
 internal static class BackupRules
 {
+    public const string NewerFieldsRule =
+        $"spec.version must be {NodeVersion.Timelines} or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them.";
+
+    public const string AccountRule =
+        "spec.learners.serviceAccount.name must not be given with annotations: annotate an account of your own yourself.";
+
     public static void Check(PaxosCluster cluster, FindingList findings)
     {
         var (backup, from) = (cluster.Spec.Backup, cluster.Spec.Bootstrap?.FromBackup);
@@ -27,6 +33,18 @@ internal static class BackupRules
             findings.AddError("backup-version", "spec.version",
                 $"spec.version must be {NodeVersion.Archive} or later with spec.backup or spec.bootstrap: older nodes have no archive. "
                     + $"It is {cluster.Spec.Version}.");
+        }
+
+        var hasNewerFields = from is { AllowEmpty: true } or { Timeline: not null }
+            || destinations.Any(it => it.Place.S3 is { CaSecret: not null } or { Addressing: not null });
+        if (hasNewerFields && !NodeVersion.IsAtLeast(cluster, NodeVersion.Timelines))
+        {
+            findings.AddError("backup-fields-version", "spec.version", $"{NewerFieldsRule} It is {cluster.Spec.Version}.");
+        }
+
+        if (cluster.Spec.Learners.ServiceAccount is { Name: { } account, Annotations.Count: > 0 })
+        {
+            findings.AddError("service-account", "spec.learners.serviceAccount.name", $"{AccountRule} It is {account}.");
         }
     }
 }

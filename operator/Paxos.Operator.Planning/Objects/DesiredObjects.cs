@@ -26,7 +26,7 @@ public static class DesiredObjects
     {
         layout ??= AcceptorLayout.ForNew(cluster);
         var stage = tls ?? (cluster.Spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None);
-        var objects = new List<IKubernetesObject<V1ObjectMeta>> { Account(cluster) };
+        var objects = new List<IKubernetesObject<V1ObjectMeta>>(ServiceAccounts.Build(cluster));
         objects.AddRange(layout.All
             .Concat(PodIdentity.ForRole(cluster, NodeNames.Learner, cluster.Spec.Learners.Replicas))
             .Select(identity => Claims.Build(cluster, identity, clusterId, layout)));
@@ -61,15 +61,5 @@ public static class DesiredObjects
         ["apiVersion"] = "v1",
         ["kind"] = "List",
         ["items"] = new JsonArray([.. objects.Select(ObjectJson.Serialize)]),
-    };
-
-    private static V1ServiceAccount Account(PaxosCluster cluster) => new()
-    {
-        ApiVersion = "v1",
-        Kind = "ServiceAccount",
-        Metadata = ObjectMetadata.Owned(cluster, ObjectNames.ServiceAccount(cluster)),
-
-        // Nodes send no requests to Kubernetes.
-        AutomountServiceAccountToken = false,
     };
 }

@@ -51,6 +51,7 @@ internal static class NodePod
             SafeToEvictAnnotation,
             string.Join(',', pod.Volumes.Where(volume => volume.EmptyDir is not null).Select(volume => volume.Name)));
 
+        ServiceAccounts.AddTo(template, cluster, identity.Role);
         PodTls.AddTo(template, identity, tls);
         var archive = identity.Role == NodeNames.Learner ? PodArchive.AddTo(pod, cluster.Spec) : [];
         List<V1EnvVar> further = [.. PodTls.Variables(cluster, identity, tls), .. archive, .. extras.Env];
@@ -96,7 +97,7 @@ internal static class NodePod
 
     private static V1PodSpec Pod(PaxosCluster cluster, PodIdentity identity, PodExtras extras) => new()
     {
-        ServiceAccountName = ObjectNames.ServiceAccount(cluster),
+        ServiceAccountName = ServiceAccounts.NameOf(cluster, identity.Role),
         AutomountServiceAccountToken = false,
 
         // Otherwise the nodes of a cluster with the name paxos would have variables such as PAXOS_CLIENT_PORT and read them as settings.

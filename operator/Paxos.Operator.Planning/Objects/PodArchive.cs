@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
@@ -15,7 +16,13 @@ internal static class PodArchive
     {
         foreach (var secret in NodeArchive.SecretsOf(spec))
         {
-            var files = new V1ProjectedVolumeSource { DefaultMode = FileMode, Sources = [new() { Secret = new() { Name = secret.Name } }] };
+            // The Secret with a CA's certificate often has a private key too.
+            var source = new V1SecretProjection
+            {
+                Name = secret.Name,
+                Items = secret.Entry == ClusterSecrets.AuthorityKey ? [new() { Key = secret.Entry, Path = secret.Entry }] : null,
+            };
+            var files = new V1ProjectedVolumeSource { DefaultMode = FileMode, Sources = [new() { Secret = source }] };
             Mount(new() { Name = $"paxos-{secret.Setting}", Projected = files }, FolderOf(secret));
         }
 
@@ -28,7 +35,7 @@ internal static class PodArchive
                 NodeArchive.FolderOf(volume));
         }
 
-        return NodeArchive.Variables(spec, secret => FolderOf(secret) + (secret.HasKeys ? "/keys" : ""))
+        return NodeArchive.Variables(spec, secret => $"{FolderOf(secret)}/{secret.Entry}".TrimEnd('/'))
             .Select(variable => new V1EnvVar { Name = variable.Key, Value = variable.Value });
 
         void Mount(V1Volume volume, string path)

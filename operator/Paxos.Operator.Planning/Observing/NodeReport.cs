@@ -99,7 +99,18 @@ public sealed partial record NodeReport
 
     /// <param name="Sentence">Why it is healthy or not, for people.</param>
     /// <param name="Damaged">Whether the verification at <paramref name="VerifiedAt"/> found damage.</param>
-    public sealed record ArchiveReport(bool Uploads, bool Healthy, string Sentence, DateTimeOffset? VerifiedAt, bool Damaged);
+    public sealed record ArchiveReport(bool Uploads, bool Healthy, string Sentence, DateTimeOffset? VerifiedAt, bool Damaged)
+    {
+        /// <summary>A sentence if the cluster began blank beside another's data. Nodes of 0.5.0 lack this and what follows.</summary>
+        public string? OtherClusters { get; init; }
+
+        public string? Timeline { get; init; }
+
+        /// <summary>None, Good, Damaged, Failed or Overdue.</summary>
+        public string? Verification { get; init; }
+
+        public string? VerificationSentence { get; init; }
+    }
 
     public sealed record TlsReport(IReadOnlyList<PairReport> Certificates, PlainReport PlainConnections)
     {

@@ -104,7 +104,8 @@ public static class ConditionReport
         var found = new ConditionList(cluster, now);
         var text = string.Join(" ", errors.Take(WaitsShownMax).Select(error => error.Text));
         found.Add(Ready, false, Reasons.SpecRefused, text);
-        foreach (var kept in new[] { QuorumAvailable, Degraded, ArchiveConditions.Healthy, ArchiveConditions.Verified })
+        string[] types = [QuorumAvailable, Degraded, ArchiveConditions.Healthy, ArchiveConditions.Verified, ArchiveConditions.NotRestored];
+        foreach (var kept in types)
         {
             if (cluster.Status.Conditions.FirstOrDefault(condition => condition.Type == kept) is { } known)
             {

@@ -28,6 +28,7 @@ public static class StatusReport
             ObservedGeneration = cluster.Metadata.Generation,
             Phase = ChoosePhase(view, plan, conditions),
             ClusterId = cluster.Status.ClusterId ?? view.ClusterId,
+            Timeline = ArchiveConditions.FindTimeline(view),
             Initialized = view.IsFormed ? true : null,
             Epoch = reports.Count == 0 ? cluster.Status.Epoch : reports.Max(report => report.Epoch),
             Leader = view.Leader is { } leader

@@ -37,7 +37,7 @@ internal sealed class TransitionEvents(EventRecorder events)
     public Task PublishFailureAsync(ClusterResource entity, string message, CancellationToken cancellationToken) =>
         events.PublishAsync(entity, Reasons.ActionFailed, message, EventType.Warning, cancellationToken);
 
-    /// <summary>Publishes changed conditions and a changed leader.</summary>
+    /// <summary>Publishes changed conditions, and a changed timeline or leader.</summary>
     public async Task PublishChangesAsync(
         ClusterResource entity, ClusterStatus before, ClusterStatus now, CancellationToken cancellationToken)
     {
@@ -50,6 +50,13 @@ internal sealed class TransitionEvents(EventRecorder events)
             }
         }
 
+        if (before.Timeline is { } left && now.Timeline is { } timeline && timeline != left)
+        {
+            var message = $"The archive goes on in timeline {timeline}, because the cluster's log does not continue timeline {left}. "
+                + "'paxosctl backup list' shows what each can restore.";
+            await events.PublishAsync(entity, "TimelineChanged", message, EventType.Warning, cancellationToken);
+        }
+
         if (now.Leader is { } leader && leader.Name != before.Leader?.Name)
         {
             await events.PublishAsync(
@@ -59,7 +66,7 @@ internal sealed class TransitionEvents(EventRecorder events)
 
     private static EventType TypeOf(StatusCondition condition) => (condition.Type, condition.Status) switch
     {
-        (ConditionReport.Degraded or ConditionReport.Stalled, "True") => EventType.Warning,
+        (ConditionReport.Degraded or ConditionReport.Stalled or ArchiveConditions.NotRestored, "True") => EventType.Warning,
         (ConditionReport.QuorumAvailable, not "True") when condition.Reason != Reasons.NotFormed => EventType.Warning,
         (ConditionReport.CertificatesValid or ArchiveConditions.Healthy or ArchiveConditions.Verified, _)
             when ConditionReport.NeedsAction(condition) => EventType.Warning,

@@ -66,6 +66,8 @@ internal sealed class SimulatedCluster
 
     public List<string> Alarms { get; } = [];
 
+    public Dictionary<string, NodeReport.ArchiveReport> Archives { get; } = [];
+
     /// <summary>How far acceptors have forgotten.</summary>
     public long TrimmedTo { get; set; }
 
@@ -318,6 +320,7 @@ internal sealed class SimulatedCluster
         Tls = Secrets.Report(pod),
         Service = Sentence is null ? null : new(ServiceState, 1, Sentence),
         Alarms = Alarms,
+        Archive = Archives.GetValueOrDefault(pod.Node),
         Proposer = pod.Role == NodeNames.Proposer ? new(Leader == pod.Node ? "Leading" : "Standby", "0.7.1") : null,
         Acceptor = pod.Role == NodeNames.Acceptor
             ? new(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo, pod.DiskFullInSeconds)

@@ -20,6 +20,28 @@ metadata:
     uid: "11111111-2222-3333-4444-555555555555"
 ---
 apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  annotations:
+    eks.amazonaws.com/role-arn: "arn:aws:iam::123456789012:role/orders"
+    paxos.dev/applied-hash: "0805dca215c847a0"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: everything
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: everything
+  name: everything-learner
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: everything
+    uid: "11111111-2222-3333-4444-555555555555"
+---
+apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
@@ -1654,7 +1676,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e5d1abda9d4ea12c
+    paxos.dev/applied-hash: "68594b92eb41c8ec"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1688,7 +1710,8 @@ spec:
         example.com/duty: reads
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "63af7e2f30511bcd"
+        paxos.dev/account-hash: "59c624a5f248bd1d"
+        paxos.dev/template-hash: f935bad5fa94c90c
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1788,21 +1811,27 @@ spec:
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
         - name: PAXOS_ARCHIVE
-          value: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
+          value: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
         - name: PAXOS_ARCHIVE_INTERVAL
           value: "5s"
         - name: PAXOS_ARCHIVE_KEEP
           value: "36h"
         - name: PAXOS_BEGIN_FROM
-          value: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1#cluster=00000000000000aa,at=2026-12-18T14:05:00+01:00"
+          value: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1&addressing=path#cluster=00000000000000aa,at=2026-12-18 14:05:00 +01:00"
+        - name: PAXOS_BEGIN_ALLOW_EMPTY
+          value: "true"
         - name: PAXOS_ARCHIVE_KEY_FILE
           value: "/etc/paxos/archive-key-file/keys"
         - name: PAXOS_ARCHIVE_CREDENTIALS
           value: "/etc/paxos/archive-credentials"
+        - name: PAXOS_ARCHIVE_CA_FILE
+          value: "/etc/paxos/archive-ca-file/ca.crt"
         - name: PAXOS_BEGIN_KEY_FILE
           value: "/etc/paxos/begin-key-file/keys"
         - name: PAXOS_BEGIN_CREDENTIALS
           value: "/etc/paxos/begin-credentials"
+        - name: PAXOS_BEGIN_CA_FILE
+          value: "/etc/paxos/begin-ca-file/ca.crt"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1868,10 +1897,14 @@ spec:
           name: paxos-archive-key-file
         - mountPath: "/etc/paxos/archive-credentials"
           name: paxos-archive-credentials
+        - mountPath: "/etc/paxos/archive-ca-file"
+          name: paxos-archive-ca-file
         - mountPath: "/etc/paxos/begin-key-file"
           name: paxos-begin-key-file
         - mountPath: "/etc/paxos/begin-credentials"
           name: paxos-begin-credentials
+        - mountPath: "/etc/paxos/begin-ca-file"
+          name: paxos-begin-ca-file
       enableServiceLinks: false
       imagePullSecrets:
       - name: registry
@@ -1888,7 +1921,7 @@ spec:
         sysctls:
         - name: net.core.somaxconn
           value: "1024"
-      serviceAccountName: everything-node
+      serviceAccountName: everything-learner
       terminationGracePeriodSeconds: 20
       tolerations:
       - effect: NoSchedule
@@ -1939,6 +1972,15 @@ spec:
           sources:
           - secret:
               name: orders-s3
+      - name: paxos-archive-ca-file
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: ca.crt
+                path: ca.crt
+              name: s3-ca
       - name: paxos-begin-key-file
         projected:
           defaultMode: 288
@@ -1951,6 +1993,15 @@ spec:
           sources:
           - secret:
               name: old-s3
+      - name: paxos-begin-ca-file
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: ca.crt
+                path: ca.crt
+              name: old-ca
   updateStrategy:
     type: OnDelete
   volumeClaimTemplates:

@@ -56,6 +56,8 @@ spec:
       volumeMounts: [{name: scratch, mountPath: /scratch}]
       nodeSelector: {pool: orderers}
   learners:
+    serviceAccount:
+      annotations: {eks.amazonaws.com/role-arn: "arn:aws:iam::123456789012:role/orders"}
     replicas: 3
     storage:
       size: 30Gi
@@ -160,7 +162,14 @@ spec:
     volumeMounts: [{name: trust, mountPath: /etc/ssl/certs, readOnly: true}]
   backup:
     destination:
-      s3: {bucket: backups, prefix: orders, endpoint: "https://s3.example.com:9000", region: eu-west-1, credentialsSecret: orders-s3}
+      s3:
+        bucket: backups
+        prefix: orders
+        endpoint: "https://s3.example.com:9000"
+        region: eu-west-1
+        credentialsSecret: orders-s3
+        caSecret: s3-ca
+        addressing: Virtual
     keep: 36h
     intervalSeconds: 5
     encryptionSecret: orders-key
@@ -168,10 +177,18 @@ spec:
   bootstrap:
     fromBackup:
       destination:
-        s3: {bucket: old, prefix: orders, endpoint: "http://old.example.com", region: eu-north-1, credentialsSecret: old-s3}
+        s3:
+          bucket: old
+          prefix: orders
+          endpoint: "http://old.example.com"
+          region: eu-north-1
+          credentialsSecret: old-s3
+          caSecret: old-ca
+          addressing: Path
       encryptionSecret: orders-key
       clusterId: "00000000000000aa"
-      at: "2026-12-18T14:05:00+01:00"
+      allowEmpty: true
+      at: "2026-12-18 14:05:00 +0100 CET"
   quotas:
   - {prefix: /registry/events/, size: 256Mi}
   page: {showKeys: true}

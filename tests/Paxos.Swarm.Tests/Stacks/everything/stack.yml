@@ -787,14 +787,17 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
-      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
+      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
-      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1#cluster=00000000000000aa,at=2026-12-18T14:05:00+01:00"
+      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1&addressing=path#cluster=00000000000000aa,at=2026-12-18 14:05:00 +01:00"
+      PAXOS_BEGIN_ALLOW_EMPTY: "true"
       PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_ARCHIVE_CREDENTIALS: "/run/secrets/archive-credentials"
-      PAXOS_BEGIN_KEY_FILE: "/run/secrets/begin-key-file"
+      PAXOS_ARCHIVE_CA_FILE: "/run/secrets/archive-ca-file"
+      PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
+      PAXOS_BEGIN_CA_FILE: "/run/secrets/begin-ca-file"
       TZ: UTC
       ROLE: reader
     networks:
@@ -819,13 +822,18 @@ services:
       uid: "10001"
       gid: "10001"
       mode: 256
-    - source: orders-key
-      target: begin-key-file
+    - source: s3-ca
+      target: archive-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
     - source: old-s3
       target: begin-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: old-ca
+      target: begin-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
@@ -926,14 +934,17 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
-      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
+      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
-      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1#cluster=00000000000000aa,at=2026-12-18T14:05:00+01:00"
+      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1&addressing=path#cluster=00000000000000aa,at=2026-12-18 14:05:00 +01:00"
+      PAXOS_BEGIN_ALLOW_EMPTY: "true"
       PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_ARCHIVE_CREDENTIALS: "/run/secrets/archive-credentials"
-      PAXOS_BEGIN_KEY_FILE: "/run/secrets/begin-key-file"
+      PAXOS_ARCHIVE_CA_FILE: "/run/secrets/archive-ca-file"
+      PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
+      PAXOS_BEGIN_CA_FILE: "/run/secrets/begin-ca-file"
       TZ: UTC
       ROLE: reader
     networks:
@@ -958,13 +969,18 @@ services:
       uid: "10001"
       gid: "10001"
       mode: 256
-    - source: orders-key
-      target: begin-key-file
+    - source: s3-ca
+      target: archive-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
     - source: old-s3
       target: begin-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: old-ca
+      target: begin-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
@@ -1065,14 +1081,17 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
-      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1"
+      PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
-      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1#cluster=00000000000000aa,at=2026-12-18T14:05:00+01:00"
+      PAXOS_BEGIN_FROM: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1&addressing=path#cluster=00000000000000aa,at=2026-12-18 14:05:00 +01:00"
+      PAXOS_BEGIN_ALLOW_EMPTY: "true"
       PAXOS_ARCHIVE_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_ARCHIVE_CREDENTIALS: "/run/secrets/archive-credentials"
-      PAXOS_BEGIN_KEY_FILE: "/run/secrets/begin-key-file"
+      PAXOS_ARCHIVE_CA_FILE: "/run/secrets/archive-ca-file"
+      PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_BEGIN_CREDENTIALS: "/run/secrets/begin-credentials"
+      PAXOS_BEGIN_CA_FILE: "/run/secrets/begin-ca-file"
       TZ: UTC
       ROLE: reader
     networks:
@@ -1097,13 +1116,18 @@ services:
       uid: "10001"
       gid: "10001"
       mode: 256
-    - source: orders-key
-      target: begin-key-file
+    - source: s3-ca
+      target: archive-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
     - source: old-s3
       target: begin-credentials
+      uid: "10001"
+      gid: "10001"
+      mode: 256
+    - source: old-ca
+      target: begin-ca-file
       uid: "10001"
       gid: "10001"
       mode: 256
@@ -1659,5 +1683,9 @@ secrets:
     external: true
   orders-s3:
     external: true
+  s3-ca:
+    external: true
   old-s3:
+    external: true
+  old-ca:
     external: true

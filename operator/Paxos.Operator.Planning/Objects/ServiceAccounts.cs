@@ -1,0 +1,51 @@
+using k8s.Models;
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Operator.Planning.Objects;
+
+/// <summary>The nodes' service accounts. Learners may have their own, so that no other role gets the rights to the archive.</summary>
+internal static class ServiceAccounts
+{
+    private const string HashAnnotation = $"{ClusterLabels.Prefix}account-hash";
+
+    public static string NameOf(PaxosCluster cluster, string role) =>
+        role == NodeNames.Learner && cluster.Spec.Learners.ServiceAccount is { } own
+            ? own.Name ?? $"{cluster.Metadata.Name}-{role}"
+            : ObjectNames.ServiceAccount(cluster);
+
+    public static IEnumerable<V1ServiceAccount> Build(PaxosCluster cluster)
+    {
+        yield return Create(cluster, ObjectNames.ServiceAccount(cluster));
+        if (cluster.Spec.Learners.ServiceAccount is { Name: null } own)
+        {
+            var account = Create(cluster, NameOf(cluster, NodeNames.Learner));
+            account.Metadata.Annotations = Sorted(own);
+            yield return account;
+        }
+    }
+
+    /// <summary>A cloud reads the account's annotations only when a pod is created, so a change of them must replace the pods.</summary>
+    public static void AddTo(V1PodTemplateSpec template, PaxosCluster cluster, string role)
+    {
+        if (role == NodeNames.Learner && cluster.Spec.Learners.ServiceAccount is { Annotations.Count: > 0 } own)
+        {
+            var annotated = new V1ServiceAccount { Metadata = new() { Annotations = Sorted(own) } };
+            template.Metadata.Annotations[HashAnnotation] = ObjectJson.Hash(ObjectJson.Serialize(annotated));
+        }
+    }
+
+    private static Dictionary<string, string> Sorted(ServiceAccountSpec account) =>
+        account.Annotations.OrderBy(pair => pair.Key, StringComparer.Ordinal).ToDictionary();
+
+    private static V1ServiceAccount Create(PaxosCluster cluster, string name) => new()
+    {
+        ApiVersion = "v1",
+        Kind = "ServiceAccount",
+        Metadata = ObjectMetadata.Owned(cluster, name),
+
+        // Nodes send no requests to Kubernetes.
+        AutomountServiceAccountToken = false,
+    };
+}

@@ -1,0 +1,97 @@
+using k8s.Models;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Tests.Planning;
+
+/// <summary>What the status makes of the learners' reports about the archive, and who may reach that.</summary>
+public sealed class ArchiveTests
+{
+    private readonly SimulatedCluster simulation = SimulatedClusters.Changeable();
+    private readonly NodeReport.ArchiveReport good;
+
+    public ArchiveTests()
+    {
+        var s3 = new S3Spec { Bucket = "backups", CaSecret = "s3-ca" };
+        simulation.Edit(spec => spec with { Version = "0.6.0", Backup = new() { Destination = new() { S3 = s3 } } });
+        good = new(Uploads: false, Healthy: true, "", simulation.Now, Damaged: false) { Verification = "Good", Timeline = "00000000" };
+        simulation.Archives["learner1"] = good;
+    }
+
+    [Theory]
+    [InlineData("None", "Unknown NotVerifiedYet")]
+    [InlineData("Good", "True ArchiveGood")]
+    [InlineData("Damaged", "False ArchiveDamaged")]
+    [InlineData("Failed", "False VerificationFailed")]
+    [InlineData("Overdue", "False VerificationOverdue")]
+    public void The_uploader_counts_whatever_the_others_say(string verification, string verified)
+    {
+        simulation.Archives["learner2"] = good with { Uploads = true, Healthy = false, Verification = verification };
+
+        Assert.Equal("False ArchiveBehind", Describe("BackupHealthy"));
+        Assert.Equal(verified, Describe("BackupVerified"));
+    }
+
+    [Fact]
+    public void Among_older_learners_a_healthy_one_and_the_newest_verification_count()
+    {
+        simulation.Archives["learner1"] = new(Uploads: true, Healthy: false, "", simulation.Now, Damaged: true);
+        simulation.Archives["learner2"] = new(Uploads: false, Healthy: true, "", VerifiedAt: null, Damaged: false);
+
+        Assert.Equal("True ArchiveCurrent", Describe("BackupHealthy"));
+        Assert.Equal("False ArchiveDamaged", Describe("BackupVerified"));
+    }
+
+    [Fact]
+    public void The_data_of_another_cluster_is_a_condition_while_it_is_reported()
+    {
+        Assert.DoesNotContain(simulation.Status().Conditions, condition => condition.Type == "BackupNotRestored");
+
+        simulation.Archives["learner2"] = good with { Uploads = true, OtherClusters = "It has 151 MB." };
+
+        Assert.StartsWith("It has 151 MB.", simulation.Condition("BackupNotRestored").Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_timeline_stays_while_the_uploader_is_away()
+    {
+        simulation.Archives["learner2"] = good with { Uploads = true, Timeline = "0000000a" };
+        simulation.PlanAndReport();
+
+        simulation.Archives.Remove("learner2");
+
+        Assert.Equal("0000000a", simulation.Status().Timeline);
+    }
+
+    [Fact]
+    public void The_verifying_pod_names_its_cluster_and_has_the_account_and_the_CA_of_the_learners()
+    {
+        var cluster = With(new() { Name = "mine" });
+
+        var pod = ArchiveDrill.Build(cluster, "00000000000000aa")!.Spec.JobTemplate.Spec.Template.Spec;
+
+        Assert.Equal(["--verify-archive", "--cluster-id", "00000000000000aa"], pod.Containers[0].Args);
+        Assert.Equal("mine", pod.ServiceAccountName);
+        Assert.Contains(pod.Containers[0].Env, it => it is { Name: "PAXOS_ARCHIVE_CA_FILE", Value: "/etc/paxos/archive-ca-file/ca.crt" });
+        Assert.DoesNotContain(DesiredObjects.Build(cluster), it => it.Metadata.Name == "mine");
+    }
+
+    [Fact]
+    public void Another_role_in_the_annotations_replaces_only_the_learners()
+    {
+        Assert.Equal("paxos-learner", Assert.Single(HashesWith("reader").Except(HashesWith("writer"))).Name);
+
+        IEnumerable<(string Name, string Hash)> HashesWith(string role) => DesiredObjects
+            .Build(With(new() { Annotations = new Dictionary<string, string> { ["role"] = role } })).OfType<V1StatefulSet>()
+            .Select(set => (set.Metadata.Name, set.Spec.Template.Metadata.Annotations[ObjectMetadata.TemplateHash]));
+    }
+
+    private PaxosCluster With(ServiceAccountSpec account)
+    {
+        simulation.Edit(spec => spec with { Learners = spec.Learners with { ServiceAccount = account } });
+        return simulation.Cluster;
+    }
+
+    private string Describe(string type) => $"{simulation.Condition(type).Status} {simulation.Condition(type).Reason}";
+}
