@@ -59,7 +59,16 @@ internal sealed class StoreCaller(StoreClient client, TimeSpan timeout) : IDispo
     public async Task<bool> KeepAliveAsync(long lease)
     {
         using var stream = leases.LeaseKeepAlive(Options);
-        await stream.RequestStream.WriteAsync(new LeaseKeepAliveRequest { ID = lease });
+        try
+        {
+            await stream.RequestStream.WriteAsync(new LeaseKeepAliveRequest { ID = lease });
+        }
+        catch (Exception broken) when (broken is HttpRequestException or IOException)
+        {
+            // Only a write passes on the transport's own exception, when the node closes the connection meanwhile.
+            throw new RpcException(new Status(StatusCode.Unavailable, broken.Message, broken));
+        }
+
         return await stream.ResponseStream.MoveNext()
             ? stream.ResponseStream.Current.TTL > 0
             : throw new RpcException(new Status(StatusCode.Unavailable, "The stream of renewals ended without a response."));
