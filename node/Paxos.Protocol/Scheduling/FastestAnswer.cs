@@ -13,6 +13,9 @@ public sealed class FastestAnswer
     private long before = long.MaxValue;
     private TimeSpan periodStart;
 
+    /// <summary>Zero before the first answer.</summary>
+    internal TimeSpan Latency { get; private set; }
+
     /// <summary>Notes an answer, and returns the fastest one.</summary>
     public TimeSpan Add(TimeSpan latency, TimeSpan now)
     {
@@ -22,6 +25,7 @@ public sealed class FastestAnswer
         }
 
         current = Math.Min(current, latency.Ticks);
-        return new TimeSpan(Math.Min(current, before));
+        Latency = new TimeSpan(Math.Min(current, before));
+        return Latency;
     }
 }

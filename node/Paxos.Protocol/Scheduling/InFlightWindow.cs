@@ -22,16 +22,22 @@ public sealed class InFlightWindow(FastestAnswer fastest)
     private const int FastestTimes = 2;
     private static readonly TimeSpan QueueTime = TimeSpan.FromMilliseconds(10);
 
+    // A window grows only with answers. Where each takes a second, a small one would hold a burst back until its requests time out.
+    private const long BytesPerSecondMin = 1 << 20;
+
     private long bytes;
+    private long growth;
 
     /// <summary>The present size.</summary>
-    public long Limit { get; private set; } = BytesMin;
+    public long Limit => Math.Min(Floor + growth, BytesMax);
 
     /// <summary>How many requests are under way.</summary>
     public int Count { get; private set; }
 
     /// <summary>Whether one more request may leave, of any size.</summary>
     public bool HasRoom => Count < CountMin || (bytes < Limit && Count < CountMax);
+
+    private long Floor => Math.Clamp((long)(BytesPerSecondMin * fastest.Latency.TotalSeconds), BytesMin, BytesMax);
 
     /// <summary>A request leaves.</summary>
     public void Add(long size) => (Count, bytes) = (Count + 1, bytes + size);
@@ -45,6 +51,6 @@ public sealed class InFlightWindow(FastestAnswer fastest)
     {
         var latency = now - sentAt;
         var target = (FastestTimes * fastest.Add(latency, now)) + QueueTime;
-        Limit = Math.Clamp(Limit + (latency > target ? -size / 2 : isHeldBack ? size / 4 : 0), BytesMin, BytesMax);
+        growth = Math.Clamp(growth + (latency > target ? -size / 2 : isHeldBack ? size / 4 : 0), 0, BytesMax - Floor);
     }
 }

@@ -127,6 +127,9 @@ public sealed class RequestTurnsTests
     [InlineData(false, ClientResponseKind.Unavailable, "no answer in time")]
     public async Task Request_whose_turn_does_not_come_is_refused_and_never_sent(bool isServing, ClientResponseKind kind, string reason)
     {
+        // A fast answer shows that the delays below are a queue, and not the distance.
+        Send(Connection(), count: 1, bytes: 10);
+        Answer(Assert.Single(Taken()));
         var flood = Send(Connection(), count: 10, Large);
         clock.Advance(TimeSpan.FromSeconds(1));
         var underWay = Taken();

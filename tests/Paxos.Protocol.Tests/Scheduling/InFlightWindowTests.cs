@@ -52,6 +52,17 @@ public sealed class InFlightWindowTests
         Assert.InRange(Flood(idleMilliseconds: 40, megabytesPerSecond: 20, TimeSpan.FromMinutes(10))[^1], 41, 200);
     }
 
+    // Growing by a quarter in each round, it would not let a burst of a few MiB leave before the requests' time is over.
+    [Fact]
+    public void Window_starts_larger_for_as_long_as_the_cluster_is_slow()
+    {
+        Answer(milliseconds: 2_000, isHeldBack: false);
+        Assert.Equal(2 << 20, window.Limit);
+
+        Answer(milliseconds: 1, isHeldBack: false);
+        Assert.Equal(InFlightWindow.BytesMin, window.Limit);
+    }
+
     // A latency above the idle one means that the cluster has a queue, and so works at its full rate.
     private List<double> Flood(int idleMilliseconds, int megabytesPerSecond, TimeSpan duration)
     {
