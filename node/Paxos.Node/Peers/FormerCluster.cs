@@ -14,6 +14,7 @@ internal sealed class FormerCluster(TimeProvider timeProvider)
 
     private readonly Dictionary<string, (FormerMember Member, long At)> callers = new(StringComparer.Ordinal);
     private volatile bool isRestoring;
+    private volatile bool hasHadConnection;
     private volatile string? obstacle;
     private ulong recorded;
 
@@ -22,6 +23,9 @@ internal sealed class FormerCluster(TimeProvider timeProvider)
 
     /// <summary>Why the node does not serve yet, for the status; null if nothing of this kind is in the way.</summary>
     public string? Obstacle { get => obstacle; set => obstacle = value; }
+
+    /// <summary>Whether anybody has connected to the peer port. Only a frame tells who, some round trips later.</summary>
+    public bool HasHadConnection => hasHadConnection;
 
     public IReadOnlyList<FormerMember> Callers
     {
@@ -33,6 +37,8 @@ internal sealed class FormerCluster(TimeProvider timeProvider)
             }
         }
     }
+
+    public void OnConnection() => hasHadConnection = true;
 
     /// <summary>Sets the cluster that this node's acceptor has recorded. No node belongs to a new one before that (rule F2).</summary>
     public void SetRecorded(ulong clusterId) => Volatile.Write(ref recorded, clusterId);

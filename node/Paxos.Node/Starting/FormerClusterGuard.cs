@@ -19,14 +19,22 @@ internal sealed partial class FormerClusterGuard(
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Longer than a link pauses between two attempts.</summary>
-    private static readonly TimeSpan ListeningTime = PeerTimes.BackoffMaximum * 1.5;
+    /// <summary>A node that knows no member can measure nothing, so it allows for 600 ms and a margin.</summary>
+    private static readonly TimeSpan RoundTripMax = TimeSpan.FromMilliseconds(700);
+
+    /// <summary>Until a member's connection arrives: the refusal of its last attempt, its link's pause, and TCP's handshake.</summary>
+    private static readonly TimeSpan ConnectionTime = PeerTimes.BackoffMaximum + (2 * RoundTripMax);
+
+    /// <summary>Until its first frame arrives, after two round trips for TLS 1.2 and one for the stream.</summary>
+    private static readonly TimeSpan FrameTime = ConnectionTime + (3 * RoundTripMax);
 
     private readonly TaskCompletionSource cleared = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool isAlone;
 
     /// <summary>Ends when a node that is alone may serve.</summary>
     public Task Cleared => cleared.Task;
+
+    private TimeSpan ListeningTime => former.HasHadConnection ? FrameTime : ConnectionTime;
 
     private string DoubtPath => $"{options.Data}/{DoubtName}";
 
