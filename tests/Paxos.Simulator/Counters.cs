@@ -274,6 +274,9 @@ internal sealed class Counters
     /// <summary>Changes of its acceptors.</summary>
     public long SlowChanges { get; set; }
 
+    /// <summary>Leaders that offered their leadership to a nearer proposer.</summary>
+    public long FarLeaders { get; set; }
+
     /// <summary>Stalls of processes that get too little processor time.</summary>
     public long Stalls { get; set; }
 

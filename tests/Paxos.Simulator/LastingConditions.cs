@@ -67,6 +67,11 @@ internal sealed class LastingConditions
         return lastArrivals[from, to] - world.Agenda.Now;
     }
 
+    /// <summary>What distance and a narrow link add to the round trip of a short message.</summary>
+    public long RoundTripBetween(SimulatedProcess one, SimulatedProcess other) => sites[one.Index] == sites[other.Index]
+        ? 0
+        : (2 * oneWay[sites[one.Index], sites[other.Index]]) + (rates.LinkBytesPerMillisecond > 0 ? 1 : 0);
+
     /// <summary>How much longer a call to the disk of a process takes than on a fast one.</summary>
     public long SyncMilliseconds(string name) => Math.Max(syncs[world.Find(name)!.Index], disksStalledUntil - world.Agenda.Now);
 

@@ -21,9 +21,9 @@ internal static class RoleFactory
     };
 
     /// <summary>The process's gossip for a new incarnation. Everybody is a seed, as in a deployment that lists its nodes.</summary>
-    public static Membership MakeMembership(ProcessPlan plan, Topology topology, ulong bootNonce, Prng random)
+    public static Membership MakeMembership(ProcessPlan plan, string version, Topology topology, ulong bootNonce, Prng random)
     {
-        var details = new MemberDetails(RoleSet.Of([.. plan.Roles]), "", "", "", "simulated", bootNonce);
+        var details = new MemberDetails(RoleSet.Of([.. plan.Roles]), "", "", "", version, bootNonce);
         var seeds = topology.Processes.Select(process => process.Name).ToArray();
         return new Membership(plan.Name, details, seeds, new GossipOptions(), random);
     }

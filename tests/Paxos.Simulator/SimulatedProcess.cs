@@ -87,6 +87,9 @@ internal sealed class SimulatedProcess
     /// <summary>Whether it is not started again when everything else is.</summary>
     public bool IsLeftDead { get; set; }
 
+    /// <summary>The version that gossip reports from its next start on.</summary>
+    public string Version { get; set; } = "simulated";
+
     /// <summary>Its disks.</summary>
     public IEnumerable<SimulatedDisk> Disks => disks.Values;
 
@@ -112,7 +115,7 @@ internal sealed class SimulatedProcess
         isStepPlanned = false;
         var incarnation = Incarnation;
         (tick, step) = (() => Tick(incarnation), () => Step(incarnation));
-        Membership = RoleFactory.MakeMembership(Plan, world.Topology, bootNonce, new Prng(random.NextBits()));
+        Membership = RoleFactory.MakeMembership(Plan, Version, world.Topology, bootNonce, new Prng(random.NextBits()));
         Seeds = world.Faults.FirstSettings ? world.Topology.Acceptors : world.PresentAcceptors;
         var isJoinOnly = world.Topology.Spares > 0 && (world.Checkers.Formed is not null || !Seeds.Contains(Name));
         var context = new NodeContext(

@@ -55,7 +55,7 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
         var current = status.Current;
         var leader = current.Leader ?? throw new RpcException(new Status(
             StatusCode.FailedPrecondition, $"No leader is known whose leadership could be moved: the cluster {current.Service.Sentence}."));
-        var request = new HandOverRequest { Target = target };
+        var request = new HandOverRequest { Target = target, Pin = target.Length > 0 };
         var response = await CallAsync(
             leader, (channel, options) => new Admin.AdminClient(channel).HandOverAsync(request, options), cancellationToken);
         return (leader, response.Target);

@@ -51,11 +51,12 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
 
     /// <summary>Asks the proposer to transfer the leadership.</summary>
     /// <param name="target">The next leader; empty: the proposer chooses.</param>
+    /// <param name="isPinned">Whether a user has chosen it.</param>
     /// <returns>Who was asked to take over; empty when nobody can, null when the proposer did not answer in time.</returns>
-    public async Task<string?> TransferAsync(string target, CancellationToken cancellationToken)
+    public async Task<string?> TransferAsync(string target, bool isPinned, CancellationToken cancellationToken)
     {
         var result = BeginTransfer();
-        inbox.PostFromHost(proposer!.Value, new TransferLeadership(target));
+        inbox.PostFromHost(proposer!.Value, new TransferLeadership(target) { IsPinned = isPinned });
         try
         {
             return await result.WaitAsync(ResponseTimeout, timeProvider, cancellationToken);

@@ -27,7 +27,7 @@ internal sealed class AdminService(INodeStatusSource status, LeadershipTransfer 
                 $"{status.Current.Name} does not lead. The leader is {status.Current.Leader ?? "not known"}.");
         }
 
-        var target = await leadership.TransferAsync(request.Target, context.CancellationToken);
+        var target = await leadership.TransferAsync(request.Target, request.Pin, context.CancellationToken);
         return target is { Length: > 0 }
             ? new HandOverResponse { Target = target }
             : throw Rejection(StatusCode.FailedPrecondition, $"No proposer can take over from {status.Current.Name} now.");

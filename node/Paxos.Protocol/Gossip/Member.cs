@@ -42,6 +42,9 @@ public sealed record Member(
 
     /// <summary>Random bits of this process's start.</summary>
     public ulong IncarnationId => Details.IncarnationId;
+
+    /// <summary>A version that is no number is that of a build of the present sources.</summary>
+    internal bool IsOlderThan(Version first) => System.Version.TryParse(Version.Split('-')[0], out var version) && version < first;
 }
 
 /// <summary>What a process reports of itself when it starts.</summary>

@@ -83,7 +83,11 @@ public sealed record GroupsDurable(ulong NewestGroup) : Message;
 
 /// <summary>Asks a proposer to transfer its leadership. A proposer that does not lead ignores it.</summary>
 /// <param name="Target">The next leader; empty if the present one is to choose.</param>
-public sealed record TransferLeadership(string Target) : Message;
+public sealed record TransferLeadership(string Target) : Message
+{
+    /// <summary>Whether a user has chosen the target, which then keeps the leadership although another proposer is nearer.</summary>
+    public bool IsPinned { get; init; }
+}
 
 /// <summary>The process is about to stop: transfer the leadership, and take no new commands.</summary>
 public sealed record Stopping : Message;

@@ -61,6 +61,7 @@ public static class MessageCodec
         PreElectionRequest it => writer.Byte(3).Fixed64(it.Nonce).Fixed64(it.Owner),
         PreElectionResponse it => writer.Byte(4).Fixed64(it.Nonce).Disk(it.Acceptor).Boolean(it.Granted).Ballot(it.Promised),
         Heartbeat it => writer.Byte(5).Ballot(it.Ballot).Slot(it.ChosenTo),
+        NominateSuccessor { IsPinned: true } it => writer.Byte(9).Ballot(it.Ballot).Fixed64(it.Successor),
         NominateSuccessor it => writer.Byte(6).Ballot(it.Ballot).Fixed64(it.Successor),
         JournalPositionReport it => writer.Byte(7).Position(it.Position),
         JournalPositionResponse it => writer.Byte(8).Disk(it.Acceptor).Fixed64(it.IncarnationId).Positions(it.Positions),
@@ -77,6 +78,7 @@ public static class MessageCodec
         6 => new NominateSuccessor(reader.Ballot(), reader.Fixed64()),
         7 => new JournalPositionReport(reader.Position()),
         8 => new JournalPositionResponse(reader.Disk(), reader.Fixed64(), reader.Positions()),
+        9 => new NominateSuccessor(reader.Ballot(), reader.Fixed64()) { IsPinned = true },
         _ => null,
     };
 
@@ -100,7 +102,7 @@ public static class MessageCodec
                 $"A {identity.State} disk must {(identity.Configuration is null ? "have" : "not have")} a configuration.");
     }
 
-    // Both phases, the leader's confirmation, and trimming: kinds 10 to 29.
+    // Both phases, the leader's confirmation and placement, and trimming: kinds 10 to 29.
     private static ByteWriter? WriteAgreement(ByteWriter writer, Message message) => message switch
     {
         Prepare it => writer.Byte(10).Ballot(it.Ballot).Slot(it.From),
@@ -115,6 +117,8 @@ public static class MessageCodec
         Confirmed it => writer.Byte(17).Ballot(it.Ballot).Disk(it.Acceptor).Varint(it.Counter),
         Trim it => writer.Byte(18).Ballot(it.Ballot).Slot(it.ChosenTo).Slot(it.TrimTo),
         Trimmed it => writer.Byte(19).Ballot(it.Ballot).Disk(it.Acceptor).Slot(it.TrimmedTo),
+        RoundTripRequest => writer.Byte(20),
+        RoundTripResponse it => writer.Byte(21).SignedVarint(it.Milliseconds),
         _ => null,
     };
 
@@ -131,6 +135,8 @@ public static class MessageCodec
         17 => new Confirmed(reader.Ballot(), reader.Disk(), reader.Varint()),
         18 => new Trim(reader.Ballot(), reader.Slot(), reader.Slot()),
         19 => new Trimmed(reader.Ballot(), reader.Disk(), reader.Slot()),
+        20 => new RoundTripRequest(),
+        21 => new RoundTripResponse(reader.SignedVarint()),
         _ => null,
     };
 

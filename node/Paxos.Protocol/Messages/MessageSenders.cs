@@ -12,7 +12,8 @@ public static class MessageSenders
     public static bool MaySend(Role sender, Message message) => message is IdentityRequest || sender switch
     {
         Role.Proposer => message is Accept or Learn or Confirm or ReadIndexResponse or Heartbeat or Rejected or Trim
-            or SnapshotStatusRequest or PreElectionRequest or ProgressRequest or Prepare or NominateSuccessor,
+            or SnapshotStatusRequest or PreElectionRequest or ProgressRequest or Prepare or NominateSuccessor
+            or RoundTripRequest or RoundTripResponse,
 
         // An acceptor fetches a chosen batch to repair a damaged vote.
         Role.Acceptor => message is Accepted or Confirmed or NoSpace or Nack or Trimmed or PreElectionResponse or Promise or VotesResponse

@@ -188,7 +188,11 @@ public sealed record Heartbeat(Ballot Ballot, Slot ChosenTo) : Message;
 /// </summary>
 /// <param name="Ballot">The leader's ballot.</param>
 /// <param name="Successor">The next leader, as in <see cref="Ballot.Owner"/>.</param>
-public sealed record NominateSuccessor(Ballot Ballot, ulong Successor) : Message;
+public sealed record NominateSuccessor(Ballot Ballot, ulong Successor) : Message
+{
+    /// <summary>As <see cref="TransferLeadership.IsPinned"/>. Only the successor is told, from version 0.6.0 on.</summary>
+    public bool IsPinned { get; init; }
+}
 
 /// <summary>Tells learners what the leader proposes, and which slots are chosen.</summary>
 /// <param name="Ballot">The leader's ballot.</param>

@@ -1,6 +1,7 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Placing;
 
 namespace Paxos.Protocol.Proposing;
 
@@ -12,6 +13,7 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
 {
     private string target = string.Empty;
     private ulong successor;
+    private bool pinsSuccessor;
     private Instant endsAt;
     private Instant nextNomination;
 
@@ -27,7 +29,8 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
 
     /// <summary>Nominates a successor.</summary>
     /// <param name="name">The proposer that should lead next; empty: any other one.</param>
-    public void Start(string name)
+    /// <param name="isPinned">Whether a user has chosen it.</param>
+    public void Start(string name, bool isPinned = false)
     {
         var others = node.Context.OthersWith(Role.Proposer).Select(other => other.Name);
         var wanted = name.Length > 0 ? name : others.FirstOrDefault(string.Empty);
@@ -39,6 +42,7 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
 
         node.Report(new HandOverStarted(wanted));
         target = wanted;
+        pinsSuccessor = isPinned && LeaderPlacement.IsKnownTo(node, wanted);
         successor = NodeContext.ToBallotOwner(wanted, member.IncarnationId);
         endsAt = node.Now.Plus(FindTimeout(node, wanted));
         Nominate();
@@ -64,6 +68,6 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
         nextNomination = node.Now.Plus(node.Options.ResendMilliseconds);
         var nomination = new NominateSuccessor(ballot, successor);
         node.SendToAcceptors(node.Configurations!.Acceptors, nomination);
-        node.SendAtOnce(new NodeId(target, Role.Proposer), nomination);
+        node.SendAtOnce(new NodeId(target, Role.Proposer), nomination with { IsPinned = pinsSuccessor });
     }
 }

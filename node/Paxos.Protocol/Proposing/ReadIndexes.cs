@@ -31,7 +31,7 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
     public IEnumerable<(NodeId Learner, ulong Nonce)> Unreleased => early.Concat(waiting.Select(read => (read.Learner, read.Nonce)));
 
     /// <summary>The highest counter that a quorum has answered.</summary>
-    private ulong Confirmed { get; set; }
+    public ulong Confirmed { get; private set; }
 
     /// <summary>The quorum that was the first to answer that counter; empty before any has.</summary>
     public AcceptorSet Fastest { get; private set; }

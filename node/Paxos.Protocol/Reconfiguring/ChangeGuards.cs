@@ -14,7 +14,7 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
     public IReadOnlyList<Member> OlderNodes =>
     [
         .. node.Membership.Members.Where(member => member.State is MemberState.Alive or MemberState.Suspect
-            && Version.TryParse(member.Version.Split('-')[0], out var version) && version < FirstVersion),
+            && member.IsOlderThan(FirstVersion)),
     ];
 
     /// <summary>What is wrong with the names, however the cluster stands.</summary>

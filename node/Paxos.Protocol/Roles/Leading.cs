@@ -1,6 +1,7 @@
 using Paxos.Protocol.Electing;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Placing;
 using Paxos.Protocol.Proposing;
 using Paxos.Protocol.Reconfiguring;
 
@@ -21,6 +22,7 @@ internal sealed class Leading : ProposerState
     private readonly AcceptorContacts acceptors;
     private readonly LearnerContacts learners;
     private readonly LeadershipTransfer transfer;
+    private readonly LeaderPlacement placement;
     private Instant nextHeartbeat;
 
     public Leading(Proposer proposer, Ballot ballot, Configuration own, RecoveryPlan plan, Instant electionBegan, EpochSwitch? kept)
@@ -40,6 +42,7 @@ internal sealed class Leading : ProposerState
         learners = new LearnerContacts(proposer);
         Trimming = new LogTrimming(proposer, ballot, own, learners);
         transfer = new LeadershipTransfer(proposer, ballot);
+        placement = new LeaderPlacement(proposer, proposer.Damping, proposer.IsPinned);
         Phase2 = new Phase2(proposer, ballot, own, plan, reads, Trimming, learners, proposer.Now.Since(electionBegan));
 
         // These commands wait for no free slot, so they may lie beyond the next leader's fence. Therefore they bear no time.
@@ -131,6 +134,10 @@ internal sealed class Leading : ProposerState
         {
             SwitchEpoch();
         }
+        else if (!transfer.IsPending)
+        {
+            GiveWayIfFar();
+        }
     }
 
     public override void OnFlush()
@@ -147,6 +154,7 @@ internal sealed class Leading : ProposerState
             Phase2.ReportChosenTo();
         }
 
+        placement.OnConfirmed(reads.Confirmed);
         if (reads.NeedsConfirm)
         {
             ConfirmReads();
@@ -170,6 +178,17 @@ internal sealed class Leading : ProposerState
 
     private void Propose(long clusterTime, IReadOnlyList<Command> commands) =>
         Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands)]);
+
+    // Once a change of the acceptors is decided, the other proposers measure their way to the next set, and this one still to its own.
+    private void GiveWayIfFar()
+    {
+        if (own.Epoch == Proposer.Configuration!.Epoch && placement.Tick() is { } nearer)
+        {
+            Proposer.Report(nearer);
+            Proposer.Damping.OnTransfer(nearer.LeaderMilliseconds);
+            transfer.Start(nearer.Name);
+        }
+    }
 
     private void SwitchEpoch()
     {
@@ -203,7 +222,10 @@ internal sealed class Leading : ProposerState
                 Reconfiguration.OnRequest(request);
                 break;
             case TransferLeadership request:
-                transfer.Start(request.Target);
+                transfer.Start(request.Target, request.IsPinned);
+                break;
+            case RoundTripResponse response:
+                placement.OnResponse(from.Name, response);
                 break;
             case Stopping:
                 transfer.Start(string.Empty);
@@ -287,6 +309,7 @@ internal sealed class Leading : ProposerState
     {
         nextHeartbeat = Proposer.Now.Plus(Proposer.Options.HeartbeatMilliseconds);
         Proposer.SendToAcceptors(own, new Confirm(ballot, reads.NextCounter(), Phase2.ChosenTo));
+        placement.OnHeartbeatSent(reads.Counter);
         foreach (var other in Proposer.Context.OthersWith(Role.Proposer))
         {
             Proposer.SendAtOnce(other, new Heartbeat(ballot, Phase2.ChosenTo));

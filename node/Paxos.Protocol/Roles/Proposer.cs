@@ -1,6 +1,7 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Placing;
 using Paxos.Protocol.Proposing;
 
 namespace Paxos.Protocol.Roles;
@@ -33,6 +34,7 @@ public sealed class Proposer : AdoptingNode
     {
         Owner = NodeContext.ToBallotOwner(context.Name, context.IncarnationId);
         QuorumTimeout = new SilenceTimeout(this, Options.QuorumTimeoutMilliseconds);
+        Damping = new FlapDamping(this);
         state = new Standby(this, campaignFrom: default);
     }
 
@@ -87,6 +89,11 @@ public sealed class Proposer : AdoptingNode
 
     /// <summary>How long it waits for acceptors while it leads. It outlasts a leadership, so that the next one is more patient.</summary>
     internal SilenceTimeout QuorumTimeout { get; }
+
+    internal FlapDamping Damping { get; }
+
+    /// <summary>Whether a user asked for its last campaign. That outlasts a switch of the epoch.</summary>
+    internal bool IsPinned { get; set; }
 
     internal Slot ReportedChosenTo { get; set; }
 

@@ -1,6 +1,7 @@
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Placing;
 using Paxos.Protocol.Proposing;
 
 namespace Paxos.Protocol.Roles;
@@ -21,6 +22,8 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     private bool isSuspected;
     private ulong nonce;
     private ulong nominationNonce;
+    private bool isNominationPinned;
+    private QuorumProbe? probe;
 
     public override void OnMessage(NodeId from, Message message)
     {
@@ -28,6 +31,12 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         {
             case Heartbeat heartbeat when heartbeat.Ballot >= Proposer.HighestBallot:
                 OnHeartbeat(from, heartbeat);
+                break;
+            case RoundTripRequest when Proposer.Now.HasReached(campaignFrom) && !Proposer.IsStopping:
+                probe = new QuorumProbe(Proposer, from, Proposer.Damping);
+                break;
+            case PreElectionResponse response when response.Nonce == probe?.Nonce:
+                probe.OnResponse(response);
                 break;
             case PreElectionResponse response:
                 OnPreElectionResponse(response);
@@ -73,6 +82,14 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         }
     }
 
+    public override void OnFlush()
+    {
+        if (probe?.Flush() == true)
+        {
+            probe = null;
+        }
+    }
+
     // Proposers that gossip believes alive wait longer the later their name comes, so that usually one moves first. One that is
     // far from the acceptors waits longer still: its pre-election needs the time, and a nearer one would make the faster leader.
     private long NextElectionDelay()
@@ -109,6 +126,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     private void OnNominateSuccessor(NodeId from, NominateSuccessor nomination)
     {
         Proposer.RecordBallot(nomination.Ballot);
+        isNominationPinned = nomination.IsPinned;
         if (nonce != 0 && nonce == nominationNonce)
         {
             Proposer.SendToAcceptors(Proposer.Configurations!.Acceptors, new PreElectionRequest(nonce, Proposer.Owner));
@@ -156,6 +174,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     {
         if (Proposer.FindElectorate(Proposer.HighestBallot.Epoch) is { } electorate && electorate.IsQuorum(grants))
         {
+            Proposer.IsPinned = isNominationPinned && nonce == nominationNonce;
             Proposer.Become(new Preparing(Proposer, electorate.Own.Epoch, preElectionStartedAt, kept: null));
         }
     }

@@ -207,7 +207,7 @@ public sealed class AdminRelayTests
             return new() { Json = Delay > TimeSpan.Zero ? """{"clientUrls":["http://far:2379"]}""" : """{"name":"acceptor1"}""" };
         }
 
-        public override Task<HandOverResponse> HandOver(HandOverRequest request, ServerCallContext context) => request.Target.Length > 0
+        public override Task<HandOverResponse> HandOver(HandOverRequest request, ServerCallContext context) => request.Pin
             ? Task.FromResult(new HandOverResponse { Target = request.Target })
             : throw new RpcException(new Status(StatusCode.FailedPrecondition, "nobody can"));
 

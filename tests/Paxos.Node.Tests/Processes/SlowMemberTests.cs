@@ -5,7 +5,7 @@ using Paxos.Processes.Slowness;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>What real nodes tell of a slow disk and a slow link.</summary>
+/// <summary>What real nodes tell of a slow disk and a slow link, and what a far leader does.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class SlowMemberTests
@@ -35,6 +35,19 @@ public sealed class SlowMemberTests
         slow.Links.SetFar(far, TimeSpan.Zero);
 
         await UntilShownAsync(cluster, $@"(?m)^{far.Name} .* (-|\d\d?(\.\d+)?ms)$", "The cluster serves(?!.*(slow link|stretched))");
+    }
+
+    [LongFact]
+    public async Task A_far_leader_gives_way_and_says_why()
+    {
+        await using var slow = new SlowCluster(NodeUnderTest.Path, new SlowSetup(IsCombined: true));
+        await slow.StartAsync();
+        var far = await slow.Cluster.LeaderAsync();
+
+        slow.Links.SetFar(far, TimeSpan.FromMilliseconds(200));
+
+        await slow.Cluster.UntilAsync("another member leads", async () => await slow.Cluster.LeaderAsync() != far);
+        await slow.Cluster.UntilAsync("the log says why", () => Task.FromResult(Regex.IsMatch(far.Log, @"of acceptors in \d{3} ms")));
     }
 
     // An acceptor has a sync time only while there are writes.

@@ -1,4 +1,5 @@
 using Paxos.Cli.Local;
+using Paxos.Node.Protos;
 
 namespace Paxos.Processes.Slowness;
 
@@ -61,9 +62,7 @@ internal sealed class SlowCluster : IAsyncDisposable
         SlowDown(Cluster.Newcomer(new LocalNode(name, role, FreePorts.Take(), FreePorts.Take(), HasDisk: true)));
 
     /// <summary>A client of a node with the client role, which waits as long as the setup needs.</summary>
-    public StoreCaller Connect(ClusterNode node) => new(
-        Cluster.Clients.Single(client => client.Endpoint == $"{node.Host}:{node.ClientPort}").Another(Setup.CallTimeout),
-        Setup.CallTimeout);
+    public StoreCaller Connect(ClusterNode node) => new(ClientOf(node).Another(Setup.CallTimeout), Setup.CallTimeout);
 
     /// <summary>A node with the client role that does not lead, so that its calls cross the links.</summary>
     public async Task<ClusterNode> FindFollowingClientAsync()
@@ -72,11 +71,25 @@ internal sealed class SlowCluster : IAsyncDisposable
         return Cluster.Of("client").First(node => node != leader);
     }
 
+    /// <summary>Makes one of the combined nodes the leader, as a user does.</summary>
+    public async Task MoveLeaderAsync(ClusterNode target)
+    {
+        var leader = await Cluster.LeaderAsync();
+        if (leader != target)
+        {
+            var client = new ClientNode.ClientNodeClient(ClientOf(leader).Channel);
+            await client.MoveLeaderAsync(new() { Target = target.Name }, deadline: DateTime.UtcNow + Setup.CallTimeout);
+            await Cluster.UntilAsync($"{target.Name} leads", async () => await Cluster.LeaderAsync() == target);
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         await Cluster.DisposeAsync();
         Links.Dispose();
     }
+
+    private StoreClient ClientOf(ClusterNode node) => Cluster.Clients.Single(client => client.Endpoint == $"{node.Host}:{node.ClientPort}");
 
     private ClusterNode SlowDown(ClusterNode node)
     {

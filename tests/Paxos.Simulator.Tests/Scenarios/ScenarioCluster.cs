@@ -10,7 +10,7 @@ namespace Paxos.Simulator.Tests.Scenarios;
 
 /// <summary>
 /// A cluster in the simulator's world whose network is in a test's hands: messages travel in a millisecond, except those that the
-/// test holds back or loses. All checkers watch, so a scenario fails by itself when safety is broken.
+/// test delays, holds back or loses. All checkers watch, so a scenario fails by itself when safety is broken.
 /// </summary>
 internal sealed class ScenarioCluster : IDisposable
 {
@@ -20,6 +20,7 @@ internal sealed class ScenarioCluster : IDisposable
     private readonly List<(NodeId From, ClientResponse Reply)> replies = [];
     private Func<Envelope, bool> isHeld = _ => false;
     private Func<Envelope, bool> isLost = _ => false;
+    private Func<Envelope, long> delay = _ => 1;
     private ulong lastRequest;
 
     /// <summary>A cluster in which nothing runs yet.</summary>
@@ -57,6 +58,9 @@ internal sealed class ScenarioCluster : IDisposable
 
     /// <summary>From now on these messages are lost.</summary>
     public void Lose(Func<Envelope, bool> condition) => isLost = condition;
+
+    /// <summary>From now on messages travel for so many milliseconds.</summary>
+    public void Delay(Func<Envelope, long> milliseconds) => delay = milliseconds;
 
     /// <summary>Nothing is lost or newly held any more; what is held stays so.</summary>
     public void Heal()
@@ -164,6 +168,6 @@ internal sealed class ScenarioCluster : IDisposable
             return;
         }
 
-        World.Agenda.After(1, () => World.Network.Deliver(parcel));
+        World.Agenda.After(delay(parcel.Envelope), () => World.Network.Deliver(parcel));
     }
 }

@@ -7,7 +7,7 @@ namespace Paxos.Simulator.Checkers;
 /// <summary>All checkers of a run. Each is notified of what happens, in a fixed order, at the moment it happens.</summary>
 internal sealed class CheckerSet
 {
-    private readonly Checker[] checkers;
+    private readonly List<Checker> checkers;
     private readonly ConfigurationChecker configurations;
     private readonly EpochChecker epochs;
     private readonly TrimReportChecker trimWords;
@@ -57,6 +57,9 @@ internal sealed class CheckerSet
     public Slot TrimOrdered => trimWords.Ordered;
 
     private VoteCountChecker Votes { get; }
+
+    /// <summary>Adds a checker that only one kind of run has.</summary>
+    public void Add(Checker checker) => checkers.Add(checker);
 
     /// <summary>See <see cref="EpochChecker.IsComplete"/>.</summary>
     public bool IsComplete(uint epoch) => epochs.IsComplete(epoch);

@@ -23,6 +23,9 @@ internal sealed class EventCounter(Counters counters) : Checker
             case SessionLost:
                 counters.SessionsLost++;
                 break;
+            case NearerProposerFound:
+                counters.FarLeaders++;
+                break;
             case CatchUpStarted:
                 counters.CatchUps++;
                 break;

@@ -308,6 +308,10 @@ internal enum PlantedBug
     CandidateLeavesSlowDisks,
     /// <summary>Q2: stalls depose one leader after another.</summary>
     ElectionsNeverBackOff,
+    /// <summary>Q3: a leader stays however far away it is.</summary>
+    FarLeaderStays,
+    /// <summary>Q3: a far leader gives way to a proposer that is hardly nearer, or not at all.</summary>
+    LeaderGivesWayToAnybody,
 
     // Time.
     /// <summary>C1: a leader's clock stays behind the time that learners report.</summary>

@@ -9,16 +9,20 @@ namespace Paxos.Simulator.Running;
 
 /// <summary>
 /// A cluster with the default timings whose links, disks or processors are slow for good. It must form, serve under one leader, get over a
-/// kill or a restart, fill an empty learner and change its acceptors, each within a bound that grows with the slowness (rules Q1 and Q2).
+/// kill or a restart, fill an empty learner and change its acceptors, each within a bound that grows with the slowness (rules Q1 to Q3).
 /// </summary>
 internal sealed class SlowRun : Simulation
 {
     // Time-outs learn of stalls only by meeting them.
     private const long StallLearningMilliseconds = 20_000;
 
+    // A far leader that has given way before, and was elected again, holds on for a minute.
+    private const long PlacementMilliseconds = 75_000;
+
     private readonly FaultRates rates;
     private readonly Workload workload;
     private readonly DiskDamage damage;
+    private readonly PlacementJudge placement;
     private readonly long step;
     private SimulatedProcess? unreliable;
 
@@ -34,6 +38,8 @@ internal sealed class SlowRun : Simulation
         var requests = WorkloadRates.DrawLight(random) with { ApplicationsPerClient = 2, ThinkMilliseconds = random.Next(200, 600) };
         workload = new Workload(World, requests, Book) { DeadlineMilliseconds = RequestMilliseconds, IsUnbounded = true };
         damage = new DiskDamage(World, rates, crash: _ => { });
+        placement = new PlacementJudge(World);
+        World.Checkers.Add(placement);
     }
 
     public override World World { get; }
@@ -95,8 +101,17 @@ internal sealed class SlowRun : Simulation
     {
         Phase("steady");
         World.Agenda.Run(rates.StallMilliseconds > 0 ? StallLearningMilliseconds : step);
+        AwaitNearLeader();
         var (first, changes) = (Book.Entries.Count, World.Counters.LeaderChanges);
         RunAndWatchGossip(3_000 + RequestMilliseconds);
+        if (placement.TakeTransfer())
+        {
+            // Whether a leader near the threshold gives way is a matter of chance. Each transfer is a gain, so they come to an end.
+            SettleTransfer();
+            ServeSteadily();
+            return;
+        }
+
         if (World.Counters.LeaderChanges > changes)
         {
             throw new ViolationException("stability", $"Q2: a settled cluster had {World.Counters.LeaderChanges - changes} elections");
@@ -108,6 +123,30 @@ internal sealed class SlowRun : Simulation
         }
 
         World.Counters.SlowRequests += Book.Entries.Count - first;
+    }
+
+    private void AwaitNearLeader()
+    {
+        for (var passed = 0; Leaders.FirstOrDefault(placement.MustGiveWay) is { } far; passed += 200)
+        {
+            if (passed > PlacementMilliseconds + RecoveryMilliseconds)
+            {
+                throw new ViolationException("placement", $"Q3: {far.Name} still leads after {passed} ms, although another is much nearer");
+            }
+
+            World.Agenda.Run(200);
+        }
+
+        if (placement.TakeTransfer())
+        {
+            SettleTransfer();
+        }
+    }
+
+    private void SettleTransfer()
+    {
+        World.Agenda.Run(World.Options.LeadershipTransferMilliseconds + (2 * step));
+        Settle("a far leader gave way");
     }
 
     // A process that stalls or comes and goes is rightly suspected. One that is only far away is not.

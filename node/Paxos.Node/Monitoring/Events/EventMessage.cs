@@ -81,6 +81,9 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         LeadershipLost lost => new(Information, 1105, "{Role}: no longer leads at ballot {Ballot}: {Why}.", role, lost.Ballot, lost.Reason),
         LeaderChanged leader => new(
             Information, 1106, "{Role}: the leader is {Leader} at ballot {Ballot}.", role, leader.Leader, leader.Ballot),
+        NearerProposerFound nearer => new(
+            Information, 1110, "{Role}: reaches a quorum of acceptors in {LeaderMilliseconds} ms, and {Name} in {Milliseconds} ms.",
+            role, nearer.LeaderMilliseconds, nearer.Name, nearer.Milliseconds),
         HandOverStarted started => new(Information, 1107, "{Role}: transfers the leadership to {Target}.", role, started.Target),
         HandOverFailed { Target: "" } => new(Warning, 1108, "{Role}: knows no other proposer to transfer the leadership to.", role),
         HandOverFailed failed => new(

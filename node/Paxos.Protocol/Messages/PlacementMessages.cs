@@ -1,0 +1,20 @@
+namespace Paxos.Protocol.Messages;
+
+// A leader that is far from the acceptors looks for a nearer proposer, among those of version 0.6.0 or later
+//   leader    -RoundTripRequest->        proposers
+//   proposer  -PreElectionRequest->      acceptors
+//   proposer <-PreElectionResponse-      acceptors
+//   leader   <-RoundTripResponse-        proposers
+
+/// <summary>Asks a standby proposer to measure its round trip to a quorum of acceptors.</summary>
+public sealed record RoundTripRequest : Message;
+
+/// <summary>The response to a <see cref="RoundTripRequest"/>. There is none if no quorum answers before the next request.</summary>
+/// <param name="Milliseconds">The round trip.</param>
+public sealed record RoundTripResponse(long Milliseconds) : Message;
+
+/// <summary>A leader offers its leadership to a proposer that is much nearer to the acceptors (rule Q3).</summary>
+/// <param name="Name">That proposer.</param>
+/// <param name="Milliseconds">Its round trip to a quorum.</param>
+/// <param name="LeaderMilliseconds">The leader's.</param>
+public sealed record NearerProposerFound(string Name, long Milliseconds, long LeaderMilliseconds) : Event;

@@ -1,0 +1,33 @@
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Protocol.Placing;
+
+/// <summary>
+/// What a proposer remembers of the last time that it offered its leadership to a nearer one. Round trips can mislead: the successor may be
+/// unable to lead, and on saturated links whoever leads seems far. Each transfer delays writes, so repeated ones back off exponentially.
+/// </summary>
+internal sealed class FlapDamping(BaseNode node)
+{
+    private const long HoldMillisecondsMin = 60_000;
+    private const long HoldMillisecondsMax = 60 * HoldMillisecondsMin;
+    private const long ResetMilliseconds = 24 * HoldMillisecondsMax;
+    private const int HoldsRemembered = 10;
+
+    private Instant transferredAt;
+    private long holdMilliseconds;
+    private long roundTripAsLeader;
+
+    public bool MayTransfer => Elapsed >= holdMilliseconds;
+
+    /// <summary>The shortest round trip that this proposer may claim: for a while, the one that it had as the leader.</summary>
+    public long RoundTripMin => Elapsed < HoldsRemembered * holdMilliseconds ? roundTripAsLeader : 0;
+
+    private long Elapsed => node.Now.Since(transferredAt);
+
+    public void OnTransfer(long roundTrip)
+    {
+        holdMilliseconds = Math.Clamp(Elapsed < ResetMilliseconds ? 2 * holdMilliseconds : 0, HoldMillisecondsMin, HoldMillisecondsMax);
+        transferredAt = node.Now;
+        roundTripAsLeader = roundTrip;
+    }
+}

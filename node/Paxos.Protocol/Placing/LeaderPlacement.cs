@@ -1,0 +1,104 @@
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Protocol.Placing;
+
+/// <summary>
+/// Finds the proposer that should take over from a leader that is far from the acceptors (rule Q3). The leader times its heartbeats. After
+/// a period without a fast one it asks the other proposers for their round trips, and compares its best of the next period with their
+/// worst. So a leader on a local network sends nothing, and neither a pause nor a lucky answer moves the leadership.
+/// </summary>
+/// <param name="isPinned">Whether a user has chosen this leader. Then it stays, unless it gets much farther away than it has been.</param>
+internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool isPinned)
+{
+    private const long PeriodMilliseconds = 5_000;
+    private const long RequestMilliseconds = 1_000;
+    private const int ResponsesMin = 3;
+
+    // More than lies between the zones of a region, or than a busy processor adds to every heartbeat of a period.
+    private const long GainMillisecondsMin = 10;
+
+    private static readonly Version FirstVersion = new(0, 6, 0);
+
+    private readonly SortedDictionary<string, (int Count, long Longest)> responses = new(StringComparer.Ordinal);
+    private (ulong Counter, Instant SentAt)? heartbeat;
+    private long tolerated = isPinned ? long.MaxValue : 0;
+    private long? shortest;
+    private Instant periodBegan = node.Now;
+    private Instant nextRequest;
+    private bool isFar;
+
+    /// <summary>Whether a member can read the messages of placement. An older one would close the link.</summary>
+    public static bool IsKnownTo(BaseNode node, string name) => node.Membership.Find(name)?.IsOlderThan(FirstVersion) == false;
+
+    public void OnHeartbeatSent(ulong counter) => heartbeat ??= (counter, node.Now);
+
+    /// <summary>Called at a flush, because only then is the clock exact.</summary>
+    /// <param name="confirmed">The highest counter that a quorum has answered.</param>
+    public void OnConfirmed(ulong confirmed)
+    {
+        if (heartbeat is not { } sent || confirmed < sent.Counter)
+        {
+            return;
+        }
+
+        var roundTrip = node.Now.Since(sent.SentAt);
+        heartbeat = null;
+        tolerated = Math.Min(tolerated, roundTrip);
+        shortest = Math.Min(shortest ?? roundTrip, roundTrip);
+        if (!IsMuchShorter(tolerated, roundTrip))
+        {
+            isFar = false;
+            BeginPeriod();
+        }
+    }
+
+    public void OnResponse(string proposer, RoundTripResponse response)
+    {
+        var (count, longest) = responses.GetValueOrDefault(proposer);
+        responses[proposer] = (count + 1, Math.Max(longest, response.Milliseconds));
+    }
+
+    /// <returns>The proposer that should take over now; null if this leader stays.</returns>
+    public NearerProposerFound? Tick()
+    {
+        if (isFar && damping.MayTransfer && node.Now.HasReached(nextRequest))
+        {
+            RequestRoundTrips();
+        }
+
+        if (shortest is not { } own || node.Now.Since(periodBegan) < PeriodMilliseconds)
+        {
+            return null;
+        }
+
+        var nearer = isFar && damping.MayTransfer ? FindNearer(own) : null;
+        isFar = true;
+        BeginPeriod();
+        return nearer;
+    }
+
+    private static bool IsMuchShorter(long one, long other) => one <= other / 2 && one <= other - GainMillisecondsMin;
+
+    private NearerProposerFound? FindNearer(long own) => responses
+        .Where(each => each.Value.Count >= ResponsesMin && IsMuchShorter(each.Value.Longest, own))
+        .IntersectBy(node.Membership.AliveWith(Role.Proposer), each => each.Key)
+        .Select(each => new NearerProposerFound(each.Key, each.Value.Longest, own))
+        .MinBy(found => found.Milliseconds);
+
+    private void RequestRoundTrips()
+    {
+        nextRequest = node.Now.Plus(RequestMilliseconds);
+        foreach (var other in node.Context.OthersWith(Role.Proposer).Where(other => IsKnownTo(node, other.Name)))
+        {
+            node.SendAtOnce(other, new RoundTripRequest());
+        }
+    }
+
+    private void BeginPeriod()
+    {
+        periodBegan = node.Now;
+        shortest = null;
+        responses.Clear();
+    }
+}

@@ -1,0 +1,46 @@
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Protocol.Placing;
+
+/// <summary>
+/// A standby proposer's measurement of its round trip to a quorum, for the leader that asked. Gossip's round trips are as coarse as the
+/// ticks, and say nothing of who may vote. So it sends a pre-election request, which changes nothing and waits for no disk.
+/// </summary>
+internal sealed class QuorumProbe(BaseNode node, NodeId leader, FlapDamping damping)
+{
+    private readonly Configuration configuration = node.Configuration!;
+    private AcceptorSet answered;
+    private Instant? sentAt;
+
+    /// <summary>Even, so that no answer counts in a pre-election, whose nonces are odd.</summary>
+    public ulong Nonce { get; } = node.Random.NextBits() << 1;
+
+    public void OnResponse(PreElectionResponse response)
+    {
+        if (configuration.IndexOf(response.Acceptor) is >= 0 and var index)
+        {
+            answered = answered.With(index);
+        }
+    }
+
+    /// <summary>Sends the requests, or the result. Called at a flush, because only then is the clock exact.</summary>
+    /// <returns>Whether the measurement is over.</returns>
+    public bool Flush()
+    {
+        if (sentAt is null)
+        {
+            sentAt = node.Now;
+            node.SendToAcceptors(configuration, new PreElectionRequest(Nonce, Owner: 0));
+        }
+
+        if (answered.Count < configuration.Phase2Quorum)
+        {
+            return false;
+        }
+
+        node.SendAtOnce(leader, new RoundTripResponse(Math.Max(node.Now.Since(sentAt.Value), damping.RoundTripMin)));
+        return true;
+    }
+}
