@@ -186,8 +186,8 @@ autoCompactionRetention: 1h
 
 # The state that a new cluster begins from; a store that has data ignores it. Must be a snapshot file or an archive (a
 # folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where needed), and after a #
-# cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, with commas between; a moment has a
-# zone. Default: an empty store.
+# cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, and timeline=ID, with commas
+# between; a moment has a zone. Default: an empty store.
 # beginFrom:
 
 # Whether the cluster begins with an empty store if the archive in begin-from is empty and no state of it is named.

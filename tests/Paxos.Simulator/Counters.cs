@@ -292,6 +292,30 @@ internal sealed class Counters
     /// <summary>Leaders whose last slots reached only one acceptor.</summary>
     public long OrphanedSlots { get; set; }
 
+    /// <summary>States that were restored from an archive and judged.</summary>
+    public long Restores { get; set; }
+
+    /// <summary>Restores that were refused.</summary>
+    public long RefusedRestores { get; set; }
+
+    /// <summary>Calls to an archive that failed, before or after their effect.</summary>
+    public long FailedArchiveCalls { get; set; }
+
+    /// <summary>Calls during which the rest of the world went on.</summary>
+    public long SlowArchiveCalls { get; set; }
+
+    /// <summary>Times in which wall clocks were wrong.</summary>
+    public long WrongClocks { get; set; }
+
+    /// <summary>Times that objects were lost or changed.</summary>
+    public long DamagedArchives { get; set; }
+
+    /// <summary>Clusters whose disks were put back or cloned.</summary>
+    public long CopiedClusters { get; set; }
+
+    /// <summary>Archives that became several times as old as their retention.</summary>
+    public long AgedArchives { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -313,7 +337,7 @@ internal sealed class Counters
         string[] firsts =
         [
             Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), nameof(ValuesRead),
-            nameof(SlowRequests), nameof(LeasesJudged), "",
+            nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), "",
         ];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])
@@ -328,7 +352,7 @@ internal sealed class Counters
             yield return $"in {seeds} seeds there was no {property.Name}.";
         }
 
-        if (kind != RunKind.Slow && RunsWithLeaderChange * 2 < seeds)
+        if (kind is not (RunKind.Slow or RunKind.Archive) && RunsWithLeaderChange * 2 < seeds)
         {
             yield return $"only {RunsWithLeaderChange} of {seeds} seeds had a leader change; half must.";
         }

@@ -26,4 +26,7 @@ internal enum RunKind
 
     /// <summary>The cluster is old and quiet, and leases live through outages.</summary>
     Leases,
+
+    /// <summary>An archive lives through bad days, and a judge restores from it.</summary>
+    Archive,
 }

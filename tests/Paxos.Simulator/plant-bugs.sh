@@ -8,7 +8,8 @@ target=$(realpath -m "$1")
 rm -rf "$target"
 mkdir -p "$target"
 cd "$repository"
-find node/Paxos.Protocol node/Paxos.Node/Disk \( -name bin -o -name obj \) -prune -o -name '*.cs' -print0 \
+find node/Paxos.Protocol node/Paxos.Node/Disk node/Paxos.Backup/{Format,Reading,Storage,Writing} \
+  \( -name bin -o -name obj \) -prune -o -name '*.cs' -print0 \
   | xargs -0 cp --parents --target-directory="$target"
 cp tests/Paxos.Simulator/PlantedBugs/*.cs "$target"
 # The copy's folders do not have the names of its namespaces.

@@ -13,6 +13,7 @@ tests:
   - {series: 'paxos_archive_healthy{instance="a"}', values: 1x90}
   - {series: 'paxos_archive_healthy{instance="b"}', values: 0x90}
   - {series: 'paxos_archive_verified_time_seconds{instance="a"}', values: 0x90}
+  - {series: 'paxos_archive_unverified{instance="a"}', values: 0x90}
   - {series: 'paxos_alarm{instance="a", alarm="NOSPACE"}', values: 0x90}
   - {series: 'paxos_quota_fullest_ratio{instance="a"}', values: 0.79x90}
   - {series: 'paxos_learner_lease_overdue_seconds{instance="a"}', values: 0.3x90}
@@ -76,7 +77,7 @@ tests:
   - {series: paxos_archive_healthy, values: 0x90}
   - {series: paxos_archive_gaps_total, values: 0x60 1x30}
   - {series: paxos_archive_damaged, values: 1x90}
-  - {series: paxos_archive_verified_time_seconds, values: -3000000x90}
+  - {series: paxos_archive_unverified, values: 1x90}
   - {series: paxos_acceptor_no_space, values: 1x90}
   - {series: paxos_acceptor_disk_full_in_seconds, values: 600x90}
   - {series: paxos_acceptor_fsync_under_way_seconds, values: 9x90}

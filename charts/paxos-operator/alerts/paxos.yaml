@@ -235,7 +235,7 @@ groups:
     labels: {severity: info}
     annotations:
       runbook_url: docs/operate/runbooks.md#paxosarchivegap
-      summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has begun a new chain.
+      summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has a gap, damage or a new timeline.
       description: >-
         The moments in the gap cannot be restored; "paxosctl backup list" shows which. If the archive was away, give the learners larger
         disks, and raise archive-backlog-mebibytes.
@@ -244,17 +244,20 @@ groups:
     labels: {severity: critical}
     annotations:
       runbook_url: docs/operate/runbooks.md#paxosarchivedamaged
-      summary: The last verification of the archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} found damage.
+      summary: The newest state in the archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} needs a damaged object.
       description: >-
-        Make a backup now, by a PaxosBackup or "paxosctl backup now": it needs nothing older. "paxosctl backup verify" names the objects.
+        The uploader makes a backup that needs nothing older, and then this alert ends. "paxosctl backup verify" names the objects.
   - alert: PaxosArchiveNotVerified
-    expr: time() - max by (namespace, paxos_dev_cluster) (paxos_archive_verified_time_seconds != 0) > 32 * 86400
+    # The second half is for learners before 0.6.0.
+    expr: >-
+      max by (namespace, paxos_dev_cluster) (paxos_archive_unverified) == 1
+      or time() - max by (namespace, paxos_dev_cluster) (paxos_archive_verified_time_seconds != 0) > 32 * 86400
     labels: {severity: warning}
     annotations:
       runbook_url: docs/operate/runbooks.md#paxosarchivenotverified
-      summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} was last verified more than a month ago.
+      summary: The archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} has a failed or overdue verification.
       description: >-
-        "kubectl get jobs -n {{ $labels.namespace }}" shows the drills that failed, and their pods' logs have the reason.
+        "kubectl get jobs -n {{ $labels.namespace }}" shows the runs that failed, and their pods' logs have the reason.
   - alert: PaxosBackupMissing
     # For a CronJob of your own that saves snapshots; without one this alert never fires.
     expr: time() - kube_cronjob_status_last_successful_time{cronjob=~".+-paxos-backup"} > 129600

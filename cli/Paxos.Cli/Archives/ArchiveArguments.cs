@@ -100,7 +100,7 @@ internal sealed class ArchiveArguments
     /// <returns>Null if none is named, and the cluster tells none.</returns>
     public async Task<ArchiveAccess?> FindAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
     {
-        var text = Read(url, parsed, context) ?? await context.QueryAsync(AskAsync, cancellationToken);
+        var text = Read(url, parsed, context) ?? (await context.QueryAsync(AskAsync, cancellationToken))?.Url;
         return text is null ? null : new ArchiveAccess(
             ArchiveLocation.Parse(text)
                 ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{Output.PrintableText.FromText(text)}'."),
@@ -109,11 +109,22 @@ internal sealed class ArchiveArguments
             Read(caFile, parsed, context));
     }
 
-    private static async Task<string?> AskAsync(EndpointChannel channel, CallOptions options)
+    /// <summary>The history of the cluster at the endpoint; null if it does not tell.</summary>
+    public static async Task<HistoryId?> AskHistoryAsync(CommandContext context, CancellationToken cancellationToken) =>
+        await context.QueryAsync(AskAsync, cancellationToken) is { } state && Archive.ParseClusterId(state.ClusterId) is { } clusterId
+            ? new HistoryId(clusterId, HistoryId.ParseTimeline(state.Timeline) ?? 0)
+            : null;
+
+    /// <summary>A command that takes the archive from a running cluster means that cluster, unless it names another.</summary>
+    public async Task<RestorePoint> CompleteAsync(
+        RestorePoint point, ParseResult parsed, CommandContext context, CancellationToken cancellationToken) =>
+        IsNamed(parsed, context) ? point : point with { Running = await AskHistoryAsync(context, cancellationToken) };
+
+    private static async Task<ArchiveState?> AskAsync(EndpointChannel channel, CallOptions options)
     {
         try
         {
-            return (await channel.Backups.GetArchiveAsync(new GetArchiveRequest(), options)).Url;
+            return await channel.Backups.GetArchiveAsync(new GetArchiveRequest(), options);
         }
         catch (RpcException none) when (none.StatusCode is StatusCode.FailedPrecondition or StatusCode.Unimplemented
             or StatusCode.PermissionDenied)

@@ -23,17 +23,18 @@ internal static class BackupVerb
     private static Command CreateNow(VerbBinder binder)
     {
         var wait = new Option<bool>("--wait") { Description = "Waits until the backup is in the archive." };
-        var command = new Command("now", "Makes a backup of all that is written so far.") { wait };
+        var reinitialize = new Option<bool>("--reinitialize") { Description = "Begins the archive anew in a folder that was emptied." };
+        var command = new Command("now", "Makes a backup of all that is written so far.") { wait, reinitialize };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var state = await AskAsync(0);
+            var state = await AskAsync(new() { Reinitialize = parsed.GetValue(reinitialize) });
             using var progress = new SlowProgress(context.Environment, () => state.HasPercent
                 ? $"{state.Learner} has uploaded {state.Percent}%"
                 : $"{state.Learner} writes a snapshot");
             while (parsed.GetValue(wait) && Find() is null)
             {
                 await Task.Delay(CommandContext.PauseAfterFailure, cancellationToken);
-                state = await AskAsync(state.WantedSlot);
+                state = await AskAsync(new() { Slot = state.WantedSlot });
                 progress.Update();
             }
 
@@ -46,12 +47,14 @@ internal static class BackupVerb
             }
 
             var name = new BaseName(new(made.Slot), made.Revision, DateTimeOffset.FromUnixTimeMilliseconds(made.Date), made.Bytes, default);
-            context.Printer.Print(ToJson(name, state.ClusterId, null), output => WriteTable(output, [(name, state.ClusterId, null)]));
+            var history = new HistoryId(Archive.ParseClusterId(state.ClusterId) ?? 0, HistoryId.ParseTimeline(state.Timeline) ?? 0);
+            var backup = new ListedBackup(name, history, Check: null);
+            context.Printer.Print(backup.ToJson(), output => ListedBackup.WriteTable(output, [backup]));
 
             ArchivedBackup? Find() => state.Backups.FirstOrDefault(backup => backup.Slot >= state.WantedSlot);
 
-            async Task<ArchiveState> AskAsync(ulong slot) => await context.CallAsync(
-                Effect.None, (channel, options) => channel.Backups.BackUpAsync(new() { Slot = slot }, options), cancellationToken) switch
+            async Task<ArchiveState> AskAsync(BackUpRequest request) => await context.CallAsync(
+                Effect.None, (channel, options) => channel.Backups.BackUpAsync(request, options), cancellationToken) switch
             {
                 { Failure: not "" } it => throw CommandFailure.Rejected($"{it.Learner}: {PrintableText.FromText(it.Failure)}"),
                 { Blank: true } => throw CommandFailure.Rejected("Nothing was written to the store yet, so there is nothing to back up."),
@@ -69,24 +72,8 @@ internal static class BackupVerb
         {
             var id = PointArguments.ParseCluster(parsed.GetValue(cluster));
             using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
-            var (chains, rows) = await ArchiveArguments.RunAsync(context, _ => List(archive, id), cancellationToken);
-            var document = new JsonObject
-            {
-                ["backups"] = new JsonArray([.. rows.Select(row => ToJson(row.Name, row.Cluster, row.Check))]),
-                ["windows"] = new JsonArray([.. chains.Select(chain => new JsonObject
-                {
-                    ["clusterId"] = $"{chain.Archive.ClusterId:x16}",
-                    ["from"] = Moment.FormatNext(chain.From),
-                    ["to"] = Moment.FormatNext(chain.To),
-                    ["gap"] = chain.Gap is null ? null : chain.GapText,
-                })]),
-            };
-            context.Printer.Print(document, output =>
-            {
-                WriteTable(output, rows);
-                chains.ForEach(chain => output.WriteLine(
-                    $"Cluster {chain.Archive.ClusterId:x16}: any moment {chain.Window}.{(chain.Gap is null ? "" : $" {chain.GapText}")}"));
-            });
+            var listing = await ArchiveArguments.RunAsync(context, it => new ArchiveListing(archive, id, it), cancellationToken);
+            context.Printer.Print(listing.ToJson(), listing.Write);
         });
     }
 
@@ -94,18 +81,26 @@ internal static class BackupVerb
     {
         var name = new Argument<string?>("NAME") { Description = "One backup; default: everything.", Arity = ArgumentArity.ZeroOrOne };
         var cluster = PointArguments.CreateCluster();
-        var command = new Command("verify", "Replays the log, and proves each backup by the one before it.") { name, cluster };
+        var timeline = PointArguments.CreateTimeline();
+        var command = new Command("verify", "Replays the log, and proves each backup by the one before it.") { name, cluster, timeline };
         var arguments = new ArchiveArguments(command);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var id = PointArguments.ParseCluster(parsed.GetValue(cluster));
-            var point = new RestorePoint { ClusterId = id, Backup = parsed.GetValue(name) };
+            var point = new RestorePoint
+            {
+                ClusterId = PointArguments.ParseCluster(parsed.GetValue(cluster)),
+                Timeline = PointArguments.ParseTimeline(parsed.GetValue(timeline)),
+                Backup = parsed.GetValue(name),
+            };
             using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
+            point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
             var clock = Stopwatch.StartNew();
             var found = await ArchiveArguments.RunAsync(
                 context, it => Verifier.Run(archive, point, context.Environment.Time, it, context.WriteWarning), cancellationToken);
             var document = new JsonObject
             {
+                ["clusterId"] = $"{found.History.ClusterId:x16}",
+                ["timeline"] = $"{found.History.Timeline:x8}",
                 ["good"] = found.Damage.Count == 0,
                 ["provenBackups"] = found.Proven,
                 ["revisions"] = found.Revisions,
@@ -118,33 +113,4 @@ internal static class BackupVerb
             }
         });
     }
-
-    private static (List<Chain> Chains, List<(BaseName Name, string Cluster, CheckName? Check)> Rows) List(Archive archive, ulong? id)
-    {
-        var chains = RestorePlan.ListChains(archive, id) is [_, ..] found ? found : throw RestorePlan.NoBackup(archive, id);
-        return (chains, [.. from chain in chains
-                            let checks = chain.Archive.ListChecks()
-                            from name in chain.Bases
-                            select (name, $"{chain.Archive.ClusterId:x16}", name.FindCheck(checks))]);
-    }
-
-    private static JsonObject ToJson(BaseName name, string cluster, CheckName? check) => new()
-    {
-        ["name"] = name.Title,
-        ["clusterId"] = cluster,
-        ["slot"] = name.Slot.Number,
-        ["revision"] = name.Revision,
-        ["date"] = Moment.Format(name.Date),
-        ["bytes"] = name.Bytes,
-        ["verified"] = check is { IsGood: true } ? Moment.Format(check.Date) : null,
-    };
-
-    private static void WriteTable(TextWriter output, IEnumerable<(BaseName Name, string Cluster, CheckName? Check)> rows) => Table.Write(
-        output,
-        ["NAME", "CLUSTER", "SLOT", "REVISION", "DATE", "SIZE", "VERIFIED"],
-        rows.Select(IReadOnlyList<string> (row) =>
-        [
-            row.Name.Title, row.Cluster, $"{row.Name.Slot}", $"{row.Name.Revision}", Moment.Format(row.Name.Date),
-            GoText.Size(row.Name.Bytes), row.Check is { } check ? (check.IsGood ? "" : "failed ") + Moment.Format(check.Date) : "",
-        ]));
 }

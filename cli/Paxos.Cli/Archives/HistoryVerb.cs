@@ -10,6 +10,7 @@ using Paxos.Cli.Output;
 using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Store;
+using Slot = Paxos.Protocol.Log.Slot;
 
 namespace Paxos.Cli.Archives;
 
@@ -39,7 +40,12 @@ internal sealed class HistoryVerb(KeySelection keys, int limit)
             {
                 using var archive = (await arguments.FindAsync(parsed, context, cancellationToken))
                     ?.Open(context.Environment.ReadVariable, cancellationToken);
-                await ArchiveArguments.RunAsync(context, it => history.ReadArchive(archive, header.ClusterId, from, it), cancellationToken);
+                if (archive is not null)
+                {
+                    var running = await ArchiveArguments.AskHistoryAsync(context, cancellationToken);
+                    var point = new RestorePoint { ClusterId = header.ClusterId, Running = running };
+                    await ArchiveArguments.RunAsync(context, it => history.ReadArchive(archive, point, from, it), cancellationToken);
+                }
             }
             catch (BackupException failure) when (!arguments.IsNamed(parsed, context))
             {
@@ -52,38 +58,48 @@ internal sealed class HistoryVerb(KeySelection keys, int limit)
         });
     }
 
-    private bool ReadArchive(Archive? archive, ulong clusterId, DateTimeOffset since, WorkProgress progress)
+    // Of an earlier timeline only the part counts that the cluster has not left behind.
+    private bool ReadArchive(Archive archive, RestorePoint point, DateTimeOffset since, WorkProgress progress)
     {
-        var chains = archive is null ? [] : RestorePlan.ListChains(archive, clusterId);
-        if (archive is not null && chains.Count == 0)
+        var catalog = new HistoryCatalog(archive, point.ClusterId);
+        Slot? sharedTo = null;
+        foreach (var timeline in catalog.ListLineage(catalog.Choose(point)))
         {
-            throw RestorePlan.NoBackup(archive, clusterId);
-        }
-
-        foreach (var chain in chains.Where(chain => chain.To >= since))
-        {
-            var replay = new Replay(chain, chain.Bases.LastOrDefault(name => name.Date <= since) ?? chain.Bases[0], progress);
-            replay.State.Observe((key, operation) =>
+            foreach (var chain in Chain.ListAll(timeline.Archive, progress).Where(chain => chain.To >= since))
             {
-                if (keys.Contains(key.Key.Span))
+                var end = Slot.Min(chain.End, sharedTo ?? chain.End);
+                var first = chain.Bases.LastOrDefault(name => name.Date <= since) ?? chain.Bases[0];
+                if (first.Slot <= end)
                 {
-                    var (caller, inner) = operation is null ? default : Caller.Unwrap(operation);
-                    var what = !key.IsTombstone ? "put"
-                        : inner switch { null => "expire", RevokeLeaseOperation => "revoke", _ => "delete" };
-                    Add(new Change(key.ModRevision, key.Key.ToArray(), what, key.Value.Length, replay.Date, caller?.Name));
+                    ReadLog(new Replay(timeline, first, progress), end);
                 }
-            });
-            try
-            {
-                replay.ApplyTo(new RestorePoint());
             }
-            finally
-            {
-                archived.Add((replay.Base.Revision, replay.State.Store.Revision));
-            }
+
+            sharedTo = new[] { sharedTo, timeline.Marker?.SharedTo }.Min();
         }
 
         return true;
+    }
+
+    private void ReadLog(Replay replay, Slot end)
+    {
+        replay.State.Observe((key, operation) =>
+        {
+            if (keys.Contains(key.Key.Span))
+            {
+                var (caller, inner) = operation is null ? default : Caller.Unwrap(operation);
+                var what = !key.IsTombstone ? "put" : inner switch { null => "expire", RevokeLeaseOperation => "revoke", _ => "delete" };
+                Add(new Change(key.ModRevision, key.Key.ToArray(), what, key.Value.Length, replay.Date, caller?.Name));
+            }
+        });
+        try
+        {
+            replay.ApplyTo(RecoveryTarget.Of(end));
+        }
+        finally
+        {
+            archived.Add((replay.Base.Revision, replay.State.Store.Revision));
+        }
     }
 
     /// <returns>The first revision that the store still has.</returns>

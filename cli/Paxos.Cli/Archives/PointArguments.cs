@@ -20,8 +20,9 @@ internal sealed class PointArguments
     private readonly Option<long> revision = TypedOptions.Number("--revision", "The revision, in place of a moment.", 0, long.MaxValue);
     private readonly Option<string?> backup = new("--backup") { Description = "A backup's name, likewise.", HelpName = "NAME" };
     private readonly Option<string?> cluster = CreateCluster();
+    private readonly Option<string?> timeline = CreateTimeline();
 
-    public PointArguments(Command command) => Array.ForEach<Option>([at, revision, backup, cluster], command.Add);
+    public PointArguments(Command command) => Array.ForEach<Option>([at, revision, backup, cluster, timeline], command.Add);
 
     public static Option<string?> CreateCluster() =>
         new("--cluster-id") { Description = "Which cluster, where the archive has several.", HelpName = "ID" };
@@ -29,11 +30,18 @@ internal sealed class PointArguments
     public static ulong? ParseCluster(string? text) => text is null ? null : Archive.ParseClusterId(text) ?? throw CommandFailure.Usage(
         $"--cluster-id must be 16 hexadecimal digits, as 'paxosctl backup list' shows them. It is '{PrintableText.FromText(text)}'.");
 
+    public static Option<string?> CreateTimeline() =>
+        new("--timeline") { Description = "Which of its timelines, where it has several.", HelpName = "ID" };
+
+    public static uint? ParseTimeline(string? text) => text is null ? null : HistoryId.ParseTimeline(text) ?? throw CommandFailure.Usage(
+        $"--timeline must be 8 hexadecimal digits, as 'paxosctl backup list' shows them. It is '{PrintableText.FromText(text)}'.");
+
     public RestorePoint Read(ParseResult parsed, CommandEnvironment environment)
     {
         var point = new RestorePoint
         {
             ClusterId = ParseCluster(parsed.GetValue(cluster)),
+            Timeline = ParseTimeline(parsed.GetValue(timeline)),
             At = parsed.GetValue(at) is { } text ? ArchiveArguments.ParseMoment(at.Name, text, environment) : null,
             Revision = parsed.GetValue(revision) is > 0 and var number ? number : null,
             Backup = parsed.GetValue(backup),

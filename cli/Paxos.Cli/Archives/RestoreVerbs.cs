@@ -30,10 +30,8 @@ internal static class RestoreVerbs
             CheckIsNew("--target", path);
             var access = await arguments.ResolveAsync(parsed, context, cancellationToken);
             var clock = Stopwatch.StartNew();
-            var (replay, id) = await ReplayAsync(access, point, context, cancellationToken);
-
-            // One state by its place in the log, because the archive may go on growing.
-            var exact = new RestorePoint { ClusterId = id, Revision = point.Revision, Slot = replay.State.AppliedTo };
+            point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
+            var (replay, id, exact) = await ReplayAsync(access, point, context, cancellationToken);
             var settings = new JsonObject { ["beginFrom"] = $"{access.Location}#{exact}" };
             (string Name, string? Path)[] files =
                 [("beginKeyFile", access.KeyFile), ("beginCredentials", access.Credentials), ("beginCaFile", access.CaFile)];
@@ -55,9 +53,11 @@ internal static class RestoreVerbs
                 output.WriteLine("\nStart a new cluster with empty data folders, and give every learner these settings"
                     + (path is null ? $":\n\n{YamlWriter.Write(settings).TrimEnd()}" : $": {path}"));
                 output.WriteLine("\nIn a PaxosCluster, give spec.bootstrap.fromBackup the archive's destination, and:\n");
-                output.WriteLine($"clusterId: \"{id:x16}\"\n" + (point.Revision is { } revision
+                output.WriteLine($"clusterId: \"{id.ClusterId:x16}\"");
+                output.Write(exact.Timeline is { } timeline ? $"timeline: \"{timeline:x8}\"\n" : "");
+                output.WriteLine(point.Revision is { } revision
                     ? $"revision: \"{revision}\""
-                    : $"at: \"{replay.Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}\""));
+                    : $"at: \"{replay.Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}\"");
             });
         });
     }
@@ -72,8 +72,9 @@ internal static class RestoreVerbs
             var (point, path) = (points.Read(parsed, context.Environment), parsed.GetRequiredValue(file));
             CheckIsNew("FILE", path);
             var access = await arguments.ResolveAsync(parsed, context, cancellationToken);
-            var (replay, id) = await ReplayAsync(access, point, context, cancellationToken);
-            await WriteAsync(path, BackupFile.LayOut(replay.State.Store.Snapshot()), id, context, cancellationToken);
+            point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
+            var (replay, id, _) = await ReplayAsync(access, point, context, cancellationToken);
+            await WriteAsync(path, BackupFile.LayOut(replay.State.Store.Snapshot()), id.ClusterId, context, cancellationToken);
             context.Printer.Print(
                 ToJson(replay, id), output => Table.WriteFacts(output, [.. Describe(replay, id, context), ("File", path)]));
         });
@@ -87,14 +88,22 @@ internal static class RestoreVerbs
         }
     }
 
-    private static Task<(Replay Replay, ulong ClusterId)> ReplayAsync(
+    // The exact point names the state by its place in the log, because the archive may go on growing.
+    private static Task<(Replay Replay, HistoryId Id, RestorePoint Exact)> ReplayAsync(
         ArchiveAccess access, RestorePoint point, CommandContext context, CancellationToken cancellationToken) => ArchiveArguments.RunAsync(
         context,
         progress =>
         {
             using var archive = access.Open(context.Environment.ReadVariable, cancellationToken);
-            var plan = RestorePlan.Make(archive, point);
-            return (Replay.Run(plan, progress, context.WriteWarning), plan.Chain.Archive.ClusterId);
+            var plan = RestorePlan.Make(archive, point, context.Environment.Time.GetUtcNow());
+            var (replay, id) = (Replay.Run(plan, progress, context.WriteWarning), plan.History.Id);
+            return (replay, id, new RestorePoint
+            {
+                ClusterId = id.ClusterId,
+                Timeline = archive.ListHistories().Count(other => other.ClusterId == id.ClusterId) > 1 ? id.Timeline : null,
+                Revision = point.Revision,
+                Slot = replay.State.AppliedTo,
+            });
         },
         cancellationToken);
 
@@ -126,21 +135,22 @@ internal static class RestoreVerbs
         }
     }
 
-    private static JsonObject ToJson(Replay replay, ulong id) => new()
+    private static JsonObject ToJson(Replay replay, HistoryId id) => new()
     {
-        ["clusterId"] = $"{id:x16}",
+        ["clusterId"] = $"{id.ClusterId:x16}",
+        ["timeline"] = $"{id.Timeline:x8}",
         ["date"] = Moment.Format(replay.Date),
         ["revision"] = replay.State.Store.Revision,
         ["keys"] = replay.State.Store.KeyCount,
         ["bytes"] = replay.State.Store.Bytes,
     };
 
-    private static (string, string)[] Describe(Replay replay, ulong id, CommandContext context)
+    private static (string, string)[] Describe(Replay replay, HistoryId id, CommandContext context)
     {
         var (store, local) = (replay.State.Store, TimeZoneInfo.ConvertTime(replay.Date, context.Environment.Time.LocalTimeZone));
         return
         [
-            ("Cluster", $"{id:x16}"),
+            ("Cluster", $"{id}"),
             ("State of", $"{Moment.Format(replay.Date)}, which is {local:yyyy-MM-dd HH:mm:ss zzz} here"),
             ("Revision", $"{store.Revision}"),
             ("Keys", $"{store.KeyCount}; {GoText.Size(store.Bytes)} with their history"),

@@ -109,13 +109,14 @@ internal static class UndoVerb
     {
         // A state that lacks the last writes before the moment would undo those too.
         var (time, waiting) = (context.Environment.Time, new ProgressLine(context.Environment));
+        point = point with { Running = await ArchiveArguments.AskHistoryAsync(context, cancellationToken) };
         RestorePlan plan;
-        while ((plan = await RunAsync(_ => RestorePlan.Make(archive, point))).Chain.To < point.At)
+        while ((plan = await RunAsync(_ => RestorePlan.Make(archive, point, time.GetUtcNow()))).IsBeyondEnd)
         {
             if (time.GetUtcNow() - point.At > ArchiveDelayMax)
             {
-                throw CommandFailure.Rejected(
-                    $"The archive ends at {Moment.Format(plan.Chain.To)}, before that moment. Give an earlier one, or --to-revision.");
+                var end = Moment.Format(plan.History.LastWrite!.Value);
+                throw CommandFailure.Rejected($"The archive ends at {end}, before that moment. Give an earlier one, or --to-revision.");
             }
 
             waiting.Show("Waiting until the archive has that moment.");

@@ -17,27 +17,29 @@ public sealed record ArchiveAccess(ArchiveLocation Location, string? KeyFile = n
     }
 }
 
-/// <summary>An open archive, which has a folder for each cluster. Every call may throw <see cref="BackupException"/>.</summary>
+/// <summary>An open archive, which has a folder for each history. Every call may throw <see cref="BackupException"/>.</summary>
 /// <param name="url">For messages.</param>
 public sealed class Archive(IObjectStore store, ArchiveKeys keys, string url, CancellationToken cancellationToken) : IDisposable
 {
-    private const string ClusterPrefix = "cluster-";
-
     private readonly ObjectCodec codec = new(keys);
 
     public string Url => url;
+
+    /// <inheritdoc cref="IObjectStore.IsFolder"/>
+    public bool IsFolder => store.IsFolder;
+
+    /// <inheritdoc cref="IObjectStore.IsThreadSafe"/>
+    internal bool IsThreadSafe => store.IsThreadSafe;
 
     /// <summary>Reads a cluster's id as people see it; null for any other text.</summary>
     public static ulong? ParseClusterId(string text) =>
         text.Length == 16 && ulong.TryParse(text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id) ? id : null;
 
-    public IReadOnlyList<ulong> ListClusters() =>
-    [
-        .. List("").Where(name => name.StartsWith(ClusterPrefix, StringComparison.Ordinal))
-            .Select(name => ParseClusterId(name[ClusterPrefix.Length..].TrimEnd('/'))).OfType<ulong>(),
-    ];
+    public IReadOnlyList<HistoryId> ListHistories() => [.. List("").Select(HistoryId.ParseFolder).OfType<HistoryId>()];
 
-    public ClusterArchive Of(ulong clusterId) => new(this, clusterId, $"{ClusterPrefix}{clusterId:x16}/");
+    public IReadOnlyList<ulong> ListClusters() => [.. ListHistories().Select(id => id.ClusterId).Distinct()];
+
+    public ClusterArchive Of(HistoryId id) => new(this, id);
 
     public void Dispose() => store.Dispose();
 

@@ -6,11 +6,11 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Backup.Format;
 
-/// <summary>A batch of the log, and when a learner applied it.</summary>
+/// <summary>A batch of the log, and its date.</summary>
 public readonly record struct DatedBatch(Slot Slot, DateTimeOffset Date, Batch Batch);
 
-/// <summary>One cluster's folder in an archive: its bases, the segments of its log, and the results of checks.</summary>
-public sealed class ClusterArchive(Archive archive, ulong clusterId, string folder)
+/// <summary>One history's folder in an archive: its bases, the segments of its log, and what is known about them.</summary>
+public sealed class ClusterArchive(Archive archive, HistoryId id)
 {
     /// <summary>The content of a segment or of a part of a base, not counting its last batch.</summary>
     public const int ObjectBytes = 8 << 20;
@@ -19,8 +19,20 @@ public sealed class ClusterArchive(Archive archive, ulong clusterId, string fold
     private const string Parts = "bases/";
     private const string Log = "log/";
     private const string Checks = "checks/";
+    private const string Markers = "marker/";
+    private const string Labels = "labels/";
+    private const string Steps = "clock/";
 
-    public ulong ClusterId => clusterId;
+    // Segments are listed by their last slots. Only those of two uploaders overlap, so looking a little ahead orders them by their first.
+    private const int SegmentsAheadMax = 500;
+
+    private readonly string folder = id.Folder;
+
+    public HistoryId Id => id;
+
+    public ulong ClusterId => id.ClusterId;
+
+    internal bool IsThreadSafe => archive.IsThreadSafe;
 
     public static int CountParts(SnapshotManifest manifest) => ((manifest.Chunks.Count - 1) / ChunksPerPart(manifest)) + 1;
 
@@ -29,15 +41,43 @@ public sealed class ClusterArchive(Archive archive, ulong clusterId, string fold
         part * ChunksPerPart(manifest), Math.Min(ChunksPerPart(manifest), manifest.Chunks.Count - (part * ChunksPerPart(manifest))));
 
     /// <summary>The finished bases, oldest first.</summary>
-    public List<BaseName> ListBases() => [.. archive.List(folder + Manifests).Select(BaseName.Parse).OfType<BaseName>()];
+    public List<BaseName> ListBases() => [.. List(Manifests, BaseName.Parse)];
 
     /// <summary>The segments that end with a slot or later, by their first slots. Those of two learners may overlap.</summary>
-    public List<SegmentName> ListSegments(Slot from) =>
-        [.. archive.List(folder + Log, NameFields.Format(from)).Select(SegmentName.Parse).OfType<SegmentName>().OrderBy(it => it.First)];
+    public IEnumerable<SegmentName> ListSegments(Slot from)
+    {
+        var ahead = new PriorityQueue<SegmentName, (Slot First, Slot Last)>();
+        foreach (var name in List(Log, SegmentName.Parse, after: NameFields.Format(from)))
+        {
+            ahead.Enqueue(name, (name.First, name.Last));
+            if (ahead.Count > SegmentsAheadMax)
+            {
+                yield return ahead.Dequeue();
+            }
+        }
 
-    /// <summary>The checks, oldest first.</summary>
+        while (ahead.Count > 0)
+        {
+            yield return ahead.Dequeue();
+        }
+    }
+
+    /// <summary>The checks by their last slots, because the clock of whoever verifies may be wrong.</summary>
     public List<CheckName> ListChecks() =>
-        [.. archive.List(folder + Checks).Select(CheckName.Parse).OfType<CheckName>().OrderBy(check => check.Date)];
+        [.. List(Checks, CheckName.Parse).OrderBy(check => (check.To, check.Date, check.Kind != CheckKind.Started))];
+
+    /// <summary>Null if it is lost, or a version before 0.6.0 has written the history.</summary>
+    public HistoryMarker? FindMarker() => List(Markers, HistoryMarker.Parse).LastOrDefault();
+
+    public List<BackupLabel> ListLabels() => [.. List(Labels, BackupLabel.Parse)];
+
+    public IEnumerable<ClockStep> ListSteps() => List(Steps, ClockStep.Parse);
+
+    public string PathOf(CheckName name) => folder + Checks + name;
+
+    public string PathOf(BackupLabel label) => folder + Labels + label;
+
+    public string PathOf(ClockStep step) => folder + Steps + step;
 
     public string PathOf(BaseName name) => folder + Manifests + name;
 
@@ -67,12 +107,20 @@ public sealed class ClusterArchive(Archive archive, ulong clusterId, string fold
         return archive.Write(PathOf(name), scratch.Written);
     }
 
-    public void WriteCheck(CheckName name) => archive.Write(folder + Checks + name, "backup verify"u8);
+    public void WriteCheck(CheckName name) => archive.Write(PathOf(name), "backup verify"u8);
+
+    public void DeleteCheck(CheckName name) => archive.Delete(PathOf(name));
+
+    public void WriteMarker(HistoryMarker marker) => archive.Write(folder + Markers + marker, "marker"u8);
+
+    public void WriteLabel(BackupLabel label) => archive.Write(PathOf(label), "label"u8);
+
+    public void WriteStep(ClockStep step) => archive.Write(PathOf(step), "clock step"u8);
 
     public SnapshotManifest ReadManifest(BaseName name) => Decode(PathOf(name), content =>
     {
         var manifest = SnapshotManifest.Decode(content);
-        manifest.CheckCluster(clusterId);
+        manifest.CheckCluster(ClusterId);
         return manifest;
     });
 
@@ -109,28 +157,30 @@ public sealed class ClusterArchive(Archive archive, ulong clusterId, string fold
         return batches;
     });
 
-    /// <summary>Deletes what no restore from <paramref name="oldest"/> on needs, one object for each step of the enumeration.</summary>
-    /// <param name="bases">The finished bases.</param>
-    public IEnumerable<string> DeleteBefore(BaseName oldest, IReadOnlyList<BaseName> bases)
+    /// <summary>The chain hash at a slot of a segment, or at the one before it.</summary>
+    public ChainHash ReadHash(SegmentName name, Slot slot) => slot == name.Last ? name.Hash : name.Hash.Without(
+        ReadSegment(name).Where(it => it.Slot > slot).Aggregate(ChainHash.Empty, (hash, it) => hash.With(it.Slot, it.Batch)));
+
+    /// <summary>Whether two segments have different logs where they overlap, as those of a cluster and its clone do.</summary>
+    public bool Contradict(SegmentName earlier, SegmentName later)
     {
-        // Manifests go first, so that no base is ever listed without its parts. Parts beyond the newest base may be on their way.
-        var kept = bases.Where(name => name.Slot >= oldest.Slot).Select(name => name.Slot.Number).ToHashSet();
-        var unused = archive.List(folder + Parts).Where(name =>
-            NameFields.Parse(name.Split('-')[0]) is [var slot] && slot < bases[^1].Slot.Number && !kept.Contains(slot));
-        var names = bases.Where(name => name.Slot < oldest.Slot).Select(PathOf)
-            .Concat(unused.SelectMany(parts => archive.List(folder + Parts + parts), (parts, part) => folder + Parts + parts + part))
-            .Concat(ListSegments(Slot.None).Where(name => name.Last <= oldest.Slot).Select(PathOf))
-            .Concat(ListChecks().SkipLast(1).Where(name => name.To < oldest.Slot).Select(name => folder + Checks + name));
-        foreach (var name in names)
-        {
-            archive.Delete(name);
-            yield return name;
-        }
+        var shared = Slot.Min(earlier.Last, later.Last);
+        return Slot.Max(earlier.First, later.First) <= shared && ReadHash(earlier, shared) != ReadHash(later, shared);
     }
+
+    /// <summary>The paths of the parts of some slots' bases, finished or not.</summary>
+    internal IEnumerable<string> ListPartPaths(Func<Slot, bool> isWanted) =>
+        from parts in archive.List(folder + Parts)
+        where NameFields.Parse(parts.Split('-')[0]) is [var slot] && isWanted(new Slot(slot))
+        from part in archive.List(folder + Parts + parts)
+        select folder + Parts + parts + part;
 
     private static int ChunksPerPart(SnapshotManifest manifest) => ObjectBytes / manifest.ChunkBytes;
 
     private static string NameOf(int part) => part.ToString("D6", CultureInfo.InvariantCulture);
+
+    private IEnumerable<TName> List<TName>(string kind, Func<string, TName?> parse, string after = "")
+        where TName : class => archive.List(folder + kind, after).Select(parse).OfType<TName>();
 
     private string PartsOf(SnapshotManifest manifest) => $"{folder}{Parts}{NameFields.Format(manifest.Slot)}-{manifest.Id.Hash}/";
 

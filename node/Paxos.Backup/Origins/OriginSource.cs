@@ -82,9 +82,9 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         {
             using var archive = Access.Open(readVariable, cancellationToken);
             var point = decided is null ? Point : decided.ClusterId != 0 ? RestorePoint.Of(decided) : throw Mismatch(decided);
-            var plan = RestorePlan.Make(archive, point);
+            var plan = RestorePlan.Make(archive, point, DateTimeOffset.UtcNow);
             var state = Replay.Run(plan, progress, warn, request.Spill).State;
-            var (revision, id) = (state.Store.Revision, plan.Chain.Archive.ClusterId);
+            var (revision, id) = (state.Store.Revision, plan.History.Id.ClusterId);
             var next = Bump == 0 ? revision : Math.Max(revision, plan.HighestRevision) + Bump;
             return (state.Store, new Origin(id, state.AppliedTo, revision, state.Hash.Value, next));
         }

@@ -1,3 +1,5 @@
+using Paxos.Backup.Format;
+
 namespace Paxos.Backup.Reading;
 
 /// <summary>Reads the next objects while the caller applies one: an idle day has thousands of small segments, each a round trip.</summary>
@@ -8,7 +10,11 @@ internal static class Prefetch
 
     /// <summary>Like <c>Select</c>, in order. No read is under way once the enumeration has ended.</summary>
     public static IEnumerable<TResult> ReadAhead<TName, TResult>(
-        this IEnumerable<TName> names, Func<TName, long> sizeOf, Func<TName, TResult> read)
+        this ClusterArchive archive, IEnumerable<TName> names, Func<TName, long> sizeOf, Func<TName, TResult> read) =>
+        archive.IsThreadSafe ? ReadAhead(names, sizeOf, read) : names.Select(read);
+
+    private static IEnumerable<TResult> ReadAhead<TName, TResult>(
+        IEnumerable<TName> names, Func<TName, long> sizeOf, Func<TName, TResult> read)
     {
         var reads = new Queue<(Task<TResult> Result, long Bytes)>();
         using var rest = names.GetEnumerator();

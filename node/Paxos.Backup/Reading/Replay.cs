@@ -6,24 +6,32 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Loads a base of a chain, and applies the log behind it. Every call may throw <see cref="BackupException"/>.</summary>
+/// <summary>Loads a base of a history, and applies the log behind it. Every call may throw <see cref="BackupException"/>.</summary>
 public sealed class Replay
 {
-    private readonly Chain chain;
+    // So many names are in memory at once: more than a day's, whose sizes give the progress.
+    private const int SegmentsMax = 100_000;
+
+    private readonly History history;
+    private readonly ClusterArchive archive;
     private readonly WorkProgress progress;
 
     /// <param name="spill">Takes large values out of memory; null for temporary files.</param>
-    public Replay(Chain chain, BaseName from, WorkProgress progress, ValueSpill? spill = null)
+    public Replay(History history, BaseName from, WorkProgress progress, ValueSpill? spill = null)
     {
-        (this.chain, this.progress, Base, Date) = (chain, progress, from, from.Date);
-        var manifest = chain.Archive.ReadManifest(from);
+        this.history = history;
+        this.progress = progress;
+        archive = history.Archive;
+        Base = from;
+        Date = from.Date;
+        var manifest = archive.ReadManifest(from);
         try
         {
             State = new ReplayedState(manifest, ReadChunks(from, manifest), spill ?? ScratchValues.CreateSpill());
         }
         catch (EncodingException failure)
         {
-            throw new DamagedArchiveException($"{chain.Archive.PathOf(from)} is damaged: {failure.Message}");
+            throw new DamagedArchiveException($"{archive.PathOf(from)} is damaged: {failure.Message}");
         }
     }
 
@@ -34,65 +42,37 @@ public sealed class Replay
     /// <summary>The date of the last batch that was applied, or is being applied.</summary>
     public DateTimeOffset Date { get; private set; }
 
+    /// <summary>The missing or damaged slots at which it has stopped.</summary>
+    public LogGap? Gap { get; private set; }
+
     /// <summary>The state of a plan. A damaged base is passed over where an older one leads there too.</summary>
     /// <param name="warn">Takes sentences about that, and about what the state may lack.</param>
-    public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill = null)
+    public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill = null) =>
+        new Recovery(plan, progress, warn, spill).Run();
+
+    /// <summary>Applies the log up to a target.</summary>
+    /// <returns>False if the log ends before that, or has a <see cref="Gap"/>.</returns>
+    public bool ApplyTo(RecoveryTarget target)
     {
-        var replay = Load(plan.Chain, plan.Bases, progress, warn, spill);
-        replay.ApplyTo(plan.Point);
-        if (plan.Chain.IsGapLoss && replay.State.AppliedTo == plan.Chain.End
-            && (plan.IsNewest || plan.Point.At > plan.Chain.To || plan.Point.Revision > replay.State.Store.Revision))
+        if (IsAt(target))
         {
-            throw new DamagedArchiveException($"{plan.Chain.GapText} {replay.Offer()}");
+            return true;
         }
 
-        if (plan.Point.Revision > replay.State.Store.Revision)
+        var walk = new LogWalk(archive, State.AppliedTo, []);
+        if (TakeNeeded(walk, target).Chunk(SegmentsMax).Any(segments => ApplyTo(target, segments)))
         {
-            throw new BackupException(
-                $"The log of cluster {plan.Chain.Archive.ClusterId:x16} ends at revision {replay.State.Store.Revision}, before "
-                + $"{plan.Point.Revision}. Choose that one or an earlier one.");
+            return true;
         }
 
-        plan.Warnings.ToList().ForEach(warn);
-        return replay;
-    }
-
-    /// <summary>Applies the log up to a point, or to its end.</summary>
-    public void ApplyTo(RestorePoint point)
-    {
-        if (IsAt(point))
-        {
-            return;
-        }
-
-        var segments = chain.Segments.Where(name => name.Last > State.AppliedTo).ToList();
-        var beyond = segments.FindIndex(name => name.Date > point.At || (point.Revision is null && name.Last >= point.Slot));
-        segments = beyond < 0 ? segments : segments[..(beyond + 1)];
-        progress.Begin("Replaying the log", segments.Sum(name => name.Bytes), "revisions");
-        try
-        {
-            foreach (var (name, batches) in segments.ReadAhead(name => name.Bytes, name => (name, chain.Archive.ReadSegment(name))))
-            {
-                if (!Apply(name, batches, point))
-                {
-                    return;
-                }
-            }
-        }
-        catch (DamagedArchiveException damage) when (!(Date >= point.At))
-        {
-            throw new DamagedArchiveException($"{damage.Message} {Offer()}");
-        }
-        catch (DamagedArchiveException)
-        {
-            // The damage lies behind the moment.
-        }
+        Gap = walk.FindGap(history.Bases);
+        return IsAtDate(target);
     }
 
     /// <summary>Reads all of a later base, and compares it with the state, which must be at its slot.</summary>
     public void Compare(BaseName other)
     {
-        var manifest = chain.Archive.ReadManifest(other);
+        var manifest = archive.ReadManifest(other);
         var header = ReadChunks(other, manifest).Aggregate((SnapshotHeader?)null, (first, it) => first ?? SnapshotHeader.Read(it.Bytes));
         if (!State.Matches(manifest, header!))
         {
@@ -102,38 +82,61 @@ public sealed class Replay
         }
     }
 
-    private static Replay Load(Chain chain, IReadOnlyList<BaseName> bases, WorkProgress progress, Action<string> warn, ValueSpill? spill)
+    /// <summary>A sentence about the state so far, for where the log cannot be followed.</summary>
+    internal string Offer() => $"The newest state before it is revision {State.Store.Revision}, of "
+        + $"{Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}: restore that, or a backup behind it.";
+
+    private bool IsAt(RecoveryTarget target) =>
+        State.AppliedTo >= target.Most || (State.AppliedTo >= target.Least && State.Store.Revision >= target.Revision);
+
+    // Whatever is missing then lies behind the target.
+    private bool IsAtDate(RecoveryTarget target) => State.AppliedTo >= target.Least && Date == target.At;
+
+    private IEnumerable<(SegmentName Name, SegmentName[] Overlaps)> TakeNeeded(LogWalk walk, RecoveryTarget target)
     {
-        for (var index = bases.Count - 1; ; index--)
+        var last = target.Most ?? history.Bases.FirstOrDefault(name => name.Slot > target.Least && name.Revision >= target.Revision)?.Slot;
+        foreach (var segment in walk.ListSegments())
         {
-            try
+            yield return segment;
+            if (segment.Name.Last >= last || !target.Includes(segment.Name.Last, segment.Name.Date))
             {
-                return new Replay(chain, bases[index], progress, spill);
-            }
-            catch (DamagedArchiveException damage) when (index > 0)
-            {
-                warn($"{damage.Message} The backup {bases[index - 1].Title} and the log behind it take its place.");
-            }
-            catch (DamagedArchiveException damage)
-            {
-                throw new DamagedArchiveException(
-                    $"{damage.Message} No earlier backup leads to this moment. 'paxosctl backup list' shows the others.");
+                yield break;
             }
         }
     }
 
-    // With its milliseconds: any later moment may need what cannot be read.
-    private string Offer() => $"The newest state before it is revision {State.Store.Revision}, of "
-        + $"{Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}: restore that, or a backup behind it.";
+    private bool ApplyTo(RecoveryTarget target, (SegmentName Name, SegmentName[] Overlaps)[] segments)
+    {
+        progress.Begin("Replaying the log", segments.Sum(it => it.Name.Bytes), "revisions");
+        try
+        {
+            return archive.ReadAhead(segments, it => it.Name.Bytes, it => (it.Name, Batches: Read(it.Name, it.Overlaps)))
+                .Any(it => Apply(it.Name, it.Batches, target));
+        }
+        catch (DamagedArchiveException) when (IsAtDate(target))
+        {
+            return true;
+        }
+        catch (DamagedArchiveException damage)
+        {
+            Gap = new LogGap(new(State.AppliedTo.Next, segments.First(it => it.Name.Last > State.AppliedTo).Name.Last), IsLoss: true);
+            throw new DamagedArchiveException($"{damage.Message} {Offer()}");
+        }
+    }
 
-    private bool IsAt(RestorePoint point) => (point.Slot is not null || point.Revision is not null)
-        && !(State.AppliedTo < point.Slot) && !(State.Store.Revision < point.Revision);
+    private IReadOnlyList<DatedBatch> Read(SegmentName name, SegmentName[] overlaps) =>
+        Array.Find(overlaps, other => archive.Contradict(name, other)) is { } rival
+            ? throw new DamagedArchiveException(
+                $"{archive.PathOf(name)} and {rival} have different logs: copies of the cluster have run beside each other.")
+            : archive.ReadSegment(name);
 
     private IEnumerable<SnapshotChunk> ReadChunks(BaseName name, SnapshotManifest manifest)
     {
         progress.Begin($"Reading the backup {name.Title}", manifest.Length);
-        var parts = Enumerable.Range(0, ClusterArchive.CountParts(manifest))
-            .ReadAhead(_ => ClusterArchive.ObjectBytes, part => chain.Archive.ReadPart(manifest, part));
+        var parts = archive.ReadAhead(
+            Enumerable.Range(0, ClusterArchive.CountParts(manifest)),
+            _ => ClusterArchive.ObjectBytes,
+            part => archive.ReadPart(manifest, part));
         foreach (var chunk in parts.SelectMany(chunks => chunks))
         {
             yield return chunk;
@@ -141,27 +144,27 @@ public sealed class Replay
         }
     }
 
-    // Returns whether the point lies behind the segment.
-    private bool Apply(SegmentName name, IReadOnlyList<DatedBatch> batches, RestorePoint point)
+    // Returns whether the target is reached.
+    private bool Apply(SegmentName name, IReadOnlyList<DatedBatch> batches, RecoveryTarget target)
     {
         var fresh = batches.Where(it => it.Slot > State.AppliedTo).ToList();
         if (fresh.Aggregate(State.Hash, (hash, it) => hash.With(it.Slot, it.Batch)) != name.Hash)
         {
-            throw new DamagedArchiveException($"{chain.Archive.PathOf(name)} does not continue the log before it.");
+            throw new DamagedArchiveException($"{archive.PathOf(name)} does not continue the log before it.");
         }
 
         foreach (var (slot, date, batch) in fresh)
         {
-            if (date > point.At)
+            if (!target.Includes(slot, date))
             {
-                return false;
+                return true;
             }
 
             var before = State.Store.Revision;
-            Date = date > Date ? date : Date;
+            Date = date;
             try
             {
-                State.Apply(batch, slot <= point.Slot ? long.MaxValue : point.Revision ?? long.MaxValue);
+                State.Apply(batch, slot <= target.Least ? long.MaxValue : target.Revision ?? long.MaxValue);
             }
             catch (EncodingException failure)
             {
@@ -170,12 +173,12 @@ public sealed class Replay
 
             batch.ForgetCommands();
             progress.Add(batch.Bytes.Length, State.Store.Revision - before);
-            if (IsAt(point))
+            if (IsAt(target))
             {
-                return false;
+                return true;
             }
         }
 
-        return true;
+        return false;
     }
 }

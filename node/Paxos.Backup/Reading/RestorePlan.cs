@@ -1,54 +1,59 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
+using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Which objects lead to a <see cref="RestorePoint"/>. It is made of listings alone.</summary>
-/// <param name="Bases">Those that the point follows, oldest first. The newest one that is whole is used.</param>
-/// <param name="HighestRevision">The highest one of any base in the archive. Clients may have seen it, also in another cluster.</param>
-public sealed record RestorePlan(RestorePoint Point, Chain Chain, IReadOnlyList<BaseName> Bases, long HighestRevision)
+/// <summary>In which history a <see cref="RestorePoint"/> lies, and where. It is made of listings alone.</summary>
+/// <param name="Targets">One, unless there is <see cref="Doubt"/>.</param>
+public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyList<RecoveryTarget> Targets)
 {
     // Even an idle cluster logs something every 20 s, so a shorter silence hides no more than the last upload does.
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
 
-    /// <summary>Sentences about what the state may lack.</summary>
-    public IEnumerable<string> Warnings =>
-        Point.At > Chain.To ? [$"The archive has nothing after {Moment.FormatNext(Chain.To)}: later writes, if any, are missing."]
-        : IsNewest && Chain.Gap is not null ? [$"{Chain.GapText} That has no backup yet, so later writes are missing."]
-        : [];
+    /// <inheritdoc cref="DateLookup.Doubt"/>
+    public ClockStep? Doubt { get; init; }
 
-    public bool IsNewest => Point is { At: null, Revision: null, Slot: null };
+    /// <summary>For an earlier timeline of the one that is meant: the last slot that both are known to have.</summary>
+    public Slot? SharedTo { get; init; }
 
+    /// <summary>The highest revision of any base in the archive. Clients may have seen it, also in another cluster.</summary>
+    public long HighestRevision { get; init; }
+
+    /// <summary>Whether the point is later than the last upload, so that writes before it may be missing.</summary>
+    public bool IsBeyondEnd => Doubt is null && Targets[0].Most is null && Point.At > History.LastWrite;
+
+    /// <param name="now">Shows dates that are in the future.</param>
     /// <exception cref="BackupException">The archive has no such state, or more than one.</exception>
-    public static RestorePlan Make(Archive archive, RestorePoint point)
+    public static RestorePlan Make(Archive archive, RestorePoint point, DateTimeOffset? now = null)
     {
-        var all = ListChains(archive, clusterId: null);
-        var chains = all.FindAll(chain => (point.ClusterId ?? chain.Archive.ClusterId) == chain.Archive.ClusterId);
-        if (chains.Count == 0)
+        var catalog = new HistoryCatalog(archive);
+        var lineage = catalog.ListLineage(catalog.Choose(point)).FindAll(it => (point.ClusterId ?? it.Id.ClusterId) == it.Id.ClusterId);
+        var plan = point.At is { } at
+            ? FindByDate(lineage, point, at, TimeSpan.Zero, now) ?? FindByDate(lineage, point, at, Silence, now)
+            : FindByPosition(lineage, point);
+        if (plan is null)
         {
-            throw NoBackup(archive, point.ClusterId);
+            var chains = lineage.SelectMany(history => Chain.ListAll(history.Archive)).ToList();
+            throw new BackupException(
+                $"{archive.Url} has no state {point}. Choose a moment {string.Join(", or ", chains.Select(Describe))}."
+                + string.Concat(chains.Where(chain => chain.Gap is not null).Select(chain => $" {chain.GapText}")));
         }
 
-        if (point.Backup is { } title)
+        // Timelines use the same revisions for different writes. A date is clear unless its state must be in a certain cluster's past.
+        var later = lineage.TakeWhile(it => it != plan.History).Where(it => it.Id.ClusterId == plan.History.Id.ClusterId);
+        return plan with
         {
-            var named = chains.Find(chain => chain.Bases.Any(name => name.Title == title))
-                ?? throw new BackupException($"{archive.Url} has no backup '{title}'. 'paxosctl backup list' shows their names.");
-            point = new() { ClusterId = named.Archive.ClusterId, Slot = named.Bases.First(name => name.Title == title).Slot };
-        }
-
-        var plans = chains.Select(chain => new RestorePlan(point, chain, FindBases(chain, point), all.Max(it => it.Bases[^1].Revision)))
-            .Where(plan => plan.Bases.Count > 0 && (point.ClusterId ?? plan.Chain.Archive.ClusterId) == plan.Chain.Archive.ClusterId)
-            .GroupBy(plan => plan.Chain.Archive.ClusterId, (_, same) => same.Last()).ToList();
-        return Choose(plans, point) ?? throw new BackupException(
-            $"{archive.Url} has no state {point}. Choose a moment {string.Join(", or ", chains.Select(Describe))}."
-            + string.Concat(chains.Where(chain => chain.Gap is not null).Select(chain => $" {chain.GapText}")));
+            SharedTo = point is { At: not null, ClusterId: null, Timeline: null } ? null : later.Min(it => it.Marker?.SharedTo),
+            HighestRevision = catalog.All.SelectMany(history => history.Bases).Max(name => name.Revision),
+        };
     }
 
     /// <summary>The chains of one cluster or of all, oldest first.</summary>
-    public static List<Chain> ListChains(Archive archive, ulong? clusterId) =>
+    public static List<Chain> ListChains(Archive archive, ulong? clusterId, WorkProgress? progress = null) =>
     [
-        .. archive.ListClusters().Where(id => (clusterId ?? id) == id).SelectMany(id => Chain.ListAll(archive.Of(id)))
-            .OrderBy(it => it.From),
+        .. archive.ListHistories().Where(id => (clusterId ?? id.ClusterId) == id.ClusterId)
+            .SelectMany(id => Chain.ListAll(archive.Of(id), progress)).OrderBy(it => it.From),
     ];
 
     public static BackupException NoBackup(Archive archive, ulong? clusterId) => new(
@@ -58,35 +63,38 @@ public sealed record RestorePlan(RestorePoint Point, Chain Chain, IReadOnlyList<
             : $"{archive.Url} has no backup. Check the URL: it is the one that the learners have, above the folders cluster-ID.");
 
     private static string Describe(Chain chain) =>
-        $"{chain.Window} (cluster {chain.Archive.ClusterId:x16}, from revision {chain.Bases[0].Revision} on)";
+        $"{chain.Window} (cluster {chain.Archive.Id}, from revision {chain.Bases[0].Revision} on)";
 
-    private static RestorePlan? Choose(List<RestorePlan> plans, RestorePoint point)
+    private static RestorePlan? FindByPosition(List<History> lineage, RestorePoint point)
     {
-        if (point is { At: null, Revision: null, Slot: null })
-        {
-            return plans.MaxBy(plan => plan.Chain.To);
-        }
+        var slot = point.Backup is { } title ? lineage[0].Bases.First(name => name.Title == title).Slot : point.Slot;
+        var target = point.Revision is null && slot is { } exact
+            ? RecoveryTarget.Of(exact)
+            : new RecoveryTarget { Least = slot ?? Slot.None, Revision = point.Revision };
 
-        // A cluster that was restored has ended, and its successor may have begun within the minute after.
-        var certain = plans.FindAll(plan => !(point.At > plan.Chain.To));
-        return (certain.Count > 0 ? certain : plans) switch
-        {
-            [] => null,
-            [var only] => only,
-            var several => throw new BackupException(
-                $"Several clusters may have a state {point}. Name one by its id: "
-                + $"{string.Join(", or ", several.Select(it => Describe(it.Chain)))}."),
-        };
+        // Each cluster counts its own slots.
+        return lineage.Where(history => slot is null || history.Id.ClusterId == lineage[0].Id.ClusterId)
+            .Where(history => target.FindBases(history.Bases).Count > 0 && target.Least <= history.End)
+            .Select(history => new RestorePlan(point, history, [target])).FirstOrDefault();
     }
 
-    private static List<BaseName> FindBases(Chain chain, RestorePoint point) => point switch
+    private static RestorePlan? FindByDate(
+        List<History> lineage, RestorePoint point, DateTimeOffset at, TimeSpan beyondEnd, DateTimeOffset? now)
     {
-        { Slot: { } slot } => [.. chain.Bases.Where(name => name.Slot <= slot && slot <= chain.End)],
-        { At: { } at } => [.. chain.Bases.Where(name => name.Date <= at && at <= chain.To + Silence)],
+        var plans = new List<RestorePlan>();
+        foreach (var history in lineage.Where(history => history.Bases.Count > 0))
+        {
+            var index = new DateIndex(history.Archive.ListSteps(), history.Bases[0], history.End, history.LastWrite!.Value, now);
+            var (targets, doubt) = index.Find(at, beyondEnd);
+            if (targets.Where(target => target.FindBases(history.Bases).Count > 0).ToList() is [_, ..] reachable)
+            {
+                plans.Add(new RestorePlan(point, history, reachable) { Doubt = doubt });
+            }
+        }
 
-        // A base of that very revision may have later leases and users, so it comes last.
-        { Revision: { } revision } when chain.Bases[0].Revision == revision => [chain.Bases[0]],
-        { Revision: { } revision } => [.. chain.Bases.Where(name => name.Revision < revision)],
-        _ => [.. chain.Bases],
-    };
+        var isNamed = point.Timeline is not null || point.Running is not null;
+        return plans.Count <= 1 || (isNamed && plans[0].History == lineage[0]) ? plans.FirstOrDefault() : throw new BackupException(
+            $"Several histories may have a state {point}. Name one by its id and its timeline: "
+            + $"{string.Join(", or ", plans.Select(plan => plan.History.Describe()))}.");
+    }
 }

@@ -8,9 +8,18 @@ namespace Paxos.Backup.Reading;
 /// <summary>Which state of an archive is meant. Without a moment, a revision or a slot it is the newest.</summary>
 public sealed record RestorePoint
 {
-    public const string Forms = "cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, with commas between";
+    public const string Forms =
+        "cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, and timeline=ID, with commas between";
 
     public ulong? ClusterId { get; init; }
+
+    public uint? Timeline { get; init; }
+
+    /// <summary>The history of the cluster that a command has asked. It is meant unless another one is named.</summary>
+    public HistoryId? Running { get; init; }
+
+    /// <summary>The chain hash at <see cref="Slot"/>, which tells the cluster's timelines apart.</summary>
+    public ChainHash? Hash { get; init; }
 
     public DateTimeOffset? At { get; init; }
 
@@ -22,7 +31,8 @@ public sealed record RestorePoint
     /// <summary>The <see cref="BaseName.Title"/> of a backup.</summary>
     public string? Backup { get; init; }
 
-    public static RestorePoint Of(Origin origin) => new() { ClusterId = origin.ClusterId, Slot = origin.Slot, Revision = origin.Revision };
+    public static RestorePoint Of(Origin origin) =>
+        new() { ClusterId = origin.ClusterId, Slot = origin.Slot, Revision = origin.Revision, Hash = new ChainHash(origin.Hash) };
 
     /// <summary>Reads what <see cref="ToString"/> writes.</summary>
     /// <exception cref="BackupException">It has another form.</exception>
@@ -36,6 +46,7 @@ public sealed record RestorePoint
             point = pair switch
             {
                 ["cluster", var id] when point.ClusterId is null && Archive.ParseClusterId(id) is { } it => point with { ClusterId = it },
+                ["timeline", var id] when point.Timeline is null && HistoryId.ParseTimeline(id) is { } it => point with { Timeline = it },
                 ["at", var at] when isOpen => point with { At = Moment.Parse(at, DateTimeOffset.MaxValue.AddYears(-1), zone: null) },
                 ["revision", var number] when isOpen && ToNumber(number) is { } it => point with { Revision = it },
                 ["slot", var number] when isOpen && ToNumber(number) is { } it => point with { Slot = new((ulong)it) },
@@ -50,6 +61,7 @@ public sealed record RestorePoint
     public override string ToString() => string.Join(',', new[]
     {
         ClusterId is { } id ? $"cluster={id:x16}" : null,
+        Timeline is { } timeline ? $"timeline={timeline:x8}" : null,
         At is { } at ? $"at={at.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.FFF'Z'}" : null,
         Revision is { } revision ? $"revision={revision}" : Slot is { } slot ? $"slot={slot}" : null,
         Backup is null ? null : $"backup={Backup}",

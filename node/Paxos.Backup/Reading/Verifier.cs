@@ -1,5 +1,6 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
+using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
@@ -9,83 +10,144 @@ namespace Paxos.Backup.Reading;
 /// <param name="Damage">A sentence for each object that is damaged or missing.</param>
 public sealed record Verification(int Proven, long Revisions, IReadOnlyList<string> Damage)
 {
+    public HistoryId History { get; init; }
+
     /// <summary>For people.</summary>
-    public string Describe(TimeSpan took) => Damage.Count > 0 ? string.Join('\n', Damage)
-        : $"The archive is good. Revisions replayed: {Revisions}, in {took.TotalSeconds:0.0} s. Backups proven by the log: {Proven}.";
+    public string Describe(TimeSpan took) => (Damage.Count > 0 ? string.Join('\n', Damage)
+        : $"The archive is good. Revisions replayed: {Revisions}, in {took.TotalSeconds:0.0} s. Backups proven by the log: {Proven}.")
+        + $" Cluster: {History}.";
 }
 
-/// <summary>Replays a chain and compares each base with the result. After damage it goes on from the next base that is whole.</summary>
-public static class Verifier
+/// <summary>Replays a history and compares each base with the result. After damage it goes on from the next base that is whole.</summary>
+public sealed class Verifier
 {
-    /// <summary>Verifies a cluster's archive, and notes the result there. Of several clusters it takes the one that wrote last.</summary>
-    /// <param name="point">May name the cluster, and one backup to check with the way there from the one before.</param>
+    private readonly History history;
+    private readonly WorkProgress progress;
+    private readonly List<(CheckKind Kind, SlotRange Slots, string Sentence)> damage = [];
+    private readonly List<(CheckKind Kind, SlotRange Slots)> whole = [];
+    private Replay? replay;
+    private int proven;
+    private long revisions;
+
+    private Verifier(History history, WorkProgress progress)
+    {
+        this.history = history;
+        this.progress = progress;
+    }
+
+    /// <summary>Verifies a history, and notes the result there, so that its cluster learns of it.</summary>
+    /// <param name="point">May name the history, and one backup to check with the way there from the one before.</param>
     /// <exception cref="BackupException">The archive cannot be read.</exception>
     public static Verification Run(Archive archive, RestorePoint point, TimeProvider time, WorkProgress progress, Action<string> warn)
     {
-        var plan = RestorePlan.Make(archive, point);
-        var only = point.Backup is null ? null : plan.Bases[^1];
-        var chains = only is null ? Chain.ListAll(plan.Chain.Archive) : [plan.Chain];
-        var found = chains.ConvertAll(chain => Verify(chain, only, progress));
-        var all = new Verification(found.Sum(it => it.Proven), found.Sum(it => it.Revisions), [.. found.SelectMany(it => it.Damage)]);
+        var history = new HistoryCatalog(archive).Choose(point);
+        var only = history.Bases.FirstOrDefault(name => name.Title == point.Backup);
+        var from = only?.Slot ?? history.Bases[0].Slot.Previous;
+        var check = new CheckName(from, only?.Slot ?? history.End, time.GetUtcNow(), CheckKind.Started);
+        var verifier = new Verifier(history, progress);
+        TryNote(() => history.Archive.WriteCheck(check), _ => { });
         try
         {
-            var (from, to) = (only?.Slot ?? chains[0].Bases[0].Slot, only?.Slot ?? chains[^1].End);
-            plan.Chain.Archive.WriteCheck(new CheckName(from, to, time.GetUtcNow(), IsGood: all.Damage.Count == 0));
+            verifier.Verify(only);
+        }
+        catch (BackupException)
+        {
+            TryNote(() => history.Archive.WriteCheck(check with { Kind = CheckKind.Failed }), warn);
+            throw;
+        }
+
+        TryNote(() => verifier.NoteResult(check, time.GetUtcNow()), warn);
+        return new Verification(verifier.proven, verifier.revisions, verifier.damage.ConvertAll(it => it.Sentence))
+        {
+            History = history.Id,
+        };
+    }
+
+    // Whoever verifies may only have the right to read.
+    private static void TryNote(Action write, Action<string> warn)
+    {
+        try
+        {
+            write();
         }
         catch (BackupException failure)
         {
             warn($"The result is not noted in the archive: {failure.Message}");
         }
-
-        return all;
     }
 
-    private static Verification Verify(Chain chain, BaseName? only, WorkProgress progress)
+    private void Verify(BaseName? only)
     {
-        var (damage, proven, revisions) = (new List<string>(), 0, 0L);
-        Replay? replay = null;
-        foreach (var name in only is null ? chain.Bases : chain.Bases.Where(name => name.Slot <= only.Slot).TakeLast(2))
+        foreach (var name in only is null ? history.Bases : history.Bases.Where(name => name.Slot <= only.Slot).TakeLast(2))
         {
-            ApplyTo(new() { Slot = name.Slot });
-            if (replay is null)
-            {
-                Try(() => replay = new Replay(chain, name, progress));
-            }
-            else
-            {
-                proven += Try(() => replay.Compare(name)) ? 1 : 0;
-            }
+            VerifyLog(RecoveryTarget.Of(name.Slot));
+            VerifyBase(name);
         }
 
         if (only is null)
         {
-            ApplyTo(new());
-            damage.AddRange(chain.IsGapLoss ? [$"{chain.GapText} The newest moment before it is {Moment.Format(chain.To)}."] : []);
+            VerifyLog(new RecoveryTarget());
         }
 
-        return new Verification(proven, revisions, damage);
-
-        void ApplyTo(RestorePoint point)
+        // Retention may have deleted the oldest objects meanwhile.
+        if (damage.Count > 0 && history.Archive.ListBases() is [var oldest, ..])
         {
-            if (replay is { State.Store: var store } && store.Revision is var before)
-            {
-                replay = Try(() => replay.ApplyTo(point)) ? replay : null;
-                revisions += store.Revision - before;
-            }
+            damage.RemoveAll(it => it.Slots.Last < (it.Kind == CheckKind.DamagedLog ? oldest.Slot.Next : oldest.Slot));
+        }
+    }
+
+    private void VerifyBase(BaseName name)
+    {
+        var slots = new SlotRange(name.Slot, name.Slot);
+        try
+        {
+            replay?.Compare(name);
+            proven += replay is null ? 0 : 1;
+            replay ??= new Replay(history, name, progress);
+            whole.Add((CheckKind.DamagedBackup, slots));
+        }
+        catch (DamagedArchiveException failure)
+        {
+            damage.Add((CheckKind.DamagedBackup, slots, failure.Message));
+        }
+    }
+
+    private void VerifyLog(RecoveryTarget target)
+    {
+        if (replay is not { } current)
+        {
+            return;
         }
 
-        bool Try(Action step)
+        var (first, before) = (current.State.AppliedTo.Next, current.State.Store.Revision);
+        try
         {
-            try
+            replay = current.ApplyTo(target) ? current : null;
+            if (current.Gap is { IsLoss: true } gap)
             {
-                step();
-                return true;
-            }
-            catch (DamagedArchiveException failure)
-            {
-                damage.Add(failure.Message);
-                return false;
+                damage.Add((CheckKind.DamagedLog, gap.Slots, $"{gap.Describe(history.Id, current.Date)} {current.Offer()}"));
             }
         }
+        catch (DamagedArchiveException failure)
+        {
+            damage.Add((CheckKind.DamagedLog, current.Gap!.Slots, failure.Message));
+            replay = null;
+        }
+
+        whole.Add((CheckKind.DamagedLog, new SlotRange(first, current.State.AppliedTo)));
+        revisions += current.State.Store.Revision - before;
+    }
+
+    private void NoteResult(CheckName started, DateTimeOffset now)
+    {
+        var archive = history.Archive;
+        var known = archive.ListChecks().FindAll(check => check.IsDamage);
+        foreach (var (kind, slots, _) in damage.Where(it => !known.Exists(check => check.Kind == it.Kind && check.To == it.Slots.Last)))
+        {
+            archive.WriteCheck(new CheckName(slots.First, slots.Last, now, kind));
+        }
+
+        archive.WriteCheck(started with { Date = now, Kind = damage.Count == 0 ? CheckKind.Good : CheckKind.Bad });
+        known.FindAll(check => whole.Exists(it => it.Kind == check.Kind && it.Slots.Contains(check.To))).ForEach(archive.DeleteCheck);
     }
 }

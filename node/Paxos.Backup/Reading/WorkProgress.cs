@@ -16,6 +16,7 @@ public sealed class WorkProgress(Action<WorkProgress> report)
 
     public static WorkProgress None => new(_ => { });
 
+    /// <param name="totalBytes">0 if it is not known.</param>
     /// <param name="itemUnit">What is counted beside bytes, such as <c>keys</c>.</param>
     public void Begin(string name, long totalBytes, string itemUnit = "") =>
         (step, unit, startedAt, total, done, items) = (name, itemUnit, TimeProvider.System.GetTimestamp(), totalBytes, 0, 0);
@@ -35,6 +36,7 @@ public sealed class WorkProgress(Action<WorkProgress> report)
         var left = done > 0 && done < total && elapsed.TotalSeconds >= 1
             ? $", {DurationText.FormatAge(elapsed * Math.Min(1e6, (total / (double)done) - 1))} left"
             : "";
-        return $"{step}: {Math.Min(done, total) / 1_000_000} of {total / 1_000_000} MB{rate}{left}";
+        var amount = total == 0 ? $"{done / 1_000_000}" : $"{Math.Min(done, total) / 1_000_000} of {total / 1_000_000}";
+        return $"{step}: {amount} MB{rate}{left}";
     }
 }

@@ -9,6 +9,14 @@ public sealed partial class FolderStore(string root) : IObjectStore
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private const string Unfinished = ".unfinished";
 
+    // A node seldom needs more than a day's segments. Pages grow for a reader of the whole log, because each takes a pass over it.
+    private const int FirstPageNames = 10_000;
+    private const int PageNamesMax = 160_000;
+
+    private const int ReadOnlyFileSystem = 30;
+
+    public bool IsFolder => true;
+
     public void Write(string name, ArraySegment<byte> content) => Run("written", name, path =>
     {
         var folder = Path.GetDirectoryName(path)!;
@@ -54,19 +62,24 @@ public sealed partial class FolderStore(string root) : IObjectStore
         }
     });
 
-    public IEnumerable<string> List(string folder, string after = "") => Run("listed", folder, path =>
+    public IEnumerable<string> List(string folder, string after = "")
     {
-        try
+        for (var count = FirstPageNames; ; count = Math.Min(2 * count, PageNamesMax))
         {
-            return new DirectoryInfo(path).EnumerateFileSystemInfos()
-                .Select(entry => entry is DirectoryInfo ? $"{entry.Name}/" : entry.Name)
-                .Where(name => string.CompareOrdinal(name, after) > 0).Order(StringComparer.Ordinal).ToList();
+            var page = ReadPage(folder, after, count);
+            foreach (var name in page)
+            {
+                yield return name;
+            }
+
+            if (page.Length < count)
+            {
+                yield break;
+            }
+
+            after = page[^1];
         }
-        catch (DirectoryNotFoundException) when (!File.Exists(root))
-        {
-            return [];
-        }
-    });
+    }
 
     public void Delete(string name) => Run("deleted", name, path =>
     {
@@ -74,9 +87,10 @@ public sealed partial class FolderStore(string root) : IObjectStore
         var (folder, drafts) = (new DirectoryInfo(Path.GetDirectoryName(path)!), new DirectoryInfo(Path.Combine(root, Unfinished)));
         FileInfo[] files = [new(path), .. drafts.Exists ? drafts.GetFiles().Where(IsAbandoned) : []];
         Array.ForEach(Array.FindAll(files, file => file.Exists), file => file.Delete());
-        if (folder.Exists && !folder.EnumerateFileSystemInfos().Any())
+        for (var depth = name.Count('/'); depth > 0 && folder.Exists && !folder.EnumerateFileSystemInfos().Any(); depth--)
         {
             folder.Delete();
+            folder = folder.Parent!;
         }
 
         return true;
@@ -111,6 +125,26 @@ public sealed partial class FolderStore(string root) : IObjectStore
         }
     }
 
+    private string[] ReadPage(string folder, string after, int count) => Run("listed", folder, path =>
+    {
+        try
+        {
+            return FolderListing.ReadPage(path, after, count);
+        }
+        catch (DirectoryNotFoundException) when (!File.Exists(root))
+        {
+            return [];
+        }
+    });
+
+    private string Advise(Exception failure) => failure switch
+    {
+        UnauthorizedAccessException =>
+            $"Only the owner of an archive's files may use them. Run this as that user, or give {root} to this program's user by chown -R.",
+        { HResult: ReadOnlyFileSystem } => $"Mount it writable. Under systemd, add ReadWritePaths={root} by 'systemctl edit paxos-node'.",
+        _ => $"Check that {root} is a folder that is mounted, has space, and belongs to this program's user.",
+    };
+
     private TResult Run<TResult>(string verb, string name, Func<string, TResult> call)
     {
         try
@@ -120,9 +154,7 @@ public sealed partial class FolderStore(string root) : IObjectStore
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new BackupException(
-                $"{Path.Combine(root, name)} cannot be {verb}: {failure.Message.TrimEnd('.')}. Check that {root} is a folder that is "
-                + "mounted, has space, and belongs to this program's user.",
-                failure);
+                $"{Path.Combine(root, name)} cannot be {verb}: {failure.Message.TrimEnd('.')}. {Advise(failure)}", failure);
         }
     }
 

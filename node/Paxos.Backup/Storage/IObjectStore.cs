@@ -3,6 +3,12 @@ namespace Paxos.Backup.Storage;
 /// <summary>Where an archive's objects are. Names have slashes. Every call may throw <see cref="BackupException"/>.</summary>
 public interface IObjectStore : IDisposable
 {
+    /// <summary>Whether calls are free of charge, and the store looks empty while its volume is not mounted.</summary>
+    public bool IsFolder => false;
+
+    /// <summary>Whether several threads may read at once.</summary>
+    public bool IsThreadSafe => true;
+
     /// <summary>Makes an object durable. Readers see all of it or nothing.</summary>
     public void Write(string name, ArraySegment<byte> content);
 
@@ -12,6 +18,7 @@ public interface IObjectStore : IDisposable
     /// <summary>The names directly in a folder, in ordinal order, without the folder's. Those of folders end with a slash.</summary>
     /// <param name="folder">Ends with a slash, or is empty.</param>
     /// <param name="after">Only later names.</param>
+    /// <returns>Read page by page while it is enumerated.</returns>
     public IEnumerable<string> List(string folder, string after = "");
 
     /// <summary>Deletes an object if it is there.</summary>

@@ -1,6 +1,3 @@
-using Paxos.Backup.Format;
-using Paxos.Protocol.Log;
-
 namespace Paxos.Backup.Writing;
 
 /// <summary>When an archiver uploads and deletes.</summary>
@@ -17,36 +14,12 @@ public sealed record ArchiveOptions
 
     public TimeSpan BaseInterval { get; init; } = TimeSpan.FromDays(1);
 
-    /// <summary>How often keys, credentials and the archive are read anew, which notices one that somebody has emptied.</summary>
+    /// <summary>The longest time between two audits, at which keys and credentials are read anew too.</summary>
     public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>The oldest base that must stay: the newest one before the time that is kept, and never fewer than two.</summary>
-    public BaseName? FindOldestKept(IReadOnlyList<BaseName> bases, DateTimeOffset now) =>
-        bases.SkipLast(1).LastOrDefault(name => name.Date <= now - Keep) ?? (bases.Count > 0 ? bases[0] : null);
-}
+    /// <summary>The age of the oldest write that a healthy archive may lack: an upload may fail once, and takes some time itself.</summary>
+    public TimeSpan LagMax => (2 * Interval) + TimeSpan.FromSeconds(5);
 
-/// <summary>What an archiver knows and has done, for any thread.</summary>
-public sealed record ArchiveProgress
-{
-    /// <summary>Null until the archive was read.</summary>
-    public ArchiveTail? Tail { get; init; }
-
-    /// <summary>The finished bases, oldest first.</summary>
-    public IReadOnlyList<BaseName> Bases { get; init; } = [];
-
-    /// <summary>The results of <c>backup verify</c>, oldest first.</summary>
-    public IReadOnlyList<CheckName> Checks { get; init; } = [];
-
-    /// <summary>Whether this learner uploads; otherwise it looks whether another one does.</summary>
-    public bool IsUploader { get; init; }
-
-    /// <summary>How much of a base is uploaded; null while none is under way.</summary>
-    public int? BasePercent { get; init; }
-
-    public long UploadedBytes { get; init; }
-
-    /// <summary>The slots that were last given up, because this learner's log no longer had them.</summary>
-    public SlotRange? Gap { get; init; }
-
-    public int GapCount { get; init; }
+    /// <summary>How long an uploader that lacks some of the log waits for a learner that has it.</summary>
+    public TimeSpan GapDelay => (3 * Interval) + TimeSpan.FromSeconds(30);
 }

@@ -3,28 +3,38 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>The newest part of a cluster's archive: its newest base, and the log without a gap up to its end.</summary>
-/// <param name="Base">Null if there is none that this learner can read.</param>
+/// <summary>The newest part of a history: its newest base, and the log without a gap up to its end.</summary>
+/// <param name="Base">Null if there is none.</param>
 /// <param name="Start">The slot behind which that log begins.</param>
-/// <param name="End">Its last slot; none while the archive is empty.</param>
+/// <param name="End">Its last slot; none while the history is empty.</param>
 /// <param name="Hash">The chain hash there.</param>
-/// <param name="Date">The date there, below which no later one falls.</param>
+/// <param name="Date">The date there.</param>
 /// <param name="LogBytes">The size of the log since the base.</param>
 public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash Hash, DateTimeOffset Date, long LogBytes)
 {
     public static ArchiveTail Empty { get; } = new(null, Slot.None, Slot.None, ChainHash.Empty, DateTimeOffset.UnixEpoch, 0);
 
+    /// <summary>The cluster time at <see cref="Date"/>; 0 if it is not known.</summary>
+    public long ClusterTime { get; init; }
+
+    /// <summary>Whether a new chain begins at the end, and has no object yet.</summary>
+    public bool IsRestarted { get; init; }
+
+    /// <summary>Whether damage or a lost object is the reason for <see cref="NeedsBase"/>.</summary>
+    public bool IsDamaged { get; init; }
+
     /// <summary>Whether no base leads to the end, so that the newest slots cannot be restored.</summary>
     public bool NeedsBase => Base is null || Base.Slot < Start;
 
     /// <summary>Lets the log go on from another place.</summary>
-    public ArchiveTail Restart(Slot slot, ChainHash hash) => this with { Start = slot, End = slot, Hash = hash };
+    public ArchiveTail Restart(Slot slot, ChainHash hash, DateTimeOffset date) =>
+        this with { Start = slot, End = slot, Hash = hash, Date = date };
 
-    public ArchiveTail With(BaseName name) => (name.Slot > End ? Restart(name.Slot, name.Hash) : this) with
+    public ArchiveTail With(BaseName name) => (name.Slot > End ? Restart(name.Slot, name.Hash, name.Date) : this) with
     {
         Base = name,
-        Date = name.Date > Date ? name.Date : Date,
         LogBytes = 0,
+        IsDamaged = IsDamaged && name.Slot < Start,
     };
 
     /// <summary>Adds a segment. They must come in the order of their first slots.</summary>
@@ -33,7 +43,13 @@ public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash
         Start = name.First > End.Next ? name.First.Previous : Start,
         End = name.Last,
         Hash = name.Hash,
-        Date = name.Date > Date ? name.Date : Date,
+        Date = name.Date,
         LogBytes = LogBytes + name.Bytes,
+        IsRestarted = false,
+        IsDamaged = IsDamaged || (name.First > End.Next && !name.IsFirst),
     };
+
+    /// <summary>Notes that only a base of this slot or a later one leads to the end.</summary>
+    public ArchiveTail WithDamageBefore(Slot slot) =>
+        slot <= Base?.Slot ? this : this with { Start = Slot.Max(Start, slot), IsDamaged = true };
 }

@@ -1,292 +1,233 @@
-using Paxos.Backup.Format;
+using System.IO.Hashing;
+using System.Text;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Copies a learner's log and snapshots to the archive, a few objects at each step. It remembers nothing that the archive does not say, so
-/// it may be killed at any moment, and two at once only upload some slots twice. It has no thread of its own.
+/// One learner's part in archiving: it uploads while the log names it, and else stands by. It may be killed at any moment, and has no
+/// thread or clock of its own. See docs/internals/archive.md.
 /// </summary>
-public sealed class Archiver(ILearnerDisk disk, Func<Archive> open, ArchiveOptions options, TimeProvider time) : IDisposable
+public sealed class Archiver : IDisposable
 {
-    private static readonly TimeSpan RetentionInterval = TimeSpan.FromHours(1);
+    // A server's words go into the log, and so into the archive.
+    private const int FailureLengthMax = 1_000;
 
-    private readonly ByteWriter scratch = new();
-    private volatile ArchiveProgress progress = new();
-    private Archive? archive;
-    private ClusterArchive cluster = null!;
-    private BaseUpload? upload;
-    private IEnumerator<string>? deletions;
-    private long refreshedAt;
-    private long? listedAt;
-    private long? uploadedAt;
-    private long? retainedAt;
-    private long? stalledSince;
-    private bool hasTakenOver;
-    private bool isRestarted;
-    private ulong wanted;
-    private Slot damagedSnapshot;
+    private static readonly TimeSpan SaveInterval = TimeSpan.FromMinutes(1);
 
-    public ArchiveProgress Progress => progress;
+    private readonly ArchiveContext context;
+    private readonly RecordRegister register;
+    private readonly LogUpload log;
+    private readonly BaseBackups backups;
+    private readonly Standby standby;
+    private readonly long startedAt;
 
-    private ArchiveTail Tail
+    // By the monotonic clock, so that the lag does not depend on a date.
+    private readonly SlotDates arrivals = new();
+    private volatile LearnerPosition? position;
+    private volatile bool isReinitializing;
+    private Uploader? uploader;
+    private ArchiveRecord? logged;
+    private ArchiveRecord saved;
+    private long? savedAt;
+    private Origin? restoredFrom;
+
+    public Archiver(ArchiverHost host, ArchiveOptions options)
     {
-        get => progress.Tail!;
-        set => progress = progress with { Tail = value };
+        register = new RecordRegister(XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(host.Url)), host.Random.NextBits(), host.Time);
+        register.Apply(host.Disk.LoadRecord(), Slot.None);
+        saved = register.Current;
+        register.SendBarrier();
+        startedAt = host.Time.GetTimestamp();
+        context = new ArchiveContext(host, options, register) { Record = saved };
+        log = new LogUpload(context);
+        backups = new BaseBackups(context);
+        standby = new Standby(context, log, backups);
     }
 
-    private Slot Wanted => new(Volatile.Read(ref wanted));
+    public ArchiveProgress Progress => context.Progress;
 
-    private bool IsBaseWanted => Wanted > (Tail.Base?.Slot ?? Slot.None);
+    /// <summary>Null while the learner has no state that it may serve.</summary>
+    public LearnerPosition? Position => position;
+
+    /// <summary>The learner keeps its log after this slot, so that it can take over.</summary>
+    public Slot ArchivedTo => Progress.Record.Tail.End;
+
+    /// <summary>Whether <see cref="Reinitialize"/> has not been taken up yet, so that a failure may be the one that it ends.</summary>
+    public bool IsReinitializing => isReinitializing;
+
+    private DateTimeOffset Uptime => DateTimeOffset.UnixEpoch + context.Time.GetElapsedTime(startedAt);
+
+    /// <summary>Called on the learner's thread after each of its ticks.</summary>
+    /// <param name="applied">The notes that it has applied since the last call.</param>
+    /// <returns>The notes to propose.</returns>
+    public IReadOnlyList<ArchiveNote> Tick(LearnerPosition? now, IReadOnlyList<ArchiveNote> applied)
+    {
+        foreach (var note in applied)
+        {
+            register.Apply(note.Payload, now?.AppliedTo ?? Slot.None);
+        }
+
+        if (now is not null)
+        {
+            context.ApplyDates.Add(now.AppliedTo, now.ClusterTime, context.Time.GetUtcNow());
+        }
+
+        if (now is { StoreBytes: > 0 })
+        {
+            arrivals.Add(now.ChangedAt, now.ClusterTime, Uptime);
+        }
+
+        position = now;
+        return now is null ? [] : register.TakeDue();
+    }
+
+    /// <summary>Any thread may call it.</summary>
+    public ArchiveHealth JudgeHealth()
+    {
+        var progress = Progress;
+        var lag = Uptime - arrivals.Find(progress.Record.Tail.End.Next) ?? TimeSpan.Zero;
+        return ArchiveHealth.Judge(progress, position, lag, context.Options, context.Time.GetUtcNow());
+    }
 
     /// <summary>Asks for a base that holds a slot. Any thread may call it.</summary>
-    public void RequestBase(Slot least) => Volatile.Write(ref wanted, Math.Max(Wanted.Number, least.Number));
+    public void RequestBase(Slot least) => backups.Request(least);
 
+    /// <summary>Lets the uploader write its marker again, into a folder that was emptied for good. Any thread may call it.</summary>
+    public void Reinitialize() => isReinitializing = true;
+
+    /// <summary>Does a few calls to the archive, on the archiver's thread.</summary>
     /// <param name="isLast">Whether the learner is about to stop, so that only the log counts, and at once.</param>
     /// <returns>Whether it has done something, and more may be due.</returns>
     /// <exception cref="BackupException">The archive fails. The next step opens it anew.</exception>
     public bool Step(bool isLast = false)
     {
-        if (disk.Position is not { } position)
+        if (position is not { } current)
         {
             return false;
         }
 
+        context.Position = current;
+        FollowLog();
+        if (current.StoreBytes > 0 && current.Snapshot == Slot.None && context.Tail.End == Slot.None)
+        {
+            // So the archive begins with the first write, however long the learners take to agree about it.
+            context.Disk.RequestSnapshot(Slot.First);
+        }
+
         try
         {
-            if (archive is null || time.GetElapsedTime(refreshedAt) >= options.RefreshInterval)
-            {
-                Refresh(position);
-            }
-
-            if (position.StoreBytes == 0 || !(DecideWhoUploads(position) || isLast))
-            {
-                return false;
-            }
-
-            var hasWritten = WriteSegment(position, isUrgent: isLast || IsBaseWanted || upload?.HasAllParts == true);
-            return isLast ? hasWritten : WriteBase(position) || DeleteOld() || hasWritten;
+            WriteMarkerIfAsked();
+            var isBusy = uploader?.Step(isLast) ?? standby.Step(isLast);
+            context.Progress = !isBusy && uploader is { IsSettled: true } ? Progress with { Failure = null } : Progress;
+            return isBusy;
         }
-        catch (BackupException)
+        catch (BackupException failure)
         {
-            Close();
+            OnFailure(failure.Message);
             throw;
+        }
+        finally
+        {
+            Publish();
+            Save(isLast);
         }
     }
 
     public void Dispose()
     {
-        Close();
-        upload?.Dispose();
+        backups.Dispose();
+        context.Dispose();
     }
 
-    private bool HasPassed(long? since, TimeSpan duration) => since is not { } start || time.GetElapsedTime(start) >= duration;
-
-    private void Close()
+    private void FollowLog()
     {
-        deletions?.Dispose();
-        archive?.Dispose();
-        (archive, deletions) = (null, null);
-    }
-
-    private void Refresh(LearnerPosition position)
-    {
-        Close();
-        archive = open();
-        cluster = archive.Of(position.ClusterId);
-        var bases = cluster.ListBases();
-        var tail = bases is [.., var newest] && IsReadable(newest) ? ArchiveTail.Empty.With(newest) : ArchiveTail.Empty;
-        tail = cluster.ListSegments(bases.LastOrDefault()?.Slot ?? Slot.None).Aggregate(tail, (known, name) => known.With(name));
-
-        // A new beginning that has no segment yet would be counted as a gap again.
-        var isAhead = isRestarted && Tail.End > tail.End;
-        (tail, isRestarted) = (isAhead ? tail.Restart(Tail.End, Tail.Hash) : tail, isAhead);
-        progress = progress with { Tail = tail, Bases = bases, Checks = cluster.ListChecks() };
-        listedAt = refreshedAt = time.GetTimestamp();
-    }
-
-    // A base that is damaged or has another key restores nothing with this learner's keys, so a new one takes its place.
-    private bool IsReadable(BaseName name)
-    {
-        try
+        var record = register.Current;
+        var isNamed = record.Uploader == context.Position.Name;
+        if (!ReferenceEquals(record, logged) && !(uploader is not null && record.Author == register.Author))
         {
-            return cluster.ReadManifest(name).Slot == name.Slot;
-        }
-        catch (BackupException failure) when (failure.InnerException is null)
-        {
-            return false;
-        }
-    }
-
-    // Returns whether another learner has added something.
-    private bool ListNewSegments()
-    {
-        var before = Tail;
-        Tail = cluster.ListSegments(before.End.Next).Aggregate(before, (known, name) => known.With(name));
-        listedAt = time.GetTimestamp();
-        if (Tail.End > before.End)
-        {
-            (hasTakenOver, isRestarted, stalledSince) = (false, false, null);
+            backups.Abandon();
+            uploader = isNamed ? new Uploader(context, log, backups) : null;
+            standby.Follow(record);
+            var isKnown = !isNamed && register.IsConfirmed;
+            context.Progress = Progress with { Record = record, IsUploader = isNamed, IsKnown = isKnown, Bases = [], Checks = [] };
         }
 
-        return Tail.End > before.End;
+        logged = record;
+        restoredFrom ??= context.Position.RestoredFrom ?? saved.RestoredFrom;
+        context.Record = context.Record with { RestoredFrom = context.Record.RestoredFrom ?? restoredFrom };
+        if (!isNamed && !Progress.IsKnown && register.IsConfirmed)
+        {
+            context.Progress = Progress with { IsKnown = true };
+        }
+
+        arrivals.ForgetBefore(context.Tail.End);
+        context.ApplyDates.ForgetBefore(Slot.Min(context.Tail.End, context.Position.Snapshot));
     }
 
-    private bool DecideWhoUploads(LearnerPosition position)
+    private void WriteMarkerIfAsked()
     {
-        var isPending = position.AppliedTo > Tail.End;
-        if (!position.IsFirst && !hasTakenOver && HasPassed(listedAt, options.Interval / 2) && (isPending || Tail.NeedsBase))
+        if (!isReinitializing)
         {
-            ListNewSegments();
-            if (Tail.NeedsBase)
+            return;
+        }
+
+        context.Progress = Progress with { Failure = null };
+        isReinitializing = false;
+        if (context.Record is { IsEstablished: true, Marker: { } marker } && context.History.FindMarker() is null)
+        {
+            context.History.WriteMarker(marker);
+            uploader?.OnFailure();
+        }
+    }
+
+    private void OnFailure(string reason)
+    {
+        context.Close();
+        uploader?.OnFailure();
+        standby.OnFailure();
+        var shortened = string.Concat(reason.EnumerateRunes().Take(FailureLengthMax));
+        context.Progress = Progress with { Failure = new(shortened, Progress.Failure?.Since ?? context.Time.GetUtcNow()) };
+    }
+
+    private void Publish()
+    {
+        var record = logged!;
+        register.Confirm(uploader is { IsConfirmed: true } && Progress.IsKnown && context.Record.Timeline == record.Timeline);
+        if (uploader is not null)
+        {
+            var own = context.Record with
             {
-                Refresh(position);
-            }
-
-            hasTakenOver = position.AppliedTo > Tail.End && stalledSince is not null && HasPassed(stalledSince, 2 * options.Interval);
-        }
-
-        stalledSince = position.AppliedTo > Tail.End ? stalledSince ?? time.GetTimestamp() : null;
-        disk.Dates.ForgetBefore(Slot.Min(Tail.End, upload?.Manifest.Slot ?? position.Snapshot));
-        progress = progress with { IsUploader = position.IsFirst || hasTakenOver, BasePercent = upload?.Percent };
-        return progress.IsUploader || IsBaseWanted || upload is not null;
-    }
-
-    private bool WriteSegment(LearnerPosition position, bool isUrgent)
-    {
-        if (position.AppliedTo <= Tail.End
-            || !(isUrgent || HasPassed(uploadedAt, options.Interval) || disk.MeasureLogAfter(Tail.End) >= ClusterArchive.ObjectBytes))
-        {
-            return false;
-        }
-
-        if (ListNewSegments())
-        {
-            return true;
-        }
-
-        if (Tail.End == Slot.None || disk.ReadLog(Tail.End.Next, ClusterArchive.ObjectBytes) is not { } batches)
-        {
-            Restart(position);
-            return true;
-        }
-
-        var (dated, hash, date) = (new List<DatedBatch>(), Tail.Hash, Tail.Date);
-        for (var slot = Tail.End.Next; dated.Count < batches.Count && slot <= position.AppliedTo; slot = slot.Next)
-        {
-            var batch = batches[dated.Count];
-            date = disk.Dates.Find(slot, batch.ClusterTime) is { } found && found > date && !batch.IsNoop ? found : date;
-            hash = hash.With(slot, batch);
-            dated.Add(new DatedBatch(slot, date, batch));
-        }
-
-        if (dated.Count > 0)
-        {
-            var name = new SegmentName(dated[0].Slot, dated[^1].Slot, date, dated.Sum(it => it.Batch.Bytes.Length), hash, isRestarted);
-            var startedAt = time.GetTimestamp();
-            Count(cluster.WriteSegment(name, dated, scratch));
-            (Tail, uploadedAt, isRestarted, stalledSince) = (Tail.With(name), startedAt, false, null);
-        }
-
-        return dated.Count > 0;
-    }
-
-    // The newest snapshot saves writing another one, and its parts may be there from before a restart.
-    private void Restart(LearnerPosition position)
-    {
-        var isUsable = position.Snapshot > Slot.Max(Tail.End, damagedSnapshot) && disk.ReadLog(position.Snapshot.Next, 1) is not null;
-        using var snapshot = isUsable ? disk.OpenSnapshot(position.Snapshot) : null;
-        var (slot, hash) = snapshot is { Manifest: var it } ? (it.Slot, it.ChainHash) : (position.AppliedTo, position.Hash);
-        if (Tail.End > Slot.None)
-        {
-            progress = progress with { Gap = new SlotRange(Tail.End.Next, slot), GapCount = progress.GapCount + 1 };
-        }
-
-        (Tail, isRestarted) = (Tail.Restart(slot, hash), true);
-    }
-
-    private bool WriteBase(LearnerPosition position)
-    {
-        if (upload is null)
-        {
-            return BeginBase(position);
-        }
-
-        try
-        {
-            if (!upload.HasAllParts)
+                Version = record.Version,
+                Author = record.Author,
+                Failure = Progress.Failure?.ToString() ?? string.Empty,
+                Obstacle = uploader.Obstacle,
+            };
+            context.Progress = Progress with { Record = own, BasePercent = backups.Percent };
+            if (uploader.IsConfirmed && own != record)
             {
-                Count(upload.WriteNextPart(cluster, scratch));
-                return true;
+                register.Propose(own);
             }
-
-            // The log comes first, so that the base before can prove this one.
-            if (Tail.End < upload.Manifest.Slot || upload.Finish(cluster, disk.Dates, Tail.Date) is not { } name)
-            {
-                return false;
-            }
-
-            progress = progress with { Tail = Tail.With(name), Bases = [.. progress.Bases.Append(name).OrderBy(it => it.Slot)] };
         }
-        catch (EncodingException)
+        else if (record is { Version: > 0, RestoredFrom: null } && restoredFrom is { } origin)
         {
-            damagedSnapshot = upload.Manifest.Slot;
+            // The uploader has fetched the restored state from another learner, and does not know where it is from.
+            register.Propose(record with { RestoredFrom = origin });
         }
-
-        upload.Dispose();
-        upload = null;
-        return true;
     }
 
-    private bool BeginBase(LearnerPosition position)
+    private void Save(bool isLast)
     {
-        var isDue = Tail.NeedsBase || Tail.LogBytes >= Math.Max(position.StoreBytes, options.BaseLogBytesMin)
-            || time.GetUtcNow() - Tail.Base!.Date >= options.BaseInterval;
-        var newest = Slot.Max(progress.Bases is [.., var last] ? last.Slot : Slot.None, damagedSnapshot);
-        var least = Slot.Max(Slot.Max(Tail.Start, Wanted), newest.Next);
-        if (!(isDue || IsBaseWanted) || Tail.End == Slot.None || position.AppliedTo < least)
+        var record = logged! with { RestoredFrom = logged.RestoredFrom ?? restoredFrom };
+        var isUrgent = isLast || Essentials(record) != Essentials(saved);
+        if (record != saved && (isUrgent || context.Time.HasPassed(savedAt, SaveInterval)))
         {
-            return false;
+            savedAt = context.Time.GetTimestamp();
+            saved = context.Disk.SaveRecord(register.Encode(record)) ? record : saved;
         }
 
-        if (position.Snapshot < least)
-        {
-            disk.RequestSnapshot(least);
-            return false;
-        }
-
-        // Another learner may have made it.
-        if (HasPassed(refreshedAt, options.Interval))
-        {
-            Refresh(position);
-            return true;
-        }
-
-        upload = disk.OpenSnapshot(position.Snapshot) is { } snapshot ? new BaseUpload(snapshot) : null;
-        damagedSnapshot = upload is null ? position.Snapshot : damagedSnapshot;
-        return true;
+        static (string, uint, bool, Origin?, Format.BaseName?) Essentials(ArchiveRecord it) =>
+            (it.Uploader, it.Timeline, it.IsEstablished, it.RestoredFrom, it.Tail.Base);
     }
-
-    private bool DeleteOld()
-    {
-        var bases = progress.Bases;
-        if (deletions is null && HasPassed(retainedAt, RetentionInterval) && options.FindOldestKept(bases, time.GetUtcNow()) is { } oldest)
-        {
-            retainedAt = time.GetTimestamp();
-            deletions = cluster.DeleteBefore(oldest, bases).GetEnumerator();
-            progress = progress with { Bases = [.. bases.Where(name => name.Slot >= oldest.Slot)] };
-        }
-
-        if (deletions?.MoveNext() == false)
-        {
-            deletions.Dispose();
-            deletions = null;
-        }
-
-        return deletions is not null;
-    }
-
-    private void Count(int bytes) => progress = progress with { UploadedBytes = progress.UploadedBytes + bytes };
 }

@@ -5,7 +5,8 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Backup.Writing;
 
 /// <summary>Uploads a snapshot as a base, a part at a time. Parts that are there already are not sent again.</summary>
-internal sealed class BaseUpload(IOpenSnapshot snapshot) : IDisposable
+/// <param name="date">That of the snapshot's slot.</param>
+internal sealed class BaseUpload(IOpenSnapshot snapshot, DateTimeOffset date, LearnerPosition learner) : IDisposable
 {
     private bool[]? uploaded;
 
@@ -42,7 +43,7 @@ internal sealed class BaseUpload(IOpenSnapshot snapshot) : IDisposable
     }
 
     /// <summary>Writes the manifest, by which the base exists; null if parts have disappeared, which are then sent again.</summary>
-    public BaseName? Finish(ClusterArchive archive, SlotDates dates, DateTimeOffset latest)
+    public BaseName? Finish(ClusterArchive archive)
     {
         uploaded = archive.FindParts(Manifest);
         if (!HasAllParts)
@@ -51,8 +52,8 @@ internal sealed class BaseUpload(IOpenSnapshot snapshot) : IDisposable
         }
 
         var store = SnapshotHeader.Read(snapshot.ReadChunk(0).Bytes).Metadata;
-        var date = dates.Find(Manifest.Slot, store.ClusterTime) ?? latest;
         var name = new BaseName(Manifest.Slot, store.Revision, date, Manifest.Length, Manifest.ChainHash);
+        archive.WriteLabel(new BackupLabel(name.Slot, store.ClusterTime, learner.Keys, learner.Name));
         archive.WriteManifest(name, Manifest);
         return name;
     }

@@ -6,12 +6,6 @@ namespace Paxos.Backup.Writing;
 /// <summary>A learner as its archiver sees it, from the archiver's own thread.</summary>
 public interface ILearnerDisk
 {
-    /// <summary>Null while the learner has no state that it may serve.</summary>
-    public LearnerPosition? Position { get; }
-
-    /// <summary>When the slots were applied.</summary>
-    public SlotDates Dates { get; }
-
     /// <summary>Consecutive batches, up to about so many bytes; none if they are not written yet, null if they never will be.</summary>
     public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax);
 
@@ -23,6 +17,16 @@ public interface ILearnerDisk
 
     /// <summary>Makes a snapshot soon, unless the newest one holds this slot.</summary>
     public void RequestSnapshot(Slot least);
+
+    /// <summary>Has the learner fetch a value from another one.</summary>
+    public void Repair(DamagedValueException damage);
+
+    /// <summary>What <see cref="SaveRecord"/> was given last; empty if there is nothing whole.</summary>
+    public ReadOnlyMemory<byte> LoadRecord();
+
+    /// <summary>Keeps the archive's record beside the learner's log, which is trimmed.</summary>
+    /// <returns>Whether that has worked.</returns>
+    public bool SaveRecord(ReadOnlyMemory<byte> record);
 }
 
 public interface IOpenSnapshot : IDisposable
@@ -39,7 +43,27 @@ public interface IOpenSnapshot : IDisposable
     public SnapshotChunk ReadChunk(int index);
 }
 
+/// <summary>A learner after one of its ticks.</summary>
 /// <param name="Snapshot">The slot of the newest durable snapshot.</param>
 /// <param name="StoreBytes">0 while the store is blank. It may yet begin from an origin, which no log can replay.</param>
-/// <param name="IsFirst">Whether its name is the first of the learners that are heard.</param>
-public sealed record LearnerPosition(ulong ClusterId, Slot AppliedTo, ChainHash Hash, Slot Snapshot, long StoreBytes, bool IsFirst);
+public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedTo, ChainHash Hash, Slot Snapshot, long StoreBytes)
+{
+    /// <inheritdoc cref="Protocol.Learning.ArchiveFeed.ChangedAt"/>
+    public required Slot ChangedAt { get; init; }
+
+    public required long ClusterTime { get; init; }
+
+    public required long Keys { get; init; }
+
+    /// <summary>The learners that gossip believes to be alive.</summary>
+    public required IReadOnlyList<string> Learners { get; init; }
+
+    /// <summary>Whether it knows of no other learner, alive or not.</summary>
+    public required bool IsAlone { get; init; }
+
+    /// <inheritdoc cref="Protocol.Learning.ArchiveFeed.RestoredFrom"/>
+    public Origin? RestoredFrom { get; init; }
+
+    /// <summary>How many of the learners come before it by name. They try to take over in this order.</summary>
+    public int Rank => Learners.Count(name => string.CompareOrdinal(name, Name) < 0);
+}

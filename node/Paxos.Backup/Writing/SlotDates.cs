@@ -3,7 +3,7 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// When a learner applied its slots, by its wall clock. Between two marks, and before the first, cluster time tells how much earlier a
+/// When a learner applied its slots, by one of its clocks. Between two marks, and before the first, cluster time tells how much earlier a
 /// batch was. That never runs faster than a clock, so a date may be late but is not early. Any thread may use it.
 /// </summary>
 public sealed class SlotDates

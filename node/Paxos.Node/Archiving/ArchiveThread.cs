@@ -1,7 +1,10 @@
+using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
+using Paxos.Node.Disk.Linux;
 using Paxos.Node.Loop;
 using Paxos.Node.Monitoring;
+using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip.Swim;
@@ -10,28 +13,26 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Archiving;
 
-/// <summary>Runs a learner's archiver on a thread of its own. Without the setting it does nothing.</summary>
-internal sealed partial class ArchiveThread(NodeOptions options, TimeProvider time, ILogger<ArchiveThread> logger) : IDisposable
+/// <summary>Runs a learner's archiver and its retention, each on a thread of its own. Without the setting it does nothing.</summary>
+internal sealed partial class ArchiveThread(NodeOptions options, EventLog events, TimeProvider time, ILogger<ArchiveThread> logger)
+    : IDisposable
 {
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RetentionPause = TimeSpan.FromSeconds(1);
 
     /// <summary>How long a node that stops waits for the rest of its log to be uploaded.</summary>
     private static readonly TimeSpan FinishTimeout = TimeSpan.FromSeconds(3);
 
     private readonly CancellationTokenSource stopping = new();
     private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private Learner? learner;
+    private LearnerLink? link;
     private LearnerDisk? disk;
-    private volatile ArchiveFailure? failure;
+    private volatile string deviceWarning = "";
     private volatile bool isFinishing;
 
     /// <summary>Null without an archive.</summary>
     public Archiver? Archiver { get; private set; }
-
-    public LearnerPosition? Position => disk?.Position;
-
-    public ArchiveFailure? Failure => failure;
 
     public void Start(IReadOnlyList<HostedRole> roles)
     {
@@ -40,29 +41,39 @@ internal sealed partial class ArchiveThread(NodeOptions options, TimeProvider ti
             return;
         }
 
-        (learner, disk) = (role, new LearnerDisk(own.Files.Path, own.Index, archive.BacklogBytes, time));
-        Archiver = new Archiver(disk, () => archive.Access.Open(Environment.GetEnvironmentVariable, stopping.Token), archive.Options, time);
-        new Thread(() => Run(Archiver, archive)) { Name = "archive", IsBackground = true }.Start();
+        disk = new LearnerDisk(role, own.Files.Path, own.Index, archive.BacklogBytes, time);
+        var random = new Prng((ulong)Random.Shared.NextInt64());
+        var archiver = new Archiver(new ArchiverHost(disk, archive.Access.Location.ToString(), Open, time, random, Warn), archive.Options);
+        Archiver = archiver;
+        link = new LearnerLink(role, archiver, time);
+        new Thread(() => Upload(archiver, archive)) { Name = "archive", IsBackground = true }.Start();
+        new Thread(() => DeleteExpired(archiver, archive)) { Name = "retention", IsBackground = true }.Start();
     }
 
     /// <summary>Called by the owner of the event loop.</summary>
-    public void AfterTick(Membership membership) => disk?.AfterTick(
-        learner!,
-        isFirst: !membership.AliveWith(Role.Learner).Any(name => string.CompareOrdinal(name, options.Name) < 0),
-        Archiver!.Progress.Tail?.End ?? Slot.None);
+    public void AfterTick(Membership membership)
+    {
+        link?.AfterTick(membership);
+        disk?.AfterTick(Archiver!.ArchivedTo);
+    }
 
     public NodeStatus AddTo(NodeStatus status)
     {
-        if (Archiver?.Progress is not { } progress)
+        if (Archiver is not { } archiver)
         {
             return status;
         }
 
-        var lag = time.GetUtcNow() - disk!.Dates.Find((progress.Tail?.End ?? Slot.None).Next) ?? TimeSpan.Zero;
-        var (url, interval) = (options.Archive!.Access.Location.ToString(), options.Archive.Options.Interval);
-        var archive = ArchiveHealth.Judge(url, progress, failure, Position is not { StoreBytes: > 0 }, lag, interval);
-        var isWarned = !archive.Healthy && (failure is not null || progress.Tail is not null);
-        return status with { Archive = archive, Warnings = isWarned ? [.. status.Warnings, archive.Sentence] : status.Warnings };
+        var url = options.Archive!.Access.Location.ToString();
+        var archive = ArchiveStatus.Of(url, archiver.Progress, archiver.Position, archiver.JudgeHealth());
+        string[] warnings =
+        [
+            archive.NeedsAttention ? archive.Sentence : "",
+            archive.IsVerificationMissing ? archive.VerificationSentence : "",
+            archive.OtherClusters,
+            deviceWarning,
+        ];
+        return status with { Archive = archive, Warnings = [.. status.Warnings, .. warnings.Where(sentence => sentence.Length > 0)] };
     }
 
     /// <summary>Uploads the rest of the log, so that a stopped cluster is whole in the archive. The roles must still run.</summary>
@@ -80,24 +91,37 @@ internal sealed partial class ArchiveThread(NodeOptions options, TimeProvider ti
 
     public void Dispose()
     {
-        // The thread may still be in a call that uses the token.
-        if (Archiver is null || ended.Task.IsCompleted)
+        // The threads may still be in calls that use the token.
+        if (Archiver is null)
         {
             stopping.Dispose();
         }
     }
 
-    private void Run(Archiver archiver, LearnerArchive archive)
+    private Archive Open() => options.Archive!.Access.Open(Environment.GetEnvironmentVariable, stopping.Token);
+
+    private void Warn(string sentence)
+    {
+        LogWarning(sentence);
+        events.History.AddWarning(sentence);
+    }
+
+    private void Upload(Archiver archiver, LearnerArchive archive)
     {
         try
         {
-            var (retry, last) = (FirstRetry, default(Slot?));
-            while (last is null || (failure is null && Position is { StoreBytes: > 0 } && archiver.Progress.Tail?.End < last))
+            var retry = FirstRetry;
+            while (!isFinishing)
             {
-                last ??= isFinishing ? Position?.AppliedTo ?? Slot.None : null;
-                var pause = Step(archiver, archive, isLast: last is not null);
+                var pause = Step(archiver, archive, isLast: false);
                 retry = pause is null ? TimeSpan.FromTicks(Math.Min(2 * retry.Ticks, archive.Options.Interval.Ticks)) : FirstRetry;
                 Pause(pause ?? retry);
+            }
+
+            var last = archiver.Position is { StoreBytes: > 0 } position ? position.ChangedAt : Slot.None;
+            while (Step(archiver, archive, isLast: true) is { } pause && archiver.ArchivedTo > Slot.None && archiver.ArchivedTo < last)
+            {
+                Pause(pause);
             }
         }
         catch (OperationCanceledException)
@@ -107,6 +131,26 @@ internal sealed partial class ArchiveThread(NodeOptions options, TimeProvider ti
 
         archiver.Dispose();
         ended.SetResult();
+    }
+
+    private void DeleteExpired(Archiver archiver, LearnerArchive archive)
+    {
+        using var retention = new Retention(archiver, Open, archive.Options, time);
+        while (!stopping.IsCancellationRequested)
+        {
+            try
+            {
+                Pause(retention.Step() ? TimeSpan.Zero : RetentionPause);
+            }
+            catch (BackupException failure)
+            {
+                Warn($"Expired objects of the archive are not deleted, which is tried again in an hour. {failure.Message}");
+            }
+            catch (OperationCanceledException)
+            {
+                // The node stops.
+            }
+        }
     }
 
     private void Pause(TimeSpan duration)
@@ -127,22 +171,11 @@ internal sealed partial class ArchiveThread(NodeOptions options, TimeProvider ti
         {
             var isBusy = archiver.Step(isLast);
             var bytes = archiver.Progress.UploadedBytes - before.UploadedBytes;
-            if (failure is not null && (bytes > 0 || !isBusy))
-            {
-                failure = null;
-                LogRecovered(archiver.Progress.Tail?.End ?? Slot.None);
-            }
-
             return isBusy ? TimeSpan.FromSeconds(bytes / (double)archive.BytesPerSecond) - time.GetElapsedTime(startedAt) : IdlePause;
         }
-        catch (BackupException failed)
+        catch (BackupException)
         {
-            if (failure is null)
-            {
-                LogFailed(failed.Message);
-            }
-
-            failure = new ArchiveFailure(failed.Message, failure?.Since ?? time.GetUtcNow());
+            // The progress has the failure.
             return null;
         }
         finally
@@ -153,14 +186,33 @@ internal sealed partial class ArchiveThread(NodeOptions options, TimeProvider ti
 
     private void LogChanges(ArchiveProgress before, ArchiveProgress now)
     {
-        if (now.GapCount > before.GapCount)
+        if (before.Failure is null && now.Failure is { } failure)
         {
-            LogGap(now.Gap!.Value);
+            LogFailed(failure.Reason);
+        }
+        else if (before.Failure is not null && now.Failure is null)
+        {
+            LogRecovered(now.Record.Tail.End);
+        }
+
+        if (now.Record.Uploader != before.Record.Uploader)
+        {
+            LogUploader(now.Record.Uploader);
         }
 
         if (now.Tail?.Base is { } newest && newest != before.Tail?.Base)
         {
             LogBackup(newest.Title, newest.Revision);
+            CheckDevice(options.Archive!.Access.Location);
+        }
+    }
+
+    private void CheckDevice(ArchiveLocation location)
+    {
+        if (deviceWarning.Length == 0 && location.Bucket is null && FolderDevice.IsSame(location.Path, disk!.Folder))
+        {
+            deviceWarning = $"The archive {location} is on the device of the data folder, and would be lost with it. Use another one.";
+            LogWarning(deviceWarning);
         }
     }
 
@@ -170,9 +222,12 @@ internal sealed partial class ArchiveThread(NodeOptions options, TimeProvider ti
     [LoggerMessage(3702, LogLevel.Information, "The archive works again, and has the log up to slot {Slot}.")]
     private partial void LogRecovered(Slot slot);
 
-    [LoggerMessage(3703, LogLevel.Warning, "The archive lacks the slots {Slots}, and so does this learner's log. A new chain begins.")]
-    private partial void LogGap(SlotRange slots);
+    [LoggerMessage(3703, LogLevel.Warning, "{Warning}")]
+    private partial void LogWarning(string warning);
 
     [LoggerMessage(3704, LogLevel.Information, "The archive's newest backup is {Name}, of revision {Revision}.")]
     private partial void LogBackup(string name, long revision);
+
+    [LoggerMessage(3705, LogLevel.Information, "{Name} uploads to the archive.")]
+    private partial void LogUploader(string name);
 }

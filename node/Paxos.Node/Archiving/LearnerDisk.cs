@@ -7,12 +7,13 @@ using Paxos.Node.Monitoring.Health;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
+using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Node.Archiving;
 
 /// <summary>Lets the archiver read a learner's journal and snapshots, so that nothing waits in memory and no write waits for it.</summary>
 /// <param name="backlogBytes">How much of the journal is kept for the archive alone.</param>
-internal sealed class LearnerDisk(string folder, JournalIndex index, long backlogBytes, TimeProvider time) : ILearnerDisk
+internal sealed class LearnerDisk(Learner learner, string folder, JournalIndex index, long backlogBytes, TimeProvider time) : ILearnerDisk
 {
     // The objects around a small batch take more memory than it does.
     private const ulong SlotsPerReadMax = 20_000;
@@ -24,28 +25,26 @@ internal sealed class LearnerDisk(string folder, JournalIndex index, long backlo
 
     private readonly LinuxDisk disk = new(folder);
     private readonly FreeSpace space = new(folder);
-    private volatile LearnerPosition? position;
+    private DamagedValueException? damaged;
     private ulong requested;
     private long heldAt;
 
-    public LearnerPosition? Position => position;
-
-    public SlotDates Dates { get; } = new();
+    public string Folder => folder;
 
     /// <summary>Called by the owner of the event loop.</summary>
     /// <param name="archivedTo">The last slot that the archive is known to have.</param>
-    public void AfterTick(Learner learner, bool isFirst, Slot archivedTo)
+    public void AfterTick(Slot archivedTo)
     {
-        var (store, snapshot) = (learner.Store, learner.WholeSnapshotAt);
-        Dates.Add(learner.AppliedTo, store.ClusterTime, time.GetUtcNow());
-        position = learner is { Configuration: { } cluster, IsBeginning: false, DivergedReason: "" }
-            ? new(cluster.ClusterId, learner.AppliedTo, learner.Hash, snapshot, store.IsBlank ? 0 : Math.Max(1, store.Bytes), isFirst)
-            : null;
+        if (Interlocked.Exchange(ref damaged, null) is { } damage)
+        {
+            learner.Repair(damage);
+        }
+
         learner.RequestSnapshot(new Slot(Volatile.Read(ref requested)));
         if (time.GetElapsedTime(heldAt) >= HoldInterval)
         {
             heldAt = time.GetTimestamp();
-            var isShort = archivedTo < snapshot && space.Poll() < FreeBytesMin + (2 * learner.SnapshotBytes);
+            var isShort = archivedTo < learner.WholeSnapshotAt && space.Poll() < FreeBytesMin + (2 * learner.SnapshotBytes);
             learner.KeepLogAfter(isShort || MeasureLogAfter(archivedTo) > backlogBytes ? null : archivedTo);
         }
     }
@@ -56,7 +55,7 @@ internal sealed class LearnerDisk(string folder, JournalIndex index, long backlo
         var hasPassed = index.Find(From(first)).Count > 0;
         try
         {
-            var request = new JournalReadRequest(new SlotRange(first, first.Plus(SlotsPerReadMax)), bytesMax);
+            var request = new JournalReadRequest(new SlotRange(first, first.Plus(Math.Min((ulong)bytesMax, SlotsPerReadMax))), bytesMax);
             if (new VoteReader(index, request).Read(disk) is not JournalReadResponse read)
             {
                 return [];
@@ -77,6 +76,12 @@ internal sealed class LearnerDisk(string folder, JournalIndex index, long backlo
     public IOpenSnapshot? OpenSnapshot(Slot slot) => Archiving.OpenSnapshot.Open(disk, slot);
 
     public void RequestSnapshot(Slot least) => Volatile.Write(ref requested, least.Number);
+
+    public void Repair(DamagedValueException damage) => Volatile.Write(ref damaged, damage);
+
+    public ReadOnlyMemory<byte> LoadRecord() => RecordFile.Read(disk);
+
+    public bool SaveRecord(ReadOnlyMemory<byte> record) => RecordFile.TryWrite(disk, record.Span);
 
     private static SlotRange From(Slot first) => new(first, new Slot(ulong.MaxValue));
 }

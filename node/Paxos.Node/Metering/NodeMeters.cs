@@ -24,6 +24,8 @@ internal sealed class NodeMeters
     /// <summary>Writing a group of the learner's log.</summary>
     public DurationHistogram LearnerWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
 
+    public WallClock Clock { get; } = new(TimeProvider.System);
+
     public Counter ClientSentBytes { get; } = new();
 
     public Counter ClientReceivedBytes { get; } = new();

@@ -38,7 +38,8 @@ internal sealed class PeerMeter(TimeProvider timeProvider)
         }
     }
 
-    public void OnReceived(Message message, int bytes)
+    /// <returns>The round trip, if the message is the response to a probe.</returns>
+    public TimeSpan? OnReceived(Message message, int bytes)
     {
         ReceivedBytes.Add(bytes);
         if (message is Ack ack && EndProbe(ack.Sequence) is { } roundTrip)
@@ -46,7 +47,10 @@ internal sealed class PeerMeter(TimeProvider timeProvider)
             RoundTrips.Add(roundTrip);
             MedianRoundTrip.Add(roundTrip);
             RecentRoundTrip.Add(roundTrip);
+            return roundTrip;
         }
+
+        return null;
     }
 
     private void BeginProbe(ulong sequence)

@@ -149,6 +149,9 @@ internal sealed record NodeStatus
     /// <summary>Sentences about certificates, passwords and space that a person should act on. They make no node unready.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>How far this node's wall clock is ahead of the median of the nodes' clocks; 0 within half a second.</summary>
+    public long ClockOffsetMilliseconds { get; init; }
+
     /// <summary>When the process started, UTC.</summary>
     public required DateTimeOffset StartedAt { get; init; }
 

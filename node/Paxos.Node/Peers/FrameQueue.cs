@@ -145,6 +145,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
         SenderAddress = self.PeerAddress,
         ClusterId = first.ClusterId,
         Epoch = first.Epoch,
+        Date = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
     };
 
     private readonly record struct Item(Parcel Parcel, ulong ClusterId, uint Epoch);

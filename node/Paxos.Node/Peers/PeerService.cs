@@ -113,7 +113,11 @@ internal sealed partial class PeerService(
             }
             else
             {
-                meter.OnReceived(envelope.Message, parcel.Message.Length);
+                if (meter.OnReceived(envelope.Message, parcel.Message.Length) is { } roundTrip)
+                {
+                    meters.Clock.Observe(frame.Sender, frame.Date, roundTrip);
+                }
+
                 var (restored, bytes) = batches.Restore(envelope, parcel.Message.Length);
                 losses += inbox.TryPost(restored, bytes) ? 0 : 1;
             }

@@ -208,6 +208,7 @@ internal sealed class StatusReporter : INodeStatusSource
             statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
         }
 
+        statistics.AddRange(ArchiveWarnings.Report(current));
         return ReportedCondition.Format(CombineConditions(facts, condition), statistics, timings);
     }
 
@@ -277,6 +278,7 @@ internal sealed class StatusReporter : INodeStatusSource
             Ready = condition == NodeCondition.Ready,
             Service = service,
             Alarms = [.. Enum.GetValues<AlarmKind>().Where(cluster.HasAlarm).Select(NodeStatus.NameOf)],
+            ClockOffsetMilliseconds = meters.Clock.OffsetMilliseconds,
             StartedAt = startedAt,
             ReportedAt = now,
             UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,

@@ -5,6 +5,7 @@ using Paxos.Node.Disk.Storage;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
+using Paxos.Node.Metering;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
@@ -22,6 +23,7 @@ internal sealed class RoleFactory
     private readonly NodeOptions options;
     private readonly TimeProvider timeProvider;
     private readonly Func<string, DiskStallMonitor> newMonitor;
+    private readonly WallClock clock;
     private readonly LocalRoles localRoles = new();
     private readonly ulong incarnation = RandomSeeds.Next() & 0xFFFF_FFFF_FFFF;
 
@@ -29,9 +31,11 @@ internal sealed class RoleFactory
     /// <param name="timeProvider">The clock of the journals.</param>
     /// <param name="throttle">Bounds the log lines about slow disks.</param>
     /// <param name="diskLogger">Gets the lines about slow disks.</param>
-    public RoleFactory(NodeOptions options, TimeProvider timeProvider, LogThrottle throttle, ILogger<DiskStallMonitor> diskLogger)
+    public RoleFactory(
+        NodeOptions options, NodeMeters meters, TimeProvider timeProvider, LogThrottle throttle, ILogger<DiskStallMonitor> diskLogger)
     {
         this.options = options;
+        clock = meters.Clock;
         this.timeProvider = timeProvider;
         newMonitor = folder => new DiskStallMonitor(folder, timeProvider, throttle, diskLogger);
         Membership = new Membership(
@@ -158,6 +162,7 @@ internal sealed class RoleFactory
         {
             LocalRoles = localRoles,
             ValueFiles = values,
+            ReadDate = clock.ReadDate,
         };
         var random = new Prng(RandomSeeds.Next());
         return role switch

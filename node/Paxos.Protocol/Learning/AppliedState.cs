@@ -22,6 +22,8 @@ internal sealed class AppliedState(ProtocolOptions options)
 
     public StateMachine Machine { get; private set; } = new(options.SessionTimeToLiveMilliseconds);
 
+    public ArchiveFeed ArchiveFeed { get; } = new();
+
     /// <summary>The slot in which this incarnation has begun the store from an origin; none if it has not.</summary>
     public Slot BegunIn { get; private set; }
 
@@ -39,6 +41,7 @@ internal sealed class AppliedState(ProtocolOptions options)
         // The store keeps the bytes that commands point to. A leader's commands point into the messages that brought them, not the batch.
         batch.ForgetCommands();
         var results = Machine.Apply(slot, batch);
+        ArchiveFeed.Add(slot, batch);
         batch.ForgetCommands();
         AppliedTo = slot;
         Hash = Hash.With(slot, batch);
@@ -64,6 +67,7 @@ internal sealed class AppliedState(ProtocolOptions options)
         OriginStep.Begin(origin, Math.Max(Machine.ClusterTime, batch.ClusterTime), command.TokenKey);
         Machine = new(options.SessionTimeToLiveMilliseconds, origin, Machine.Sessions) { Reconfiguration = Machine.Reconfiguration };
         BegunIn = AppliedTo.Next;
+        ArchiveFeed.RestoredFrom = command.Origin;
     }
 
     public ProgressReport CreateReport(DiskId disk) =>
@@ -76,6 +80,7 @@ internal sealed class AppliedState(ProtocolOptions options)
         Invariant.Check(slot > AppliedTo, $"L3: a snapshot at slot {slot} would take back slots up to {AppliedTo}");
         (Machine, IsTorn) = (restored.Machine, false);
         AppliedTo = slot;
+        ArchiveFeed.ChangedAt = slot;
         Hash = restored.Manifest.ChainHash;
         batches.Clear();
         bytes = 0;

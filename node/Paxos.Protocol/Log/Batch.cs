@@ -15,6 +15,7 @@ public sealed class Batch : IEquatable<Batch>
 
     private const byte NoopKind = 1;
     private const byte CommandsKind = 2;
+    private const byte KeepAliveKind = 3;
 
     private IReadOnlyList<Command>? commands;
     private ulong digest;
@@ -56,6 +57,21 @@ public sealed class Batch : IEquatable<Batch>
         {
             commands = null;
         }
+    }
+
+    /// <summary>Its date; null for a no-op, a change of the acceptors, and a batch of a leader before 0.6.0.</summary>
+    /// <exception cref="EncodingException">The bytes are not a batch.</exception>
+    public CommitDate? ReadDate()
+    {
+        var reader = new ByteReader(Bytes);
+        if (reader.Byte() != CommandsKind)
+        {
+            return null;
+        }
+
+        reader.SignedVarint();
+        reader.Count();
+        return reader.Byte() == KeepAliveKind ? CommitDate.From(reader.Session()) : null;
     }
 
     /// <summary>A batch of <paramref name="commands"/>, at least one and at most <see cref="CommandsMax"/>.</summary>
@@ -112,7 +128,9 @@ public sealed class Batch : IEquatable<Batch>
         OpenSession it => writer.Byte(1).Fixed64(it.Nonce),
         Execute it => writer.Byte(it.ConcernsUsers ? (byte)8 : (byte)2)
             .Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).Bytes(it.Payload.Span),
-        KeepAlive it => writer.Byte(3).Session(it.Session),
+        KeepAlive it => writer.Byte(KeepAliveKind).Session(it.Session),
+        CommitDate it => writer.Byte(KeepAliveKind).Session(it.Session),
+        ArchiveNote it => WriteCommand(writer, new Execute(ArchiveNote.Session, 0, 0, it.Payload)),
         PassTime => writer.Byte(4),
         ChangeAcceptors it => writer.Byte(5).Configuration(it.To).Configuration(it.From),
         EpochStarted it => writer.Byte(6).Fixed32(it.Epoch),
@@ -128,8 +146,8 @@ public sealed class Batch : IEquatable<Batch>
         return kind switch
         {
             1 => new OpenSession(reader.Fixed64()),
-            2 or 8 => new Execute(reader.Session(), reader.Varint(), reader.Varint(), reader.Bytes()),
-            3 => new KeepAlive(reader.Session()),
+            2 or 8 => ToCommand(new Execute(reader.Session(), reader.Varint(), reader.Varint(), reader.Bytes())),
+            KeepAliveKind => ToCommand(reader.Session()),
             4 => new PassTime(),
             5 => reader.Change(),
             6 => new EpochStarted(reader.Fixed32()),
@@ -139,6 +157,11 @@ public sealed class Batch : IEquatable<Batch>
             _ => throw new EncodingException($"A command's kind must be 1 to 10. It is {kind}."),
         };
     }
+
+    private static Command ToCommand(Execute execute) =>
+        execute.Session == ArchiveNote.Session ? new ArchiveNote(execute.Payload) : execute;
+
+    private static Command ToCommand(SessionId keptAlive) => CommitDate.From(keptAlive) ?? (Command)new KeepAlive(keptAlive);
 
     private static Command[] DecodeCommands(ReadOnlyMemory<byte> bytes)
     {

@@ -208,7 +208,7 @@ public static class MessageCodec
 
     private static Message? ReadClient(byte kind, ref ByteReader reader) => kind switch
     {
-        50 => reader.Batch() is { IsNoop: false } batch && !batch.Commands.Any(command => command is ReconfigurationCommand)
+        50 => reader.Batch() is { IsNoop: false } batch && !batch.Commands.Any(command => command is ReconfigurationCommand or CommitDate)
             ? new Submit(batch.Commands)
             : throw new EncodingException("A Submit has at least one command, and none that only a leader makes."),
         51 => new Rejected(

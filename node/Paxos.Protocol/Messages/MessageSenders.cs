@@ -19,11 +19,11 @@ public static class MessageSenders
         Role.Acceptor => message is Accepted or Confirmed or NoSpace or Nack or Trimmed or PreElectionResponse or Promise or VotesResponse
             or IdentityResponse or JournalPositionReport or JournalPositionResponse or FetchRequest,
 
-        // A learner submits no write, only the commands that let time pass, fill a blank store, or change the form of snapshots.
+        // A learner submits no write, only commands about time, a restore, the form of snapshots, and the archive.
         Role.Learner => message is CommandResponses or QueryResponse or ReadIndexRequest or SubscribeResponse or SessionOpened
             or ProgressReport or FetchRequest or FetchResponse or VotesRequest or SnapshotStatusResponse or StateReport or OfferRequest
             or OfferResponse or ChunkRequest or ChunkResponse or ValuesRequest or ValuesResponse
-            or Submit { Commands: [PassTime or BeginFrom or KeepValuesApart] },
+            or Submit { Commands: [PassTime or BeginFrom or KeepValuesApart or ArchiveNote] },
         Role.Client => message is Submit or Query or SubscribeRequest,
         _ => false,
     };

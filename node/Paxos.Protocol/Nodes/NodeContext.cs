@@ -24,6 +24,9 @@ public sealed record NodeContext(
     /// <summary>A learner's value files; null for other roles.</summary>
     public Store.Values.IValueFiles? ValueFiles { get; init; }
 
+    /// <summary>Gives a leader the <see cref="CommitDate"/> of each batch; null for batches without one. No decision uses it.</summary>
+    public Func<CommitDate>? ReadDate { get; init; }
+
     /// <summary>The other nodes with a role that gossip believes to be alive.</summary>
     public IReadOnlyList<NodeId> OthersWith(Role role) =>
     [

@@ -59,12 +59,18 @@ internal sealed class CommandQueue(ProtocolOptions options)
     }
 
     /// <summary>Takes the commands of one batch: everything that waits, up to the bounds of a batch.</summary>
-    public IReadOnlyList<Command> TakeBatch()
+    /// <param name="date">Stands before them.</param>
+    public IReadOnlyList<Command> TakeBatch(CommitDate? date = null)
     {
-        var taken = new List<Command>(Math.Min(waiting.Count, Batch.CommandsMax));
+        var taken = new List<Command>(Math.Min(waiting.Count + 1, Batch.CommandsMax));
+        if (date is not null)
+        {
+            taken.Add(date);
+        }
+
         var size = 0L;
         while (taken.Count < Batch.CommandsMax && waiting.Next is { } next
-            && (taken.Count == 0 || size + next.Bytes <= options.BatchBytesMax))
+            && (size == 0 || size + next.Bytes <= options.BatchBytesMax))
         {
             size += next.Bytes;
             taken.Add(waiting.Dequeue().Command);
@@ -105,7 +111,12 @@ internal sealed class CommandQueue(ProtocolOptions options)
     public static IReadOnlyList<CommandKey> FindKeys(IEnumerable<Command> commands) =>
         [.. commands.OfType<Execute>().Select(execute => new CommandKey(execute.Session, execute.Sequence))];
 
-    private static int SizeOf(Command command) => command is Execute execute ? execute.Payload.Length + 32 : 32;
+    private static int SizeOf(Command command) => 32 + command switch
+    {
+        Execute execute => execute.Payload.Length,
+        ArchiveNote note => note.Payload.Length,
+        _ => 0,
+    };
 
     private bool Fits(int size, long eighths) => waiting.Count < options.QueuedCommandsMax * eighths / 8
         && (waiting.Count == 0 || waiting.Bytes + size <= options.QueuedBytesMax * eighths / 8);

@@ -172,7 +172,7 @@ internal sealed class Leading : ProposerState
 
         while (Phase2.ChosenTo >= fencedTo && Phase2.InFlightCount < Proposer.Options.InFlightSlotsMax && Queue.IsBatchDue)
         {
-            Propose(clock.Milliseconds, Queue.TakeBatch());
+            Propose(clock.Milliseconds, Queue.TakeBatch(Proposer.Context.ReadDate?.Invoke()));
         }
     }
 

@@ -105,6 +105,9 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>Whether it would propose to keep large values apart, if <see cref="SetSurroundings"/> allowed it.</summary>
     public bool WantsValuesApart => upkeep.IsWanted;
 
+    /// <summary>For an archive, to be read on the thread that drives this role.</summary>
+    public ArchiveFeed ArchiveFeed => state.ArchiveFeed;
+
     /// <summary>Its value files and its cache.</summary>
     public ValueStatus Values => values.Status;
 
@@ -156,6 +159,18 @@ public sealed partial class Learner : AdoptingNode
 
     /// <summary>For an archive: makes a snapshot soon, unless the newest one holds <paramref name="least"/>.</summary>
     public void RequestSnapshot(Slot least) => snapshots.Request(Slot.Min(least, AppliedTo));
+
+    /// <summary>For an archive: sends a note to the leader, if one is known. It may be lost.</summary>
+    public void Propose(ArchiveNote note)
+    {
+        if (leader.Node is { } known)
+        {
+            SendAtOnce(known, new Submit([note]));
+        }
+    }
+
+    /// <summary>For an archive: has a value repaired that a backup could not read.</summary>
+    public void Repair(DamagedValueException damage) => values.Reads.Lose(damage.Name, damage.Place);
 
     /// <inheritdoc/>
     public override void Recover(DurableRecord record)

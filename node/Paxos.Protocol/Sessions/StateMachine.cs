@@ -95,7 +95,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
             case KeepValuesApart:
                 Store.KeepsValuesApart = true;
                 return null;
-            case PassTime or BeginFrom:
+            case PassTime or BeginFrom or CommitDate or ArchiveNote:
                 return null;
             default:
                 throw new UnreachableException($"No rule to apply {command.GetType().Name}.");

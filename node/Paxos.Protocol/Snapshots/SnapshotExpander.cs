@@ -96,8 +96,19 @@ public sealed class SnapshotExpander(
         var (version, order) = (reader.KeyValue(), reader.SignedVarint());
         var place = new ValuePlace(addresses.Addresses.ElementAtOrDefault(values++), (int)reader.Fixed32(), reader.Fixed32());
         var value = skipped > item.Length + place.Length + sizeof(uint) ? new byte[place.Length]
-            : place.ReadFrom(files) ?? throw new EncodingException($"The value of revision {version.ModRevision} is damaged or missing.");
+            : place.ReadFrom(files) ?? throw new DamagedValueException(new ValueName(version.Key.ToArray(), version.ModRevision), place);
         var start = SnapshotItems.Begin(writer, SnapshotItemKind.KeyVersion);
         SnapshotItems.End(writer.KeyValue(version with { Value = value }).SignedVarint(order), start);
     }
+}
+
+/// <summary>A value that a snapshot leaves apart is not in its file.</summary>
+public sealed class DamagedValueException(ValueName name, ValuePlace place)
+    : EncodingException($"The value of revision {name.Revision} is damaged or missing.")
+{
+    /// <summary>Which value it is.</summary>
+    public ValueName Name => name;
+
+    /// <summary>Where it should be.</summary>
+    public ValuePlace Place => place;
 }

@@ -65,7 +65,7 @@ internal sealed class Archiving(int rounds, TextWriter progress)
         var killedAt = DateTimeOffset.UtcNow;
         await Task.WhenAll(archiving.Members.Select(member => member.KillAsync()));
         using var archive = new ArchiveAccess(new ArchiveLocation(null, folder)).Open(_ => null, CancellationToken.None);
-        var lost = killedAt - RestorePlan.Make(archive, new()).Chain.To;
+        var lost = killedAt - RestorePlan.Make(archive, new()).History.LastWrite!.Value;
         return
         [
             new Figure("puts with an archive, of those without", shares.Order().ElementAt(rounds / 2), "", AtLeast: 0.97,

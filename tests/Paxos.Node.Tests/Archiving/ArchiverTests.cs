@@ -15,6 +15,7 @@ public sealed class ArchiverTests : IDisposable
     public void Dispose() => objects.Dispose();
 
     [Fact]
+    [Trait("Rule", "H6")]
     public void The_archive_is_never_more_than_the_interval_behind_and_each_backup_is_proven_by_the_one_before()
     {
         using var archiver = learner.NewArchiver(() => objects.Open());
@@ -34,7 +35,7 @@ public sealed class ArchiverTests : IDisposable
     {
         using var archiver = learner.NewArchiver(() => objects.Open());
 
-        Drain(archiver);
+        learner.Drain(archiver);
 
         Assert.Empty(objects.Objects);
     }
@@ -50,7 +51,7 @@ public sealed class ArchiverTests : IDisposable
             var archiver = own.NewArchiver(() => store.Open());
             for (var second = 0; second < 150; second++)
             {
-                own.Clock.Advance(TimeSpan.FromHours(second == 140 ? 1 : 0));
+                own.Wait(TimeSpan.FromHours(second == 140 ? 1 : 0));
                 try
                 {
                     own.Write(1, archiver);
@@ -59,13 +60,14 @@ public sealed class ArchiverTests : IDisposable
                 {
                     (archiver, wasKilled) = (own.NewArchiver(() => store.Open()), true);
                     Assert.Empty(RestorePlan.ListChains(store.Open(), null).Count == 0 ? [] : own.Verify(store.Open()).Damage);
-                    Drain(archiver);
+                    own.Drain(archiver);
                 }
             }
 
             store.AfterCall = () => { };
-            archiver.Step(isLast: true);
-            Assert.Equal(store.Written.Distinct(), store.Written);
+            own.Step(archiver, isLast: true);
+            var sent = store.Written.FindAll(name => name.Split('/')[1] is "log" or "bases" or "backups");
+            Assert.Equal(sent.Distinct(), sent);
             Assert.Empty(own.Verify(store.Open()).Damage);
             Assert.Null(Assert.Single(RestorePlan.ListChains(store.Open(), null)).Gap);
             Assert.Equal(own.Store.Revision, Restore(store.Open()).State.Store.Revision);
@@ -79,34 +81,30 @@ public sealed class ArchiverTests : IDisposable
         learner.Do(1, [.. Enumerable.Range(0, 20).Select(key => new PutOperation(Bytes($"{key}"), new byte[1 << 20]))]);
         using (var first = learner.NewArchiver(() => objects.Open()))
         {
-            while (objects.Written.Count < 2)
+            while (objects.Written.Count < 3)
             {
-                first.Step();
+                learner.Step(first);
             }
         }
 
         using var second = learner.NewArchiver(() => objects.Open());
-        Drain(second);
+        learner.Drain(second);
 
-        Assert.Equal(["bases", "bases", "bases", "backups"], objects.Written.Select(name => name.Split('/')[1]));
+        var kinds = objects.Written.Select(name => name.Split('/')[1]).Where(kind => kind is "bases" or "backups");
+        Assert.Equal(["bases", "bases", "bases", "backups"], kinds);
         Assert.Equal(20, Restore(objects.Open()).State.Store.KeyCount);
     }
 
     [Fact]
-    public void A_second_learner_writes_nothing_until_the_first_is_silent_for_twice_the_interval()
+    [Trait("Rule", "H1")]
+    public void A_second_learner_writes_nothing_until_the_first_is_silent_for_longer_than_a_healthy_one()
     {
         using var first = learner.NewArchiver(() => objects.Open());
-        using var second = learner.NewArchiver(() => objects.Open());
-        for (var count = 0; count < 61; count++)
-        {
-            learner.IsFirst = true;
-            learner.Write(1, first);
-            learner.IsFirst = false;
-            Drain(second);
-        }
+        using var second = learner.NewArchiver(() => objects.Open(), "learner2");
+        learner.Write(61, first, second);
 
         Assert.Equal(0, second.Progress.UploadedBytes);
-        learner.Write(26, second);
+        learner.Write(30, second);
 
         Assert.True(second.Progress is { IsUploader: true, UploadedBytes: > 0 });
         Assert.InRange(Restore(objects.Open()).State.Store.Revision, learner.Store.Revision - 10, learner.Store.Revision);
@@ -119,11 +117,11 @@ public sealed class ArchiverTests : IDisposable
     {
         objects.ListingDelay = delay;
         using var first = learner.NewArchiver(() => objects.Open());
-        using var second = learner.NewArchiver(() => objects.Open());
+        using var second = learner.NewArchiver(() => objects.Open(), url: "another way to it");
 
         learner.Write(3, first);
         learner.Write(200, first, second);
-        first.Step(isLast: true);
+        learner.Step(first, isLast: true);
 
         objects.ListingDelay = 0;
         AssertWhole();
@@ -137,10 +135,10 @@ public sealed class ArchiverTests : IDisposable
     {
         using var archiver = learner.NewArchiver(() => objects.Open());
         learner.Write(25, archiver);
-        objects.AfterCall = () => throw new BackupException("away", new IOException());
+        objects.IsFull = true;
         learner.Write(300);
-        Assert.Throws<BackupException>(() => archiver.Step());
-        (objects.AfterCall, learner.TrimmedTo) = (() => { }, new(isTrimmed ? 200UL : 0));
+        Assert.Throws<BackupException>(() => learner.Step(archiver));
+        (objects.IsFull, learner.TrimmedTo) = (false, new(isTrimmed ? 200UL : 0));
 
         learner.Write(25, archiver);
 
@@ -153,6 +151,7 @@ public sealed class ArchiverTests : IDisposable
     }
 
     [Fact]
+    [Trait("Rule", "H7")]
     public void Retention_keeps_every_moment_of_its_time_and_leaves_other_clusters_alone()
     {
         var other = new ScriptedLearner(disk: 2);
@@ -161,11 +160,11 @@ public sealed class ArchiverTests : IDisposable
         var foreign = objects.Objects.Keys.ToList();
         learner.Options = learner.Options with { Keep = TimeSpan.FromHours(10) };
         using var archiver = learner.NewArchiver(() => objects.Open());
-        var (id, counts) = (learner.Position!.ClusterId, new List<int>());
+        var (id, counts) = (learner.ClusterId, new List<int>());
 
         for (var hour = 0; hour < 60; hour++)
         {
-            learner.Clock.Advance(TimeSpan.FromHours(1));
+            learner.Wait(TimeSpan.FromHours(1));
             learner.Write(20, archiver);
             counts.Add(objects.Objects.Count);
             var oldest = Assert.Single(RestorePlan.ListChains(objects.Open(), id)).From;
@@ -178,18 +177,79 @@ public sealed class ArchiverTests : IDisposable
     }
 
     [Fact]
-    public void A_clock_that_is_set_back_gives_no_earlier_date()
+    [Trait("Rule", "H2")]
+    public void Another_log_of_the_same_cluster_begins_a_timeline_and_the_first_can_still_be_named()
     {
-        using var archiver = learner.NewArchiver(() => objects.Open());
-        learner.Write(30, archiver);
-        learner.Clock.AdjustTime(learner.Clock.GetUtcNow().AddHours(-1));
-        learner.Write(30);
-        archiver.Step(isLast: true);
+        using var first = learner.NewArchiver(() => objects.Open());
+        learner.Write(31, first);
+        var putBack = new ScriptedLearner();
+        putBack.Write(5);
+        using var second = putBack.NewArchiver(() => objects.Open());
 
-        var chain = Assert.Single(RestorePlan.ListChains(objects.Open(), null));
-        var dates = chain.Segments.SelectMany(chain.Archive.ReadSegment).Select(batch => batch.Date).ToList();
-        Assert.Equal(dates.Order(), dates);
-        Assert.Equal(learner.AppliedTo, chain.End);
+        putBack.Write(41, second);
+
+        Assert.Contains("begins with a new backup, because", Assert.Single(putBack.Warnings), StringComparison.Ordinal);
+        Assert.InRange(Restore(objects.Open()).State.Store.Revision, putBack.Store.Revision - 10, putBack.Store.Revision);
+        Assert.Equal(3, Restore(objects.Open(), new() { Timeline = 0, Revision = 3 }).State.Store.Revision);
+        var refusal = Assert.Throws<BackupException>(() => Restore(objects.Open(), new() { Revision = 3 }));
+        Assert.Contains("The cluster left timeline 00000000", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_earlier_timeline_expires_but_for_its_marker_which_names_its_own_parent()
+    {
+        using var first = learner.NewArchiver(() => objects.Open());
+        learner.Write(31, first);
+        var putBack = new ScriptedLearner();
+        using var second = putBack.NewArchiver(() => objects.Open());
+        putBack.Write(5, second);
+        var folder = new HistoryId(learner.ClusterId).Folder;
+
+        Assert.Contains("backups", KindsAfter(days: 13));
+        Assert.Equal(["marker"], KindsAfter(days: 2));
+
+        List<string> KindsAfter(int days)
+        {
+            putBack.Wait(TimeSpan.FromDays(days));
+            putBack.Write(5, second);
+            return [.. objects.List(folder).Select(kind => kind.TrimEnd('/'))];
+        }
+    }
+
+    [Fact]
+    public void A_start_its_retention_and_a_restore_do_not_list_the_whole_log()
+    {
+        const int Segments = 3_000;
+        var second = TimeSpan.FromSeconds(1);
+        learner.Options = new() { Interval = second, BaseInterval = 100 * second, Keep = (Segments - 250) * second };
+        using (var first = learner.NewArchiver(() => objects.Open()))
+        {
+            learner.Write(Segments + 10, first);
+        }
+
+        var before = objects.Objects.Count;
+        objects.ListedNames = 0;
+        using var restarted = learner.NewArchiver(() => objects.Open());
+        learner.Drain(restarted);
+
+        Assert.Equal(learner.Store.Revision, Restore(objects.Open()).State.Store.Revision);
+        Assert.InRange(before - objects.Objects.Count, 200, 250);
+        Assert.InRange(objects.ListedNames, 200, Segments / 2);
+    }
+
+    [Fact]
+    public void Under_steady_writes_audits_add_at_most_a_quarter_to_the_uploads()
+    {
+        learner.Options = new();
+        using var first = learner.NewArchiver(() => objects.Open());
+        using var second = learner.NewArchiver(() => objects.Open(), "learner2");
+        learner.Write(20, first, second);
+        var calls = 0;
+        objects.AfterCall = () => calls++;
+
+        learner.Write(1_200, first, second);
+
+        Assert.InRange(calls, 120, 150);
     }
 
     [Fact]
@@ -227,7 +287,7 @@ public sealed class ArchiverTests : IDisposable
     {
         var found = learner.Verify(objects.Open());
         Assert.Empty(found.Damage);
-        Assert.Null(Assert.Single(RestorePlan.ListChains(objects.Open(), learner.Position!.ClusterId)).Gap);
+        Assert.Null(Assert.Single(RestorePlan.ListChains(objects.Open(), learner.ClusterId)).Gap);
         return found;
     }
 }

@@ -16,11 +16,16 @@ internal sealed class MemoryObjects : IObjectStore
     /// <summary>How many of the last writes a listing does not show yet.</summary>
     public int ListingDelay { get; set; }
 
+    /// <summary>How many names callers have taken from listings.</summary>
+    public int ListedNames { get; set; }
+
+    public bool IsFull { get; set; }
+
     public Archive Open(ArchiveKeys? keys = null) => new(this, keys ?? ArchiveKeys.None, "memory", CancellationToken.None);
 
     public void Write(string name, ArraySegment<byte> content)
     {
-        Objects[name] = [.. content];
+        Objects[name] = IsFull ? throw new BackupException("It is full.", new IOException()) : [.. content];
         Written.Add(name);
         AfterCall();
     }
@@ -34,13 +39,18 @@ internal sealed class MemoryObjects : IObjectStore
     public IEnumerable<string> List(string folder, string after = "")
     {
         AfterCall();
-        return
+        string[] names =
         [
             .. Objects.Keys.Except(Written.TakeLast(ListingDelay).Except(Written.SkipLast(ListingDelay)))
                 .Where(name => name.StartsWith(folder, StringComparison.Ordinal)).Select(name => name[folder.Length..])
                 .Select(name => name.Contains('/') ? name[..(name.IndexOf('/') + 1)] : name).Distinct()
                 .Where(name => string.CompareOrdinal(name, after) > 0),
         ];
+        foreach (var name in names)
+        {
+            ListedNames++;
+            yield return name;
+        }
     }
 
     public void Delete(string name)

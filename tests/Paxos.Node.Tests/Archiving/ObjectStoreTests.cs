@@ -171,7 +171,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         await cluster.ControlAsync("backup", "now", "--wait");
         await cluster.Nodes[0].StopAsync();
 
-        // These names sort behind every segment, so the listing before each upload has them all.
+        // These names sort behind every segment, so each audit of the log has them all.
         var log = $"new{count}/{store.List($"new{count}/").Single()}log/";
         Upload(store, Enumerable.Range(0, count).Select(number => ($"{log}other-{number}", new byte[1])));
         cluster.SetVariables(RuntimeVariables.NoSpareThreads);

@@ -27,7 +27,7 @@ public sealed partial class ReplayTests : IDisposable
         using var archiver = learner.NewArchiver(() => objects.Open());
         learner.Do(0, Put("k", "first"));
         model.Apply(Put("k", "first"));
-        Drain(archiver);
+        learner.Drain(archiver);
         for (var slot = 0; slot < 500; slot++)
         {
             var (pause, batch, before) = (prng.Next(0, 900), new List<Operation>(), model.Revision);
@@ -44,10 +44,10 @@ public sealed partial class ReplayTests : IDisposable
             }
 
             learner.Do(pause, [.. batch]);
-            Drain(archiver);
+            learner.Drain(archiver);
         }
 
-        archiver.Step(isLast: true);
+        learner.Step(archiver, isLast: true);
         var chosen = expected.Keys.OrderBy(_ => prng.NextBits()).Take(200).ToList();
 
         Assert.True(chosen.Count == 200 && archiver.Progress.Bases.Count > 3 && users.Count > 3);
@@ -62,9 +62,12 @@ public sealed partial class ReplayTests : IDisposable
             $"{keys}; leases {string.Join(' ', leases)}; users {string.Join(' ', users)}";
     }
 
-    [Fact]
-    public void Every_second_is_restored_with_all_that_was_written_by_then_and_nothing_later()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Every_second_is_restored_with_all_that_was_written_by_then_and_nothing_later(bool logsDates)
     {
+        learner.LogsDates = logsDates;
         Fill();
 
         Assert.All(Enumerable.Range(1, 120), second => Assert.Equal(second + 1, RevisionAt(Start.AddSeconds(second))));
@@ -75,8 +78,9 @@ public sealed partial class ReplayTests : IDisposable
     public void A_changed_bit_or_a_missing_object_is_named_and_never_gives_another_state()
     {
         Fill();
-        var (prng, newest) = (new Prng(5), objects.Objects.Keys.Last());
-        foreach (var (name, whole) in objects.Objects.ToList())
+        var withContent = objects.Objects.Where(it => it.Key.Split('/')[1] is "log" or "bases" or "backups").ToList();
+        var (prng, newest) = (new Prng(5), withContent[^1].Key);
+        foreach (var (name, whole) in withContent)
         {
             foreach (var at in new[] { 0, 8, 12, 16, 24, prng.Next(36, whole.Length - 1), whole.Length - 17, whole.Length - 1 })
             {
@@ -126,7 +130,48 @@ public sealed partial class ReplayTests : IDisposable
         Assert.Contains(words, refusal.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [Trait("Rule", "H4")]
+    [InlineData(86_400)]
+    [InlineData(-86_400)]
+    [InlineData(8)]
+    public void Only_the_time_in_which_the_clock_was_wrong_is_refused_and_its_revision_is_offered(int errorSeconds)
+    {
+        WriteWithWrongClock(errorSeconds);
+
+        var refusal = Assert.Throws<BackupException>(() => RevisionAt(Start.AddSeconds(35)));
+
+        Assert.Contains("It may be revision 36. Name a revision", refusal.Message, StringComparison.Ordinal);
+        Assert.All(Enumerable.Range(1, 30).Concat(Enumerable.Range(60, 20)), it => Assert.Equal(it + 1, RevisionAt(Start.AddSeconds(it))));
+    }
+
     [Fact]
+    public void A_clock_that_was_ahead_gives_no_earlier_state_even_if_its_steps_are_lost()
+    {
+        WriteWithWrongClock(3_600);
+        objects.Objects.Keys.Where(name => name.Contains("/clock/", StringComparison.Ordinal)).ToList().ForEach(objects.Delete);
+
+        var refusal = Assert.Throws<BackupException>(() => RevisionAt(Start.AddSeconds(75)));
+
+        Assert.Contains("has an earlier date", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_clock_that_is_still_ahead_is_shown_by_the_clock_of_the_reader()
+    {
+        using var archiver = learner.NewArchiver(() => objects.Open());
+        learner.Write(30, archiver);
+        learner.ClockError = TimeSpan.FromHours(1);
+        learner.Write(30, archiver);
+        var plan = RestorePlan.Make(objects.Open(), new() { At = Start.AddSeconds(40) }, learner.Clock.GetUtcNow());
+
+        var refusal = Assert.Throws<BackupException>(() => Replay.Run(plan, WorkProgress.None, Assert.Fail));
+
+        Assert.Contains("which is in the future", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Rule", "H5")]
     public void A_moment_that_two_clusters_have_is_refused_until_one_is_named()
     {
         Fill();
@@ -138,7 +183,7 @@ public sealed partial class ReplayTests : IDisposable
         var refusal = Assert.Throws<BackupException>(() => Restore(objects.Open(), point));
 
         Assert.Contains("Name one by its id", refusal.Message, StringComparison.Ordinal);
-        Assert.Equal(21, Restore(objects.Open(), point with { ClusterId = other.Position!.ClusterId }).State.Store.Revision);
+        Assert.Equal(21, Restore(objects.Open(), point with { ClusterId = other.ClusterId }).State.Store.Revision);
     }
 
     [GeneratedRegex(@"The newest state before it is revision (\d+), of (\S+):")]
@@ -169,10 +214,23 @@ public sealed partial class ReplayTests : IDisposable
 
     private long RevisionAt(DateTimeOffset moment) => Restore(objects.Open(), new() { At = moment }).State.Store.Revision;
 
+    // From second 31 to second 50 of 80.
+    private void WriteWithWrongClock(int errorSeconds)
+    {
+        learner.Options = new();
+        using var archiver = learner.NewArchiver(() => objects.Open());
+        learner.Write(30, archiver);
+        learner.ClockError = TimeSpan.FromSeconds(errorSeconds);
+        learner.Write(20, archiver);
+        learner.ClockError = TimeSpan.Zero;
+        learner.Write(30, archiver);
+        learner.Step(archiver, isLast: true);
+    }
+
     private void Fill()
     {
         using var archiver = learner.NewArchiver(() => objects.Open());
         learner.Write(120, archiver);
-        archiver.Step(isLast: true);
+        learner.Step(archiver, isLast: true);
     }
 }

@@ -85,6 +85,27 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
             && reason.Contains("cannot load the state to begin from", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task Another_learner_takes_over_and_an_emptied_folder_is_told_until_it_is_begun_anew()
+    {
+        await using var cluster = await ArchivingCluster.StartAsync(3, archive.Sub("orders"));
+        await cluster.Clients[0].PutAsync("colour", "red");
+        await cluster.ControlAsync("backup", "now", "--wait");
+        var uploader = (await new Protos.Backups.BackupsClient(cluster.Clients[0].Channel).GetArchiveAsync(new())).Learner;
+        await cluster[uploader].KillAsync();
+        var other = cluster.Nodes.Index().First(node => node.Item.Name != uploader);
+        string[] backUp = ["--endpoints", cluster.Clients[other.Index].Endpoint, "backup", "now", "--wait"];
+        Assert.Equal(0, (await CommandLine.RunAsync(backUp)).ExitCode);
+
+        Directory.Move(archive.Sub("orders"), archive.Sub("away"));
+        await cluster.UntilLoggedAsync(other.Item, "the archive is not healthy, see");
+        Assert.Contains("Mount the archive's volume", (await CommandLine.RunAsync(backUp)).Error, StringComparison.Ordinal);
+        Assert.Equal(0, (await CommandLine.RunAsync([.. backUp, "--reinitialize"])).ExitCode);
+
+        var restored = await CommandLine.RunAsync("backup", "restore", "--archive", archive.Sub("orders"), "-w=json");
+        Assert.Equal(1, (int)JsonNode.Parse(restored.Output)!["keys"]!);
+    }
+
     [LongFact]
     public async Task Undo_brings_back_10000_compacted_keys_beside_a_writer_and_leaves_one_that_has_changed_since()
     {

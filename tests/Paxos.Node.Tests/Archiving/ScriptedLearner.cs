@@ -3,6 +3,7 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;
 using Paxos.Protocol;
+using Paxos.Protocol.Learning;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Snapshots;
@@ -21,6 +22,10 @@ internal sealed class ScriptedLearner : ILearnerDisk
     private readonly StateMachine machine = new(new ProtocolOptions().SessionTimeToLiveMilliseconds);
     private readonly Configuration configuration;
     private readonly List<Batch> log = [];
+    private readonly Dictionary<Archiver, (string Name, ArchiveFeed Feed, Retention Retention)> processes = [];
+    private readonly Prng random = new(1);
+    private ReadOnlyMemory<byte> record;
+    private (SessionId Id, long UsedAt)? session;
     private (SnapshotManifest Manifest, List<SnapshotChunk> Chunks)? snapshot;
     private ChainHash hash = ChainHash.Empty;
     private ulong sequence;
@@ -29,49 +34,89 @@ internal sealed class ScriptedLearner : ILearnerDisk
     public ScriptedLearner(ulong disk = 1)
     {
         configuration = Configuration.Form([new ConfiguredAcceptor("acceptor1", new DiskId(disk, disk))]);
-        Apply([new OpenSession(7)]);
     }
 
     public FakeTimeProvider Clock { get; } = new(Start);
 
     public ArchiveOptions Options { get; set; } = new() { BaseLogBytesMin = 1 << 10 };
 
-    public bool IsFirst { get; set; } = true;
+    /// <summary>False for a leader before 0.6.0.</summary>
+    public bool LogsDates { get; set; } = true;
+
+    /// <summary>That of the dates in the log.</summary>
+    public TimeSpan ClockError { get; set; }
+
+    public List<string> Warnings { get; } = [];
 
     public Slot TrimmedTo { get; set; }
 
     public KeyValueStore Store => machine.Store;
 
-    public SlotDates Dates { get; } = new();
-
-    public LearnerPosition? Position => new(
-        configuration.ClusterId, AppliedTo, hash, snapshot?.Manifest.Slot ?? Slot.None, Store.IsBlank ? 0 : Store.Bytes, IsFirst);
+    public ulong ClusterId => configuration.ClusterId;
 
     public Slot AppliedTo => new((ulong)log.Count);
 
     public static Replay Restore(Archive archive, RestorePoint? point = null, List<string>? warnings = null) =>
         Replay.Run(RestorePlan.Make(archive, point ?? new()), WorkProgress.None, (warnings ?? []).Add);
 
-    public static void Drain(Archiver archiver)
+    /// <summary>Lets an archiver and its retention do all that is due.</summary>
+    public void Drain(Archiver archiver)
     {
-        // A step that only asks for a snapshot has done nothing yet.
-        for (var (steps, idle) = (0, 0); idle < 2; steps++)
+        // A step that only sends a note or asks for a snapshot has done nothing yet.
+        for (var (steps, idle) = (0, 0); idle < 12; steps++)
         {
             Assert.True(steps < 1_000, "the archiver does not come to rest");
-            idle = archiver.Step() ? 0 : idle + 1;
+            idle = Step(archiver) || processes[archiver].Retention.Step() ? 0 : idle + 1;
         }
     }
 
-    public Verification Verify(Archive archive) => Verifier.Run(archive, new(), Clock, WorkProgress.None, Assert.Fail);
+    /// <summary>A tick of the learner, whose notes are chosen at once, and a step of its archiver.</summary>
+    public bool Step(Archiver archiver, bool isLast = false)
+    {
+        var (name, feed, _) = processes[archiver];
+        var position = new LearnerPosition(
+            name, ClusterId, AppliedTo, hash, snapshot?.Manifest.Slot ?? Slot.None, Store.IsBlank ? 0 : Store.Bytes)
+        {
+            ChangedAt = feed.ChangedAt,
+            ClusterTime = clusterTime,
+            Keys = Store.KeyCount,
+            Learners = [.. processes.Values.Select(process => process.Name)],
+            IsAlone = true,
+        };
+        archiver.Tick(position, feed.TakeNotes()).ToList().ForEach(note => Apply([note]));
+        return archiver.Step(isLast);
+    }
 
-    public Archiver NewArchiver(Func<Archive> open) => new(this, open, Options, Clock);
+    public Verification Verify(Archive archive, string? backup = null) =>
+        Verifier.Run(archive, new() { ClusterId = ClusterId, Backup = backup }, Clock, WorkProgress.None, Assert.Fail);
+
+    public Archiver NewArchiver(Func<Archive> open, string name = "learner1", string url = "memory")
+    {
+        var archiver = new Archiver(new ArchiverHost(this, url, open, Clock, new Prng(random.NextBits()), Warnings.Add), Options);
+        processes.Add(archiver, (name, new ArchiveFeed { ChangedAt = AppliedTo }, new Retention(archiver, open, Options, Clock)));
+        return archiver;
+    }
+
+    /// <summary>Time passes on all clocks, without a batch.</summary>
+    public void Wait(TimeSpan time)
+    {
+        Clock.Advance(time);
+        clusterTime += (long)time.TotalMilliseconds;
+    }
 
     /// <summary>Time passes, and one batch is applied. Returns its cluster time.</summary>
     public long Do(long milliseconds, params Operation[] operations)
     {
-        Clock.Advance(TimeSpan.FromMilliseconds(milliseconds));
-        clusterTime += milliseconds;
-        Apply([.. operations.Select(it => new Execute(SessionId.Of(Slot.First, 0), ++sequence, sequence, OperationCodec.Encode(it)))]);
+        Wait(TimeSpan.FromMilliseconds(milliseconds));
+        if (!(clusterTime - session?.UsedAt < 30_000))
+        {
+            Apply([new OpenSession(random.NextBits())]);
+            session = (SessionId.Of(AppliedTo, LogsDates ? 1 : 0), clusterTime);
+            sequence = 0;
+        }
+
+        session = (session!.Value.Id, clusterTime);
+        Apply([.. operations.Select(it => new Execute(session.Value.Id, ++sequence, sequence, OperationCodec.Encode(it)))]);
         return clusterTime;
     }
 
@@ -105,12 +150,23 @@ internal sealed class ScriptedLearner : ILearnerDisk
         snapshot = (encoder.Manifest, chunks);
     }
 
+    public void Repair(DamagedValueException damage) => Assert.Fail(damage.Message);
+
+    public ReadOnlyMemory<byte> LoadRecord() => record;
+
+    public bool SaveRecord(ReadOnlyMemory<byte> record)
+    {
+        this.record = record;
+        return true;
+    }
+
     private void Apply(Command[] commands)
     {
-        log.Add(Batch.Of(clusterTime, commands));
+        var date = new CommitDate((Clock.GetUtcNow() + ClockError).ToUnixTimeMilliseconds());
+        log.Add(Batch.Of(clusterTime, LogsDates ? [date, .. commands] : commands));
         machine.Apply(AppliedTo, log[^1]);
         hash = hash.With(AppliedTo, log[^1]);
-        Dates.Add(AppliedTo, clusterTime, Clock.GetUtcNow());
+        processes.Values.ToList().ForEach(process => process.Feed.Add(AppliedTo, log[^1]));
     }
 
     private sealed record MadeSnapshot(SnapshotManifest Manifest, List<SnapshotChunk> Chunks) : IOpenSnapshot

@@ -38,7 +38,7 @@ public sealed class OneProcessTests : IDisposable
         var replies = new List<ClientResponse>();
         var router = new MessageRouter("one", inbox, new NoPeers(), replies.Add);
         var roles = new RoleFactory(
-            Options(), TimeProvider.System, new LogThrottle(TimeProvider.System), NullLogger<DiskStallMonitor>.Instance).Create(
+            Options(), new(), TimeProvider.System, new LogThrottle(TimeProvider.System), NullLogger<DiskStallMonitor>.Instance).Create(
             router, failure => throw new InvalidOperationException("The disk failed.", failure));
         var host = new NodeHost(roles, inbox, router, (_, _) => { }, TimeSpan.FromMilliseconds(100), TimeProvider.System);
         foreach (var hosted in roles)

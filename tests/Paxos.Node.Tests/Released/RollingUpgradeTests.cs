@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Grpc.Core;
 using Paxos.Node.Tests.Archiving;
 using Paxos.Node.Tests.Disk;
@@ -23,8 +24,8 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         const int Count = 50;
         var last = await ReleasedVersion.BuildNodeAsync(ReleasedVersion.Last);
         using var archive = new ScratchFolder();
-        await using var cluster = new ProcessCluster(
-            last, new ClusterShape(), "journalSegmentMebibytes: 4", "valueCacheMebibytes: 0", $"archive: {archive.Path}");
+        string[] settings = ["journalSegmentMebibytes: 4", "valueCacheMebibytes: 0", $"archive: {archive.Path}", "archiveInterval: 1s"];
+        await using var cluster = new ProcessCluster(last, new ClusterShape(), settings);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
 
@@ -36,16 +37,33 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await cluster.UntilReadyAsync();
         await using var leases = await HeldLeases.GrantAsync(cluster.Clients);
 
-        // First a new client node meets old learners, and on the way back an old one meets new learners.
-        await RollBesideLoadAsync(cluster, "first", cluster.Clients[1], NodeUnderTest.Path, ["client1"]);
+        // A new client node meets old learners, a new uploader an old leader, and an old learner a new leader. Then all go back.
         string[] rest = [.. cluster.Nodes.Select(node => node.Name).Where(name => name != "client1")];
-        await RollBesideLoadAsync(cluster, "up", cluster.Clients[0], NodeUnderTest.Path, rest);
-        await RollBesideLoadAsync(cluster, "last", cluster.Clients[1], last, ["client1"]);
-        await RollBesideLoadAsync(cluster, "down", cluster.Clients[0], last, rest);
+        (string Name, string Program, string[] Nodes)[] steps =
+        [
+            ("first", NodeUnderTest.Path, ["client1", "learner1"]),
+            ("most", NodeUnderTest.Path, [.. rest.Except(["learner1", "learner2"])]),
+            ("all", NodeUnderTest.Path, ["learner2"]),
+            ("back", last, ["client1"]),
+            ("down", last, rest),
+        ];
+        List<(DateTimeOffset Date, long Revision)> points = [await MarkPointInTimeAsync(cluster)];
+        foreach (var (name, program, nodes) in steps)
+        {
+            await RollBesideLoadAsync(cluster, name, cluster.Clients[nodes.Contains("client1") ? 1 : 0], program, nodes);
+            points.Add(await MarkPointInTimeAsync(cluster));
+        }
 
         output.WriteLine($"{await leases.AssertHeldAsync(cluster.Clients[0])} renewals were acknowledged.");
         await LargeValues.CheckAsync(cluster.Clients[0], Count, round: 1);
         await cluster.ControlAsync("backup", "verify", "--archive", archive.Path);
+        var listed = JsonNode.Parse((await cluster.ControlAsync("backup", "list", "-w=json")).Output)!;
+        Assert.Null((string?)Assert.Single(listed["windows"]!.AsArray())!["gap"]);
+        foreach (var (date, revision) in points)
+        {
+            var restored = await cluster.ControlAsync("backup", "restore", $"--at={date:O}", "-w=json");
+            Assert.Equal(revision, (long)JsonNode.Parse(restored.Output)!["revision"]!);
+        }
     }
 
     [LongFact]
@@ -140,6 +158,13 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await RollAllAsync(cluster, "tls", cluster.Clients);
 
         await Assert.ThrowsAsync<RpcException>(() => first.AppendAsync("plaintext"));
+    }
+
+    // 0.5.0 dates a write a little late, but not after its upload.
+    private static async Task<(DateTimeOffset Date, long Revision)> MarkPointInTimeAsync(ProcessCluster cluster)
+    {
+        await cluster.UntilArchivedAsync();
+        return (DateTimeOffset.UtcNow.AddMilliseconds(-1), await cluster.Clients[0].ReadRevisionAsync());
     }
 
     // The writers use the client node that stays, as applications with both endpoints do.

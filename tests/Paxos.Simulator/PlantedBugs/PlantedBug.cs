@@ -324,4 +324,44 @@ internal enum PlantedBug
     QuietTimeIsLost,
     /// <summary>C4: cluster time goes on while no renewal can be chosen.</summary>
     ClockRunsWhileDisksStall,
+
+    // The archive.
+    /// <summary>H1: a learner takes over from an uploader that works.</summary>
+    EveryLearnerUploads,
+    /// <summary>H1: an uploader gives up slots that another learner has.</summary>
+    GapWithoutWaiting,
+    /// <summary>H1: nobody uploads while no takeover can be chosen.</summary>
+    NoUploadWithoutQuorum,
+    /// <summary>H1: the uploader does not report a damaged value.</summary>
+    DamageIsNotRepaired,
+    /// <summary>H1: nobody takes over from an uploader with a damaged disk.</summary>
+    DamagedUploaderStays,
+    /// <summary>H2: the archive's hash is continued instead of compared.</summary>
+    HashIsContinued,
+    /// <summary>H2: an uploader that lags takes the archive for another history.</summary>
+    LagBeginsTimeline,
+    /// <summary>H2: an audit does not compare segments that overlap.</summary>
+    CloneIsNotNoticed,
+    /// <summary>H3: a batch has the date at which the uploader applied it, by that one's clock.</summary>
+    DatedWhenApplied,
+    /// <summary>H3: the leader's own clock dates the batches.</summary>
+    OneClockIsBelieved,
+    /// <summary>H4: a step back of the clock is not recorded.</summary>
+    DatesAreForcedToRise,
+    /// <summary>H4: a step forward is not matched with the step back.</summary>
+    WrongClockIsAnOutage,
+    /// <summary>H5: a restore takes the history that wrote last.</summary>
+    LastWriterIsMeant,
+    /// <summary>H6: uploads go to the bare mount point.</summary>
+    UnmountedIsEmpty,
+    /// <summary>H6: damage that a verification has found changes nothing.</summary>
+    VerifiedDamageIgnored,
+    /// <summary>H6: an audit overlooks a missing segment.</summary>
+    LostSegmentIgnored,
+    /// <summary>H6: a learner believes the record of disks that were put back.</summary>
+    OldRecordIsHealthy,
+    /// <summary>H7: retention believes the wall clock alone.</summary>
+    ExpiresByWallClock,
+    /// <summary>H7: retention takes the parts of an earlier backup for unfinished.</summary>
+    DeletesPartsOfListedBase,
 }

@@ -17,7 +17,7 @@ internal static class SeedRun
 #endif
 
     /// <summary>What the run of a seed is about.</summary>
-    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Leases, (Math.Max(1, seed) - 1) / KindSeeds);
+    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Archive, (Math.Max(1, seed) - 1) / KindSeeds);
 
     /// <summary>Runs a seed.</summary>
     /// <param name="seed">It decides everything.</param>
@@ -37,23 +37,22 @@ internal static class SeedRun
         Planted.Active = options.Mutation.Length > 0 ? Enum.Parse<PlantedBug>(options.Mutation) : PlantedBug.None;
 #endif
         using var trace = new Trace(text, tailMax, write);
-        Simulation simulation = KindOf(seed) switch
+        ISeededRun simulation = KindOf(seed) switch
         {
             RunKind.Slow => new SlowRun(seed, options, trace),
             RunKind.Leases => new LeaseRun(seed, options, trace),
+            RunKind.Archive => new Archiving.ArchiveRun(seed, options, trace),
             _ => new FaultRun(seed, options, trace),
         };
         var (checker, violation) = FindViolation(simulation);
-        var (world, counters) = (simulation.World, simulation.World.Counters);
-        counters.Steps = world.Agenda.Happened;
+        var counters = simulation.Counters;
         counters.RunsWithChosen = counters.Chosen > 0 ? 1 : 0;
         counters.RunsWithChanges = counters.AcceptorChanges > 0 ? 1 : 0;
         counters.RunsWithLeaderChange = counters.LeaderChanges > 0 ? 1 : 0;
-        return new SeedResult(
-            seed, violation, checker, counters, trace.Hash(), trace.Tail, world.Topology.ToString(), simulation.Book.Entries.Count);
+        return new SeedResult(seed, violation, checker, counters, trace.Hash(), trace.Tail, simulation.Layout, simulation.Operations);
     }
 
-    private static (string Checker, string? Violation) FindViolation(Simulation simulation)
+    private static (string Checker, string? Violation) FindViolation(ISeededRun simulation)
     {
         try
         {

@@ -4,8 +4,8 @@ using Paxos.Simulator.Applications;
 
 namespace Paxos.Simulator.Running;
 
-/// <summary>What every kind of run has: a world, the requests of its applications, and waits that are bounded in virtual time.</summary>
-internal abstract class Simulation
+/// <summary>What every run of the roles has: a world, the requests of its applications, and waits bounded in virtual time.</summary>
+internal abstract class Simulation : ISeededRun
 {
     /// <summary>The cluster.</summary>
     public abstract World World { get; }
@@ -13,12 +13,23 @@ internal abstract class Simulation
     /// <summary>The requests.</summary>
     public abstract RequestBook Book { get; }
 
+    public Counters Counters
+    {
+        get
+        {
+            World.Counters.Steps = World.Agenda.Happened;
+            return World.Counters;
+        }
+    }
+
+    public string Layout => World.Topology.ToString();
+
+    public int Operations => Book.Entries.Count;
+
     /// <summary>The processes whose proposers believe that they lead.</summary>
     protected IEnumerable<SimulatedProcess> Leaders =>
         World.Processes.Where(process => process.NodeOf(Role.Proposer) is Proposer { Activity: ProposerActivity.Leading });
 
-    /// <summary>Runs all phases.</summary>
-    /// <exception cref="ViolationException">A checker has found something.</exception>
     public abstract void Run();
 
     /// <summary>Notes in the trace what begins now.</summary>

@@ -22,6 +22,13 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
 
     public void AddStart() => Add($"start {node}", $"{node} started");
 
+    /// <summary>Notes the first sentence of a warning in the log.</summary>
+    public void AddWarning(string warning)
+    {
+        var text = char.ToLowerInvariant(warning[0]) + warning[1..].Split(". ")[0].TrimEnd('.');
+        Add(text, text, isWarning: true);
+    }
+
     public void Add(Event fact)
     {
         switch (fact)

@@ -68,7 +68,7 @@ internal static class HealthEvaluator
                 + $"can write, {acceptors.Needed} needed; {Remedy.Describe(acceptors.Missing, -acceptors.Spare)}")
             : facts.HasAlarm(AlarmKind.StoreFull) ? ReadsOnly(roles, SentenceOf(AlarmKind.StoreFull) + ExplainFullMemory(facts))
             : ReportedRooms.FindOnDisks(facts.Members) is { Bytes: 0 } disk ? ReadsOnly(roles, SentenceOf(disk))
-            : WithSlowness(WithFillingDisk(Up(roles, isAlone: facts.Members.Count == 1), facts), facts);
+            : ArchiveWarnings.AddTo(WithSlowness(WithFillingDisk(Up(roles, isAlone: facts.Members.Count == 1), facts), facts), facts);
     }
 
     /// <summary>What an alarm of the store means for the cluster, and how to end it.</summary>

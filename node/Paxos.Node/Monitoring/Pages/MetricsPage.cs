@@ -51,6 +51,10 @@ internal static class MetricsPage
 
         text.Gauge("paxos_leader", "1 while this node leads.", Flag(status.Leader == status.Name));
         text.Gauge("paxos_leader_known", "1 while this node knows a leader.", Flag(status.Leader is not null));
+        text.Gauge(
+            "paxos_clock_offset_seconds",
+            "How far this node's clock is ahead of the median of all; 0 within half a second.",
+            Seconds(status.ClockOffsetMilliseconds));
         text.Gauge("paxos_epoch", "The epoch of the configuration.", status.Epoch);
         text.Gauge("paxos_acceptors", "The number of acceptors in the configuration.", status.Acceptors.Count);
         text.Gauge(
@@ -129,15 +133,16 @@ internal static class MetricsPage
             return;
         }
 
-        text.Gauge("paxos_archive_healthy", "1 while it has a backup and the log up to twice the interval ago.", Flag(archive.Healthy));
+        text.Gauge("paxos_archive_healthy", "1 while the state of twice the interval ago could be restored.", Flag(archive.Healthy));
         text.Gauge("paxos_archive_uploads", "1 on the learner that uploads.", Flag(archive.Uploads));
-        text.Gauge("paxos_archive_slot", "The last slot in the archive.", archive.ArchivedSlot);
+        text.Gauge("paxos_archive_slot", "The slot up to which the archive has every write.", archive.ArchivedSlot);
         text.Gauge("paxos_archive_lag_seconds", "The age of the oldest slot that it lacks.", Seconds(archive.LagMilliseconds));
         text.Gauge("paxos_archive_backup_time_seconds", "The date of the newest backup; 0 without one.", UnixTime(archive.BackupAt));
         text.Gauge("paxos_archive_verified_time_seconds", "When it was last verified; 0 if never.", UnixTime(archive.VerifiedAt));
-        text.Gauge("paxos_archive_damaged", "1 if that verification found damage.", Flag(archive.Damaged));
+        text.Gauge("paxos_archive_damaged", "1 while the newest state needs an object that is damaged or missing.", Flag(archive.Damaged));
+        text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or came to no result.", Flag(archive.IsVerificationMissing));
         text.Counter("paxos_archive_uploaded_bytes_total", "Bytes that this learner has uploaded.", archive.UploadedBytes);
-        text.Counter("paxos_archive_gaps_total", "How often this learner has given up slots, and begun a new chain.", archive.Gaps);
+        text.Counter("paxos_archive_gaps_total", "How often this learner has met a gap or damage, or begun a timeline.", archive.Gaps);
 
         static long UnixTime(DateTimeOffset? date) => date?.ToUnixTimeSeconds() ?? 0;
     }

@@ -31,6 +31,10 @@ internal static class StatusSamples
             Damaged = false,
             UploadedBytes = 4_096,
             Gaps = 1,
+            Timeline = "00000000",
+            OtherClusters = "",
+            Verification = Backup.Writing.VerificationState.None,
+            VerificationSentence = "The archive has not been verified yet.",
         },
         Acceptors =
         [

@@ -1,0 +1,85 @@
+using System.Text.Json.Nodes;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Cli.Output;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary>What <c>backup list</c> shows: the backups, the windows that can be restored, and the histories if there are several.</summary>
+internal sealed class ArchiveListing
+{
+    private readonly List<ListedBackup> backups;
+    private readonly List<Chain> chains;
+    private readonly List<(History History, bool IsSuperseded, string Text)> histories;
+
+    /// <exception cref="Backup.Storage.BackupException">The archive cannot be listed, or has no backup.</exception>
+    public ArchiveListing(Archive archive, ulong? clusterId, WorkProgress progress)
+    {
+        var all = new HistoryCatalog(archive, clusterId).All.OrderBy(history => history.Bases is [var first, ..] ? first.Date : default)
+            .ToList();
+        backups = [.. from history in all
+                      let checks = history.Archive.ListChecks()
+                      from name in history.Bases
+                      select new ListedBackup(name, history.Id, name.FindCheck(checks))];
+        chains = backups.Count > 0 ? RestorePlan.ListChains(archive, clusterId, progress) : throw RestorePlan.NoBackup(archive, clusterId);
+        var current = HistoryCatalog.FindCurrent(all);
+        histories = all.ConvertAll(history => (history, !current.Contains(history), history.Describe()));
+    }
+
+    public JsonObject ToJson() => new()
+    {
+        ["backups"] = new JsonArray([.. backups.Select(backup => backup.ToJson())]),
+        ["windows"] = new JsonArray([.. chains.Select(chain => new JsonObject
+        {
+            ["clusterId"] = $"{chain.Archive.ClusterId:x16}",
+            ["timeline"] = $"{chain.Archive.Id.Timeline:x8}",
+            ["from"] = Moment.FormatNext(chain.From),
+            ["to"] = chain.LastSecond,
+            ["gap"] = chain.Gap is null ? null : chain.GapText,
+        })]),
+        ["histories"] = new JsonArray([.. histories.Select(it => new JsonObject
+        {
+            ["clusterId"] = $"{it.History.Id.ClusterId:x16}",
+            ["timeline"] = $"{it.History.Id.Timeline:x8}",
+            ["parentClusterId"] = it.History.Marker?.Parent is { ClusterId: var cluster } ? $"{cluster:x16}" : null,
+            ["parentTimeline"] = it.History.Marker?.Parent is { Timeline: var timeline } ? $"{timeline:x8}" : null,
+            ["superseded"] = it.IsSuperseded,
+        })]),
+    };
+
+    public void Write(TextWriter output)
+    {
+        ListedBackup.WriteTable(output, backups);
+        foreach (var (_, isSuperseded, text) in histories.Count > 1 ? histories : [])
+        {
+            output.WriteLine($"{(isSuperseded ? "Superseded" : "Current")}: {PrintableText.FromText(text)}.");
+        }
+
+        chains.ForEach(chain => output.WriteLine($"Cluster {chain.Archive.Id}: any moment {chain.Window}. {chain.GapText}".TrimEnd()));
+    }
+}
+
+/// <param name="Check">The last verification that included it.</param>
+internal sealed record ListedBackup(BaseName Name, HistoryId History, CheckName? Check)
+{
+    public static void WriteTable(TextWriter output, IEnumerable<ListedBackup> rows) => Table.Write(
+        output,
+        ["NAME", "CLUSTER", "SLOT", "REVISION", "DATE", "SIZE", "VERIFIED"],
+        rows.Select(IReadOnlyList<string> (row) =>
+        [
+            row.Name.Title, $"{row.History.ClusterId:x16}", $"{row.Name.Slot}", $"{row.Name.Revision}", Moment.Format(row.Name.Date),
+            GoText.Size(row.Name.Bytes), row.Check is { } check ? (check.IsGood ? "" : "failed ") + Moment.Format(check.Date) : "",
+        ]));
+
+    public JsonObject ToJson() => new()
+    {
+        ["name"] = Name.Title,
+        ["clusterId"] = $"{History.ClusterId:x16}",
+        ["timeline"] = $"{History.Timeline:x8}",
+        ["slot"] = Name.Slot.Number,
+        ["revision"] = Name.Revision,
+        ["date"] = Moment.Format(Name.Date),
+        ["bytes"] = Name.Bytes,
+        ["verified"] = Check is { IsGood: true } ? Moment.Format(Check.Date) : null,
+    };
+}

@@ -1,0 +1,46 @@
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Format;
+
+/// <summary>What a <see cref="CheckName"/> says. Versions before 0.6.0 know the first two, and ignore the others.</summary>
+public enum CheckKind
+{
+    /// <summary>A verification has found damage.</summary>
+    Bad = 0,
+
+    /// <summary>A verification has found none.</summary>
+    Good = 1,
+
+    /// <summary>A verification has begun. If no result follows, it was killed.</summary>
+    Started = 2,
+
+    /// <summary>A verification has ended without a result, such as for a missing key.</summary>
+    Failed = 3,
+
+    /// <summary>The log of these slots is damaged or missing. It stays until they verify or expire.</summary>
+    DamagedLog = 4,
+
+    /// <summary>The same for the backup of this slot.</summary>
+    DamagedBackup = 5,
+}
+
+/// <summary>A finding about the slots <paramref name="From"/> to <paramref name="To"/>. Both are equal for a single backup.</summary>
+public sealed record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKind Kind)
+{
+    public bool IsGood => Kind == CheckKind.Good;
+
+    public bool IsResult => Kind is CheckKind.Good or CheckKind.Bad;
+
+    public bool IsDamage => Kind is CheckKind.DamagedLog or CheckKind.DamagedBackup;
+
+    /// <summary>Whether it is about a verification of the whole history.</summary>
+    public bool IsOfEverything => !IsDamage && From < To;
+
+    public static CheckName? Parse(string name) =>
+        NameFields.Parse(name) is [var to, var from, var date, var kind and <= (ulong)CheckKind.DamagedBackup]
+        && NameFields.ToDate(date) is { } time
+            ? NameFields.IfNamed(new CheckName(new(from), new(to), time, (CheckKind)kind), name)
+            : null;
+
+    public override string ToString() => NameFields.Format(To, From.Number, NameFields.Of(Date), (ulong)Kind);
+}

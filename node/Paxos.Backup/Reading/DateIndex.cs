@@ -1,0 +1,92 @@
+using Paxos.Backup.Format;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Reading;
+
+/// <summary>Where a point in time lies in a history.</summary>
+/// <param name="Targets">None if it is outside, and several if the dates allow that.</param>
+/// <param name="Doubt">The step back of the clock for which no target can be trusted; null if there is none.</param>
+public sealed record DateLookup(IReadOnlyList<RecoveryTarget> Targets, ClockStep? Doubt);
+
+/// <summary>
+/// Finds a point in time among dates that do not always rise (rule H4). A step forward alone is an outage. A step back proves a wrong
+/// clock: that clock was ahead since a step forward of about the same size, or is behind until the next such step.
+/// </summary>
+public sealed class DateIndex
+{
+    // A smaller step back would be matched by any election.
+    private static readonly TimeSpan MatchedStepMin = TimeSpan.FromSeconds(5);
+
+    // The reader's own clock may be a little behind.
+    private static readonly TimeSpan FutureMin = TimeSpan.FromMinutes(1);
+
+    private readonly List<Stretch> stretches = [];
+    private readonly List<(ClockStep Begin, ClockStep End)> excursions = [];
+
+    /// <param name="steps">In the order of their slots.</param>
+    /// <param name="now">A history that ends in the future is taken for one whose clock is still ahead.</param>
+    public DateIndex(IEnumerable<ClockStep> steps, BaseName oldest, Slot end, DateTimeOffset lastWrite, DateTimeOffset? now)
+    {
+        var all = steps.Where(step => step.Slot <= end).DistinctBy(step => step.Slot).ToList();
+        var isAhead = lastWrite - now > FutureMin;
+        all.AddRange(isAhead ? [new ClockStep(end.Next, lastWrite, lastWrite, now!.Value)] : []);
+        foreach (var (index, back) in all.Index().Where(it => -it.Item.Size >= MatchedStepMin))
+        {
+            if (all.Take(index).LastOrDefault(forward => Matches(forward, back, back.Before - forward.After, end)) is { } before)
+            {
+                excursions.Add((before, back));
+            }
+
+            if (all.Skip(index).FirstOrDefault(forward => Matches(forward, back, forward.Before - back.After, end)) is { } after)
+            {
+                excursions.Add((back, after));
+            }
+        }
+
+        var paired = excursions.SelectMany(it => new[] { it.Begin, it.End }).ToHashSet();
+        ClockStep? begin = null;
+        foreach (var step in all.Where(step => step.Size < TimeSpan.Zero || paired.Contains(step)))
+        {
+            var from = begin?.After ?? (oldest.Slot < step.Slot ? oldest.Date : step.Before);
+            stretches.Add(new Stretch(begin, step, from, step.Expected));
+            begin = step;
+        }
+
+        stretches.AddRange(isAhead ? [] : [new Stretch(begin, null, begin?.After ?? oldest.Date, lastWrite)]);
+    }
+
+    /// <param name="beyondEnd">How long after its last write a history still counts as having the point.</param>
+    public DateLookup Find(DateTimeOffset at, TimeSpan beyondEnd)
+    {
+        var covering = stretches.FindAll(it => it.From <= at && at <= it.To + (it.End is null ? beyondEnd : TimeSpan.Zero));
+        var targets = covering.ConvertAll(it => Between(it.Begin, it.End, at));
+        var doubt = covering.Count > 1 ? covering.SelectMany(it => new[] { it.End, it.Begin }).MinBy(step => step?.Size) : null;
+        foreach (var (begin, end) in excursions)
+        {
+            var back = begin.Size < TimeSpan.Zero ? begin : end;
+            if (begin.Before < at && at < end.After)
+            {
+                // What the wrong clock showed at that time.
+                targets.Add(Between(begin, end, back == begin ? at + back.Size : at - back.Size));
+                doubt = back;
+            }
+            else if (covering.Exists(it => it.Begin?.Slot >= begin.Slot && it.End?.Slot <= end.Slot))
+            {
+                doubt = back;
+            }
+        }
+
+        return new DateLookup(targets, doubt);
+    }
+
+    // A restart adds its outage to the step forward, and takes it from the step back. Over a long time, drift explains a step back too.
+    private static bool Matches(ClockStep forward, ClockStep back, TimeSpan between, Slot end) =>
+        forward.Size + ClockStep.Tolerance >= -back.Size && between * ClockStep.DriftMax <= -back.Size
+        && (forward.Size <= 2 * -back.Size || back.Slot > end);
+
+    private static RecoveryTarget Between(ClockStep? begin, ClockStep? end, DateTimeOffset at) =>
+        new() { Least = begin?.Slot.Previous ?? Slot.None, Most = end?.Slot.Previous, At = at };
+
+    /// <summary>The slots between two steps, whose dates rise.</summary>
+    private sealed record Stretch(ClockStep? Begin, ClockStep? End, DateTimeOffset From, DateTimeOffset To);
+}

@@ -1,0 +1,45 @@
+using Paxos.Backup.Format;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Reading;
+
+/// <summary>A history as a few listings show it, however long its log is.</summary>
+/// <param name="Bases">Oldest first.</param>
+/// <param name="End">Its last slot, even behind a gap.</param>
+/// <param name="LastWrite">The date there; null if it has no slot.</param>
+public sealed record History(
+    ClusterArchive Archive, HistoryMarker? Marker, IReadOnlyList<BaseName> Bases, Slot End, DateTimeOffset? LastWrite)
+{
+    public HistoryId Id => Archive.Id;
+
+    public static History Read(ClusterArchive archive)
+    {
+        var bases = archive.ListBases();
+        var newest = bases.LastOrDefault();
+        var last = archive.ListSegments(newest?.Slot ?? Slot.None).MaxBy(name => name.Last);
+        return new History(archive, archive.FindMarker(), bases, last?.Last ?? newest?.Slot ?? Slot.None, last?.Date ?? newest?.Date);
+    }
+
+    /// <summary>Whether this history began from another one after that one's last write. No clock is asked.</summary>
+    public bool Supersedes(History other) => Marker?.Parent == other.Id && other.End <= Marker.ParentEnd;
+
+    /// <summary>The chain hash at a slot; null if the history lacks it.</summary>
+    public ChainHash? FindHash(Slot slot) => Bases.FirstOrDefault(name => name.Slot == slot)?.Hash
+        ?? (Archive.ListSegments(slot).FirstOrDefault() is { } segment && segment.First <= slot ? Archive.ReadHash(segment, slot) : null);
+
+    /// <summary>What a person needs to choose between histories.</summary>
+    public string Describe()
+    {
+        var label = Archive.ListLabels().LastOrDefault();
+        string?[] facts =
+        [
+            label is null ? null : $"uploaded by {label.Uploader}",
+            Marker?.Parent is { } parent ? $"parent {parent}" : null,
+            Bases is [var oldest, ..] ? $"from {Moment.FormatNext(oldest.Date)}" : "no backup",
+            LastWrite is { } date ? $"last write {Moment.Format(date)}" : null,
+            label is null ? null : $"{label.Keys} keys",
+            Bases is [.., var newest] ? $"{newest.Bytes} bytes at revision {newest.Revision}" : null,
+        ];
+        return $"cluster {Id.ClusterId:x16}, timeline {Id.Timeline:x8} ({string.Join("; ", facts.OfType<string>())})";
+    }
+}

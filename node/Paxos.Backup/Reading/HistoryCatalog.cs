@@ -1,0 +1,77 @@
+using Paxos.Backup.Format;
+using Paxos.Backup.Storage;
+
+namespace Paxos.Backup.Reading;
+
+/// <summary>The histories of an archive, and which of them a command means. It never guesses (rule H5).</summary>
+public sealed class HistoryCatalog
+{
+    private readonly Archive archive;
+
+    /// <param name="clusterId">Only the timelines of this cluster.</param>
+    /// <exception cref="BackupException">The archive cannot be listed.</exception>
+    public HistoryCatalog(Archive archive, ulong? clusterId = null)
+    {
+        this.archive = archive;
+        All =
+        [
+            .. archive.ListHistories().Where(id => (clusterId ?? id.ClusterId) == id.ClusterId).Select(archive.Of).Select(History.Read)
+                .Where(history => history.Marker is not null || history.LastWrite is not null),
+        ];
+    }
+
+    public IReadOnlyList<History> All { get; }
+
+    /// <summary>Those that no other one supersedes.</summary>
+    public static List<History> FindCurrent(IReadOnlyList<History> histories) =>
+        [.. histories.Where(history => !histories.Any(other => other.Supersedes(history)))];
+
+    /// <summary>Those that a point may mean.</summary>
+    public List<History> Match(RestorePoint point)
+    {
+        var named = All.Where(it => (point.ClusterId ?? it.Id.ClusterId) == it.Id.ClusterId)
+            .Where(it => (point.Timeline ?? it.Id.Timeline) == it.Id.Timeline).ToList();
+        if (point.Backup is { } title)
+        {
+            return named.FindAll(history => history.Bases.Any(name => name.Title == title));
+        }
+
+        if (point is { Slot: { } slot, Hash: { } hash } && named.Count > 1)
+        {
+            return [.. named.Where(history => history.Bases.Any(name => name.Slot <= slot) && history.FindHash(slot) == hash).Take(1)];
+        }
+
+        return point is { Running: { } running, Timeline: null } && (point.ClusterId ?? running.ClusterId) == running.ClusterId
+            ? named.FindAll(history => history.Id == running)
+            : FindCurrent(named);
+    }
+
+    /// <exception cref="BackupException">None fits, or several do.</exception>
+    public History Choose(RestorePoint point) => Match(point) switch
+    {
+        [{ Bases.Count: > 0 } only] => only,
+        _ when All.All(history => history.Bases.Count == 0) => throw RestorePlan.NoBackup(archive, point.ClusterId),
+        [var empty] => throw Refuse($"has no backup of cluster {empty.Id}. It has"),
+        [] when point.Backup is { } title =>
+            throw new BackupException($"{archive.Url} has no backup '{title}'. 'paxosctl backup list' shows their names."),
+        [] when point.Timeline is { } timeline => throw Refuse($"has nothing of timeline {timeline:x8}, only of"),
+        [] => throw Refuse($"has nothing of cluster {(point.ClusterId is { } id ? new HistoryId(id) : point.Running)}, only of"),
+        _ => throw Refuse("has several histories, and none continues all others:"),
+    };
+
+    /// <summary>A history, its parent, and so on, as far as the archive has them.</summary>
+    public List<History> ListLineage(History history)
+    {
+        var lineage = new List<History> { history };
+        while (All.FirstOrDefault(it => it.Id == lineage[^1].Marker?.Parent) is { } parent && !lineage.Contains(parent))
+        {
+            lineage.Add(parent);
+        }
+
+        return lineage;
+    }
+
+    private BackupException Refuse(string reason) => new(
+        $"{archive.Url} {reason} {string.Join(", and ", All.Select(history => history.Describe()))}. Name one by its id: --cluster-id and "
+        + "--timeline, in a node's source #cluster=ID,timeline=ID, or in a PaxosCluster clusterId and timeline.");
+}

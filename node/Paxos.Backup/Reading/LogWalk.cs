@@ -1,0 +1,60 @@
+using Paxos.Backup.Format;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Reading;
+
+/// <summary>Slots that a history lacks.</summary>
+/// <param name="IsLoss">Whether they were uploaded once. Otherwise the learners gave them up.</param>
+public sealed record LogGap(SlotRange Slots, bool IsLoss)
+{
+    public string Describe(HistoryId history, DateTimeOffset after) => IsLoss
+        ? $"The object of the slots {Slots} is missing or damaged in {history.Folder}log/."
+        : $"The learners could not archive the slots {Slots}, after {Moment.Format(after)}, and began a new chain.";
+}
+
+/// <summary>Follows the names of a history's segments from behind a slot to the first gap.</summary>
+/// <param name="damage">The segments that these name count as missing.</param>
+internal sealed class LogWalk(ClusterArchive archive, Slot start, IReadOnlyList<CheckName> damage)
+{
+    private LogGap? gap;
+
+    /// <summary>The last slot of the segments so far.</summary>
+    public Slot End { get; private set; } = start;
+
+    /// <summary>Each segment that reaches further than the one before, with the later ones that overlap it.</summary>
+    public IEnumerable<(SegmentName Name, SegmentName[] Overlaps)> ListSegments()
+    {
+        using var names = archive.ListSegments(End.Next).GetEnumerator();
+        var hasMore = names.MoveNext();
+        var next = hasMore ? names.Current : null;
+        while (next is not null)
+        {
+            if (next.First > End.Next || IsDamaged(next))
+            {
+                gap = next.First > End.Next
+                    ? new LogGap(new(End.Next, next.First.Previous), IsLoss: !next.IsFirst)
+                    : new LogGap(new(End.Next, next.Last), IsLoss: true);
+                yield break;
+            }
+
+            End = next.Last;
+            var overlaps = new List<SegmentName>();
+            for (; hasMore && names.Current.First <= End; hasMore = names.MoveNext())
+            {
+                overlaps.Add(names.Current);
+            }
+
+            overlaps.Remove(next);
+            yield return (next, [.. overlaps]);
+            next = overlaps.Where(name => name.Last > End).MaxBy(name => name.Last) ?? (hasMore ? names.Current : null);
+        }
+    }
+
+    /// <summary>What is missing behind <see cref="End"/>, once all segments were listed; null if the history ends there.</summary>
+    public LogGap? FindGap(IEnumerable<BaseName> bases) =>
+        bases.FirstOrDefault(name => name.Slot > End) is { } next && !(gap?.Slots.Last <= next.Slot)
+            ? new LogGap(new(End.Next, next.Slot), gap?.IsLoss ?? false)
+            : gap;
+
+    private bool IsDamaged(SegmentName name) => damage.Any(check => check.Kind == CheckKind.DamagedLog && check.To == name.Last);
+}

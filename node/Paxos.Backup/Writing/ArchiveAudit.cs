@@ -1,0 +1,99 @@
+using Paxos.Backup.Format;
+using Paxos.Backup.Storage;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Writing;
+
+/// <summary>
+/// What a history really has of the way to its newest state. It lists only what lies behind the newest base, so its cost does not grow with
+/// the archive's age.
+/// </summary>
+internal sealed class ArchiveAudit
+{
+    private readonly ClusterArchive history;
+
+    /// <param name="knownBase">A base that the cluster has logged as its own.</param>
+    /// <param name="comparedTo">Segments up to this slot were compared with each other before.</param>
+    /// <exception cref="BackupException">The archive cannot be read.</exception>
+    public ArchiveAudit(ClusterArchive history, BaseName? knownBase, Slot comparedTo)
+    {
+        this.history = history;
+        Marker = history.FindMarker();
+        Checks = history.ListChecks();
+        Bases = history.ListBases();
+        Tail = Bases is [.., var newest] ? ArchiveTail.Empty.With(newest) : ArchiveTail.Empty;
+        ReadLog(knownBase, comparedTo);
+        if (Tail.Base is { } name && !name.IsDamaged(Checks) && !IsReadable(name))
+        {
+            Tail = Tail.WithDamageBefore(name.Slot.Next);
+            Bases.Remove(name);
+        }
+
+        Bases.RemoveAll(name => name.IsDamaged(Checks));
+        AddVerifiedDamage();
+    }
+
+    public HistoryMarker? Marker { get; }
+
+    public List<CheckName> Checks { get; }
+
+    /// <summary>Those without known damage.</summary>
+    public List<BaseName> Bases { get; }
+
+    public ArchiveTail Tail { get; private set; }
+
+    /// <summary>Whether it has two different logs for the same slots.</summary>
+    public bool IsForked { get; private set; }
+
+    /// <summary>How many it has listed.</summary>
+    public int Segments { get; private set; }
+
+    private void ReadLog(BaseName? knownBase, Slot comparedTo)
+    {
+        SegmentName? furthest = null;
+        var newest = Tail.Base;
+        foreach (var name in history.ListSegments(newest?.Slot.Next ?? Slot.None))
+        {
+            try
+            {
+                IsForked |= furthest is not null && Slot.Max(furthest.Last, name.Last) > comparedTo && history.Contradict(furthest, name);
+                IsForked |= newest != knownBase && name.First <= newest?.Slot.Next && history.ReadHash(name, newest.Slot) != newest.Hash;
+            }
+            catch (BackupException failure) when (failure.InnerException is null)
+            {
+                Tail = Tail.WithDamageBefore(Slot.Max(Tail.End, name.Last));
+            }
+
+            furthest = name.Last > Tail.End ? name : furthest;
+            Tail = Tail.With(name);
+            Segments++;
+        }
+    }
+
+    // A base that has another key restores nothing with this learner's keys either.
+    private bool IsReadable(BaseName name)
+    {
+        try
+        {
+            return history.ReadManifest(name) is var manifest && manifest.Slot == name.Slot && !history.FindParts(manifest).Contains(false);
+        }
+        catch (BackupException failure) when (failure.InnerException is null)
+        {
+            return false;
+        }
+    }
+
+    private void AddVerifiedDamage()
+    {
+        foreach (var damage in Checks.Where(check => check.IsDamage && check.To <= Tail.End))
+        {
+            Tail = Tail.WithDamageBefore(damage.Kind == CheckKind.DamagedBackup ? damage.To.Next : damage.To);
+        }
+
+        // Versions before 0.6.0 do not note which object is damaged.
+        if (Checks.FindLast(check => check.IsResult) is { IsGood: false } bad && bad.To <= Tail.End && !Checks.Exists(it => it.IsDamage))
+        {
+            Tail = Tail.WithDamageBefore(bad.To.Next);
+        }
+    }
+}

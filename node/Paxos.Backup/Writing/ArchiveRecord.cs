@@ -1,0 +1,96 @@
+using Paxos.Backup.Format;
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Writing;
+
+/// <summary>What a cluster knows about its archive. The uploader writes it to the log, and the other learners read it there.</summary>
+public sealed record ArchiveRecord
+{
+    /// <summary>Counts its changes; 0 while the log has none.</summary>
+    public ulong Version { get; init; }
+
+    /// <summary>Random bits of the process that made this version.</summary>
+    public ulong Author { get; init; }
+
+    /// <summary>The learner that uploads; empty if none is named.</summary>
+    public string Uploader { get; init; } = "";
+
+    public uint Timeline { get; init; }
+
+    /// <summary>That of the timeline. It is logged before it is written, so a successor goes on with the same timeline.</summary>
+    public HistoryMarker? Marker { get; init; }
+
+    /// <summary>Whether the marker was written.</summary>
+    public bool IsEstablished { get; init; }
+
+    /// <summary>The state that the cluster began from; null if it began blank, or no learner remembers it.</summary>
+    public Origin? RestoredFrom { get; init; }
+
+    /// <summary>A cluster whose backups the archive had when this one began without a restore; 0 for none.</summary>
+    public ulong OtherCluster { get; init; }
+
+    public ArchiveTail Tail { get; init; } = ArchiveTail.Empty;
+
+    /// <summary>The result of the last verification of everything.</summary>
+    public CheckName? Verified { get; init; }
+
+    /// <summary>A later one that has no result.</summary>
+    public CheckName? Unfinished { get; init; }
+
+    /// <summary>A sentence about why the uploader cannot use the archive; empty if it can.</summary>
+    public string Failure { get; init; } = "";
+
+    /// <summary>A sentence about what the uploader's own disk lacks. While there is one, another learner should take over.</summary>
+    public string Obstacle { get; init; } = "";
+
+    /// <summary>A later version may append fields, which are ignored.</summary>
+    /// <exception cref="EncodingException">The bytes are no record.</exception>
+    internal static ArchiveRecord Read(ref ByteReader reader) => new()
+    {
+        Version = reader.Varint(),
+        Author = reader.Fixed64(),
+        Uploader = reader.Text(),
+        Timeline = reader.Fixed32(),
+        Marker = HistoryMarker.Parse(reader.Text()),
+        IsEstablished = reader.Boolean(),
+        RestoredFrom = reader.Boolean()
+            ? new Origin(reader.Fixed64(), new(reader.Varint()), reader.SignedVarint(), reader.Fixed64(), reader.SignedVarint())
+            : null,
+        OtherCluster = reader.Fixed64(),
+        Tail = ReadTail(ref reader),
+        Verified = CheckName.Parse(reader.Text()),
+        Unfinished = CheckName.Parse(reader.Text()),
+        Failure = reader.Text(),
+        Obstacle = reader.Text(),
+    };
+
+    internal ByteWriter Write(ByteWriter writer)
+    {
+        writer.Varint(Version).Fixed64(Author).Text(Uploader).Fixed32(Timeline).Text($"{Marker}").Boolean(IsEstablished);
+        writer.Boolean(RestoredFrom is not null);
+        if (RestoredFrom is var (clusterId, slot, revision, hash, nextRevision))
+        {
+            writer.Fixed64(clusterId).Varint(slot.Number).SignedVarint(revision).Fixed64(hash).SignedVarint(nextRevision);
+        }
+
+        writer.Fixed64(OtherCluster);
+        writer.Text($"{Tail.Base}").Varint(Tail.Start.Number).Varint(Tail.End.Number).Fixed64(Tail.Hash.Value);
+        writer.Varint(NameFields.Of(Tail.Date)).SignedVarint(Tail.LogBytes).SignedVarint(Tail.ClusterTime);
+        writer.Boolean(Tail.IsRestarted).Boolean(Tail.IsDamaged);
+        return writer.Text($"{Verified}").Text($"{Unfinished}").Text(Failure).Text(Obstacle);
+    }
+
+    private static ArchiveTail ReadTail(ref ByteReader reader) => new(
+        BaseName.Parse(reader.Text()),
+        new Slot(reader.Varint()),
+        new Slot(reader.Varint()),
+        new ChainHash(reader.Fixed64()),
+        NameFields.ToDate(reader.Varint()) ?? throw new EncodingException("The date of an archive's end is in no calendar."),
+        reader.SignedVarint())
+    {
+        ClusterTime = reader.SignedVarint(),
+        IsRestarted = reader.Boolean(),
+        IsDamaged = reader.Boolean(),
+    };
+}

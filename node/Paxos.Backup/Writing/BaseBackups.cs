@@ -1,0 +1,158 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Snapshots;
+
+namespace Paxos.Backup.Writing;
+
+/// <summary>Decides when a base is due, gets a snapshot for it, and uploads that.</summary>
+internal sealed class BaseBackups(ArchiveContext context) : IDisposable
+{
+    // Each attempt may read the whole store.
+    private static readonly TimeSpan FirstRetry = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RetryMax = TimeSpan.FromMinutes(10);
+
+    private static readonly TimeSpan SnapshotTimeMax = TimeSpan.FromMinutes(15);
+
+    private BaseUpload? upload;
+    private ulong wanted;
+    private Slot unusable;
+    private bool hasMissedSnapshot;
+    private long? awaitedSince;
+    private (long At, TimeSpan Pause, string Reason)? damage;
+
+    /// <summary>The slot that somebody wants a base of; none if there is one.</summary>
+    public Slot Wanted => new Slot(Volatile.Read(ref wanted)) is var slot && !(slot <= context.Tail.Base?.Slot) ? slot : Slot.None;
+
+    /// <summary>The slot up to which the log must be uploaded before the base can be finished; none if nothing waits.</summary>
+    public Slot AwaitedLog => upload is { HasAllParts: true } ? upload.Manifest.Slot : Slot.None;
+
+    public int? Percent => upload?.Percent;
+
+    /// <summary>Whether it has just met damage on this learner's disk.</summary>
+    public bool IsBackingOff => damage is var (at, pause, _) && !context.Time.HasPassed(at, pause);
+
+    /// <summary>A sentence about why this learner cannot make the base that is due; empty if nothing hinders it.</summary>
+    public string Obstacle =>
+        damage is { } met && IsBackingOff ? $"{context.Position.Name} cannot make a backup until its disk is repaired. {met.Reason}"
+        : awaitedSince is not null && context.Time.HasPassed(awaitedSince, SnapshotTimeMax)
+            ? $"{context.Position.Name} makes no snapshot for the backup that is due. Look at its log and its disk's free space."
+            : string.Empty;
+
+    /// <summary>Any thread may call it.</summary>
+    public void Request(Slot least) => Volatile.Write(ref wanted, Math.Max(Volatile.Read(ref wanted), least.Number));
+
+    /// <returns>Whether it has done something.</returns>
+    public bool Step()
+    {
+        try
+        {
+            return upload is null ? Begin() : Continue(upload);
+        }
+        catch (EncodingException failure)
+        {
+            if (failure is DamagedValueException value)
+            {
+                context.Disk.Repair(value);
+            }
+
+            BackOff(upload!.Manifest.Slot, failure.Message);
+            return true;
+        }
+    }
+
+    /// <summary>Gives up the base that is under way. Its parts serve a successor with the same snapshot.</summary>
+    public void Abandon()
+    {
+        upload?.Dispose();
+        upload = null;
+        awaitedSince = null;
+    }
+
+    public void Dispose() => Abandon();
+
+    private bool IsDue(ArchiveTail tail) => tail.NeedsBase || Wanted > Slot.None
+        || tail.LogBytes >= Math.Max(context.Position.StoreBytes, context.Options.BaseLogBytesMin)
+        || (tail.Date - tail.Base!.Date).Duration() >= context.Options.BaseInterval;
+
+    private bool Begin()
+    {
+        var (tail, position) = (context.Tail, context.Position);
+        awaitedSince = IsDue(tail) ? awaitedSince ?? context.Time.GetTimestamp() : null;
+        if (awaitedSince is null || IsBackingOff)
+        {
+            return false;
+        }
+
+        var least = new[] { tail.Start, Wanted, tail.Base?.Slot.Next ?? Slot.None, unusable.Next }.Max();
+        if (position.AppliedTo < least)
+        {
+            context.Register.RequestSlot();
+            return false;
+        }
+
+        if (position.Snapshot < least)
+        {
+            context.Disk.RequestSnapshot(least);
+            return false;
+        }
+
+        var batches = context.Disk.ReadLog(position.Snapshot, 1);
+        if (batches is [var batch, ..] && context.FindDate(position.Snapshot, batch) is { } date)
+        {
+            return Open(position.Snapshot, date);
+        }
+
+        unusable = batches is [] ? unusable : position.Snapshot;
+        return false;
+    }
+
+    private bool Open(Slot slot, DateTimeOffset date)
+    {
+        var snapshot = context.Disk.OpenSnapshot(slot);
+        if (snapshot is not null)
+        {
+            upload = new BaseUpload(snapshot, date, context.Position);
+            awaitedSince = null;
+        }
+        else if (hasMissedSnapshot)
+        {
+            BackOff(slot, $"Its snapshot of slot {slot} is damaged or missing.");
+        }
+
+        // Once is no damage: newer snapshots may have replaced it during a slow upload.
+        hasMissedSnapshot = snapshot is null;
+        return true;
+    }
+
+    private bool Continue(BaseUpload current)
+    {
+        context.CheckMounted();
+        if (!current.HasAllParts)
+        {
+            context.CountUpload(current.WriteNextPart(context.History, context.Scratch));
+            return true;
+        }
+
+        // The log comes first, so that the base before can prove this one.
+        if (context.Tail.End < current.Manifest.Slot || current.Finish(context.History) is not { } name)
+        {
+            return false;
+        }
+
+        context.CheckMounted();
+        context.Tail = context.Tail.Base?.Slot > name.Slot ? context.Tail : context.Tail.With(name);
+        context.Progress = context.Progress with { Bases = [.. context.Progress.Bases.Union([name]).OrderBy(it => it.Slot)] };
+        damage = null;
+        Abandon();
+        return true;
+    }
+
+    private void BackOff(Slot slot, string reason)
+    {
+        var pause = 2 * damage?.Pause ?? FirstRetry;
+        damage = (context.Time.GetTimestamp(), pause < RetryMax ? pause : RetryMax, reason);
+        unusable = slot;
+        Abandon();
+        context.Host.Warn(Obstacle);
+    }
+}

@@ -1,0 +1,167 @@
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Writing;
+
+/// <summary>
+/// The <see cref="ArchiveRecord"/> as the log has it. Of the notes with the same next version the first one counts, which makes each change
+/// a compare-and-set (rule H1). Snapshots do not have the record, so a learner that has skipped slots asks the others to repeat it. The
+/// learner's thread and the archiver's may both use it.
+/// </summary>
+/// <param name="archiveId">Stands for the URL. Notes about another archive are ignored.</param>
+/// <param name="author">Random bits of this process.</param>
+internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider time)
+{
+    private static readonly TimeSpan ResendInterval = TimeSpan.FromSeconds(1);
+
+    private readonly Lock gate = new();
+    private volatile ArchiveRecord current = new();
+    private ArchiveRecord? proposed;
+    private ulong lastBarrier;
+    private (ulong Number, Slot AppliedTo) passed;
+    private bool mustRepeat;
+    private bool confirms;
+    private volatile bool isConfirmed;
+    private long? sentAt;
+
+    private enum NoteKind : byte
+    {
+        Change = 1,
+        Repetition = 2,
+        Barrier = 3,
+
+        /// <summary>A repetition by an uploader that has proved the archive's end.</summary>
+        Confirmation = 4,
+    }
+
+    public ArchiveRecord Current => current;
+
+    public ulong Author => author;
+
+    /// <summary>Whether an uploader has confirmed the record since this process started. Disks that were put back have one too.</summary>
+    public bool IsConfirmed => isConfirmed;
+
+    /// <summary>Says whether this learner is such an uploader.</summary>
+    public void Confirm(bool isProven)
+    {
+        lock (gate)
+        {
+            mustRepeat |= isProven && !confirms;
+            confirms = isProven;
+        }
+    }
+
+    /// <summary>Proposes the version after the record's own, until the log has any such version.</summary>
+    public void Propose(ArchiveRecord changed)
+    {
+        var next = changed with { Version = changed.Version + 1, Author = author };
+        lock (gate)
+        {
+            sentAt = next.Version == proposed?.Version ? sentAt : null;
+            proposed = next;
+        }
+    }
+
+    /// <summary>Sends a note that is applied after all that is chosen now, and to which the others respond with their records.</summary>
+    /// <returns>Its number.</returns>
+    public ulong SendBarrier()
+    {
+        lock (gate)
+        {
+            sentAt = null;
+            return ++lastBarrier;
+        }
+    }
+
+    /// <summary>Makes a quiet cluster choose another slot.</summary>
+    public void RequestSlot()
+    {
+        lock (gate)
+        {
+            if (passed.Number == lastBarrier)
+            {
+                SendBarrier();
+            }
+        }
+    }
+
+    public bool HasPassed(ulong barrier, LearnerPosition position)
+    {
+        lock (gate)
+        {
+            return passed.Number >= barrier && position.AppliedTo >= passed.AppliedTo;
+        }
+    }
+
+    /// <summary>A record as it is kept on disk, which <see cref="Apply"/> reads.</summary>
+    public byte[] Encode(ArchiveRecord record) => record.Write(Begin(NoteKind.Repetition)).Finish();
+
+    /// <param name="appliedTo">The note's slot, or a later one.</param>
+    public void Apply(ReadOnlyMemory<byte> note, Slot appliedTo)
+    {
+        lock (gate)
+        {
+            try
+            {
+                var reader = new ByteReader(note);
+                if (!note.IsEmpty && reader.Fixed64() == archiveId)
+                {
+                    Take((NoteKind)reader.Byte(), ref reader, appliedTo);
+                }
+            }
+            catch (EncodingException)
+            {
+                // Every learner skips it alike.
+            }
+        }
+    }
+
+    /// <summary>The notes to send to the leader now.</summary>
+    public List<ArchiveNote> TakeDue()
+    {
+        lock (gate)
+        {
+            var repetition = confirms ? NoteKind.Confirmation : NoteKind.Repetition;
+            List<ArchiveNote> notes = mustRepeat && current.Version > 0 ? [new(current.Write(Begin(repetition)).Finish())] : [];
+            mustRepeat = false;
+            if (!time.HasPassed(sentAt, ResendInterval))
+            {
+                return notes;
+            }
+
+            sentAt = time.GetTimestamp();
+            if (proposed?.Version > current.Version)
+            {
+                notes.Add(new(proposed.Write(Begin(NoteKind.Change)).Finish()));
+            }
+
+            if (lastBarrier > passed.Number)
+            {
+                notes.Add(new(Begin(NoteKind.Barrier).Fixed64(author).Varint(lastBarrier).Finish()));
+            }
+
+            return notes;
+        }
+    }
+
+    private ByteWriter Begin(NoteKind kind) => new ByteWriter().Fixed64(archiveId).Byte((byte)kind);
+
+    private void Take(NoteKind kind, ref ByteReader reader, Slot appliedTo)
+    {
+        if (kind == NoteKind.Barrier)
+        {
+            var (sender, number) = (reader.Fixed64(), reader.Varint());
+            passed = sender == author && number > passed.Number ? (number, appliedTo) : passed;
+            mustRepeat |= sender != author;
+        }
+        else if (kind is NoteKind.Change or NoteKind.Repetition or NoteKind.Confirmation)
+        {
+            var record = ArchiveRecord.Read(ref reader);
+            mustRepeat |= kind == NoteKind.Change && record.Version < current.Version;
+            var hasUploaded = kind == NoteKind.Change && record.Version == current.Version + 1 && record.Tail.End > current.Tail.End;
+            isConfirmed |= passed.Number > 0 && record.Version >= current.Version
+                && (kind == NoteKind.Confirmation || hasUploaded);
+            current = record.Version > current.Version || current.Version == 0 ? record : current;
+        }
+    }
+}

@@ -1,0 +1,134 @@
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Writing;
+
+/// <summary>
+/// Deletes what has expired, an object at each step and on a thread of its own, so that no upload waits for it. Something has expired only
+/// if it is old both by the wall clock and by cluster time, which cannot run ahead (rule H7).
+/// </summary>
+public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOptions options, TimeProvider time) : IDisposable
+{
+    // The log is listed anew after so many deletions, so that a folder's first page is enough.
+    private const int SegmentsPerListing = 9_000;
+
+    // A wrong clock may have begun before the oldest base.
+    private const int ExpiredStepsKept = 100;
+
+    private static readonly TimeSpan PassInterval = TimeSpan.FromHours(1);
+
+    // No deposed uploader finishes a base after this time.
+    private static readonly TimeSpan UploadTimeMax = TimeSpan.FromDays(1);
+
+    private IEnumerator<string>? pass;
+    private long? begunAt;
+
+    /// <returns>Whether it has deleted an object.</returns>
+    /// <exception cref="BackupException">The archive fails. The next pass begins anew.</exception>
+    public bool Step()
+    {
+        if (archiver is not { Position: { } position, Progress: { IsUploader: true, Tail.NeedsBase: false, Failure: null } progress })
+        {
+            return false;
+        }
+
+        if (pass is null && time.HasPassed(begunAt, PassInterval))
+        {
+            begunAt = time.GetTimestamp();
+            var id = new HistoryId(position.ClusterId, progress.Record.Timeline);
+            pass = Delete(id, new Clocks(time.GetUtcNow(), position.ClusterTime)).GetEnumerator();
+        }
+
+        // An enumeration that has ended or thrown has closed its archive.
+        var current = pass;
+        pass = null;
+        pass = current?.MoveNext() == true ? current : null;
+        return pass is not null;
+    }
+
+    public void Dispose() => pass?.Dispose();
+
+    // Manifests go first, so that no base is ever listed without its parts.
+    private static IEnumerable<string> ListBefore(ClusterArchive history, Slot oldest, int stepsKept)
+    {
+        var paths = history.ListBases().Where(name => name.Slot < oldest).Select(history.PathOf)
+            .Concat(history.ListPartPaths(slot => slot < oldest))
+            .Concat(history.ListLabels().Where(label => label.Slot < oldest).Select(history.PathOf))
+            .Concat(history.ListSteps().TakeWhile(step => step.Slot < oldest).SkipLast(stepsKept).Select(history.PathOf));
+        return paths.Concat(ListSegmentsTo(history, oldest));
+    }
+
+    private static IEnumerable<string> ListSegmentsTo(ClusterArchive history, Slot last)
+    {
+        var from = Slot.None;
+        while (history.ListSegments(from).TakeWhile(name => name.First <= last).Where(name => name.Last <= last)
+            .Take(SegmentsPerListing).ToList() is [_, ..] page)
+        {
+            foreach (var name in page)
+            {
+                yield return history.PathOf(name);
+            }
+
+            from = page[^1].Last.Next;
+        }
+    }
+
+    private IEnumerable<string> Delete(HistoryId id, Clocks now)
+    {
+        using var archive = open();
+        foreach (var path in ListExpired(archive.Of(id), now).Concat(ListExpiredTimelines(archive, id, now)))
+        {
+            archive.Delete(path);
+            yield return path;
+        }
+    }
+
+    private IEnumerable<string> ListExpired(ClusterArchive history, Clocks now)
+    {
+        var checks = history.ListChecks();
+        var labels = history.ListLabels();
+        var listed = history.ListBases();
+        var bases = listed.FindAll(name => !name.IsDamaged(checks));
+        var settled = bases.FindLast(name => IsOlder(name, UploadTimeMax));
+        var unfinished = settled is null ? [] : history.ListPartPaths(slot => slot < settled.Slot && !listed.Exists(it => it.Slot == slot));
+
+        // The newest base before the time that is kept leads into that time. Two always stay.
+        if (bases.SkipLast(1).LastOrDefault(name => IsOlder(name, options.Keep)) is not { } oldest)
+        {
+            return unfinished;
+        }
+
+        var verified = checks.FindLast(check => check.IsOfEverything && check.IsResult);
+        var outdated = checks.SkipLast(1).Where(check => check.To < oldest.Slot && check != verified).Select(history.PathOf);
+        return ListBefore(history, oldest.Slot, ExpiredStepsKept).Concat(outdated).Concat(unfinished);
+
+        // A base without a label is at least as old as the next one that has one.
+        bool IsOlder(BaseName name, TimeSpan age) =>
+            labels.Find(label => label.Slot >= name.Slot) is { } label && now.AgeOf(name.Date, label.ClusterTime) >= age;
+    }
+
+    // A timeline expires with the beginning of the next one, unless a clone has gone on with it. Its marker stays as the link.
+    private IEnumerable<string> ListExpiredTimelines(Archive archive, HistoryId id, Clocks now)
+    {
+        if (id.Timeline == 0 || new HistoryCatalog(archive, id.ClusterId) is not { All.Count: > 1 } catalog)
+        {
+            return [];
+        }
+
+        var lineage = catalog.All.Where(history => history.Id == id && history.Bases.Count > 1).SelectMany(catalog.ListLineage).ToList();
+        var everything = new Slot(ulong.MaxValue - 1);
+        return lineage.Zip(lineage.Skip(1), (child, parent) => (Child: child, Parent: parent))
+            .TakeWhile(it => it.Child.Supersedes(it.Parent))
+            .SkipWhile(it => now.AgeOf(it.Child.Marker!.Date, it.Child.Marker.ClusterTime) < options.Keep)
+            .Reverse().Select(it => it.Parent.Archive)
+            .SelectMany(old => ListBefore(old, everything, stepsKept: 0).Concat(old.ListChecks().Select(old.PathOf)));
+    }
+
+    private readonly record struct Clocks(DateTimeOffset Date, long ClusterTime)
+    {
+        public TimeSpan AgeOf(DateTimeOffset date, long clusterTime) =>
+            TimeSpan.FromMilliseconds(Math.Min((Date - date).TotalMilliseconds, ClusterTime - clusterTime));
+    }
+}

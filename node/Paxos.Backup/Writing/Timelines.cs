@@ -1,0 +1,85 @@
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Writing;
+
+/// <summary>Begins the uploader's history in the archive, and says where it comes from.</summary>
+internal sealed class Timelines(ArchiveContext context)
+{
+    private bool hasSoughtParent;
+
+    private ArchiveRecord Record
+    {
+        get => context.Record;
+        set => context.Record = value;
+    }
+
+    /// <summary>Leaves the present timeline as it is, and names a new one.</summary>
+    public void Fork(ArchiveAudit audit, string reason)
+    {
+        var parent = context.History.Id;
+        Record = Record with
+        {
+            Timeline = (uint)context.Host.Random.Next(1, uint.MaxValue),
+            Marker = CreateMarker(parent, Slot.Min(Record.Tail.End, audit.Tail.End), audit.Tail.End),
+            IsEstablished = false,
+            Tail = ArchiveTail.Empty,
+        };
+        context.ReportGap(
+            $"Timeline {Record.Timeline:x8} of the archive begins with a new backup, because {reason}. Timeline {parent.Timeline:x8} "
+            + "can be restored until it expires.");
+    }
+
+    /// <summary>Logs the marker, writes it, and logs that. Only then would a successor miss it in a folder that is unmounted.</summary>
+    /// <returns>Whether all that is done.</returns>
+    public bool Establish()
+    {
+        Record = Record with { Marker = Record.Marker ?? CreateFirstMarker() };
+        if (!Record.IsEstablished && context.Register.Current.Marker == Record.Marker)
+        {
+            context.History.WriteMarker(Record.Marker!);
+            Record = Record with { IsEstablished = true };
+        }
+
+        // The only learner that knew of the restore may have been away at first. A marker with a parent sorts behind one without.
+        if (!hasSoughtParent && Record is { IsEstablished: true, Marker.Parent: null, RestoredFrom.ClusterId: not 0 })
+        {
+            if (CreateFirstMarker() is { Parent: not null } marker)
+            {
+                context.History.WriteMarker(marker);
+                Record = Record with { Marker = marker };
+            }
+
+            hasSoughtParent = true;
+        }
+
+        return Record.IsEstablished && context.Register.Current.IsEstablished;
+    }
+
+    /// <summary>Notices a blank start on another cluster's backups, until those are gone or the time of retention is over.</summary>
+    public void ReviewOtherCluster()
+    {
+        var age = TimeSpan.FromMilliseconds(context.Position.ClusterTime - Record.Marker?.ClusterTime ?? 0);
+        var isNew = Record is { Marker: null, Tail.Base: null };
+        var other = Record.RestoredFrom is null && (isNew || Record.OtherCluster != 0) && age < context.Options.Keep
+            ? context.Archive.ListHistories()
+                .Where(id => isNew ? id.ClusterId != context.Position.ClusterId : id.ClusterId == Record.OtherCluster)
+                .FirstOrDefault(id => !isNew || context.Archive.Of(id).ListBases().Count > 0).ClusterId
+            : 0;
+        var isNews = other != 0 && Record.OtherCluster == 0;
+        Record = Record with { OtherCluster = other };
+        if (isNews)
+        {
+            context.Host.Warn(ArchiveHealth.DescribeOtherCluster(Record));
+        }
+    }
+
+    private HistoryMarker CreateFirstMarker() =>
+        Record.RestoredFrom is { } origin && new HistoryCatalog(context.Archive).Match(RestorePoint.Of(origin)) is [var parent]
+            ? CreateMarker(parent.Id, origin.Slot, parent.End)
+            : CreateMarker(parent: null, Slot.None, Slot.None);
+
+    private HistoryMarker CreateMarker(HistoryId? parent, Slot sharedTo, Slot parentEnd) =>
+        new(parent, sharedTo, parentEnd, NameFields.ToDate(NameFields.Of(context.Time.GetUtcNow()))!.Value, context.Position.ClusterTime);
+}

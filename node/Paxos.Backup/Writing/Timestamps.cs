@@ -1,0 +1,8 @@
+namespace Paxos.Backup.Writing;
+
+internal static class Timestamps
+{
+    /// <summary>Whether a duration is over by the monotonic clock. What has never happened is long ago.</summary>
+    public static bool HasPassed(this TimeProvider time, long? since, TimeSpan duration) =>
+        since is not { } start || time.GetElapsedTime(start) >= duration;
+}

@@ -1,0 +1,229 @@
+using System.Diagnostics;
+using Paxos.Protocol.Log;
+
+namespace Paxos.Backup.Writing;
+
+/// <summary>The work of the learner that the log names. Only it makes bases, gives up slots, and begins timelines.</summary>
+internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackups backups)
+{
+    // Time for the others to repeat a newer record, if this learner has skipped the slots of one.
+    private static readonly TimeSpan RepetitionTime = TimeSpan.FromSeconds(1);
+
+    // Audits add at most a quarter to the requests of the uploads: each takes five, and one for each page of segments.
+    private const int IntervalsPerAudit = 30;
+    private const int SegmentsPerInterval = 250;
+
+    private readonly Timelines timelines = new(context);
+    private readonly ulong firstBarrier = context.Register.SendBarrier();
+    private long? firstBarrierAt;
+    private TailProof? proof;
+    private ulong? proofBarrier;
+    private Slot? provenTo;
+    private long? auditedAt;
+    private TimeSpan auditInterval;
+    private Slot auditedBase;
+    private long? lackingSince;
+    private bool mustRestart;
+    private (LearnerPosition Position, ulong Barrier)? restart;
+
+    /// <summary>Whether the cluster has had the chance to name another one. Until then it only appends to a proven end.</summary>
+    public bool IsConfirmed => firstBarrierAt is not null
+        && (context.Position.IsAlone || context.Time.HasPassed(firstBarrierAt, RepetitionTime));
+
+    /// <summary>Whether nothing waits for a proof or for the log.</summary>
+    public bool IsSettled => proof is null && auditedAt is not null && IsConfirmed;
+
+    /// <inheritdoc cref="ArchiveRecord.Obstacle"/>
+    public string Obstacle => lackingSince is null ? backups.Obstacle
+        : $"{context.Position.Name} lacks the log behind the archive's end, and waits for a learner that has it.";
+
+    private bool IsWritten => context.Tail.End > Slot.None;
+
+    /// <inheritdoc cref="Archiver.Step"/>
+    public bool Step(bool isLast)
+    {
+        firstBarrierAt ??= context.Register.HasPassed(firstBarrier, context.Position) ? context.Time.GetTimestamp() : null;
+        if (auditedAt is null || (lackingSince is not null && proof?.IsReading != true && IsAuditOlder(context.Options.Interval)))
+        {
+            Audit();
+        }
+
+        if (proof is { } pending && !Resolve(pending))
+        {
+            return pending.IsReading;
+        }
+
+        var isBusy = context.Position.StoreBytes > 0 && Upload(isLast);
+
+        // After the upload, so that the listings fall into the time between two segments.
+        if (!isLast && IsAuditOlder(auditInterval) && (isBusy || context.Position.ChangedAt <= context.Tail.End || !IsWritten))
+        {
+            Audit();
+            return true;
+        }
+
+        return isBusy;
+    }
+
+    /// <summary>A call has failed, perhaps after it had its effect. The other learners may not have reached the archive either.</summary>
+    public void OnFailure()
+    {
+        auditedAt = null;
+        lackingSince = null;
+    }
+
+    private bool IsAuditOlder(TimeSpan age) => context.Time.HasPassed(auditedAt, age);
+
+    private void Audit()
+    {
+        proof = new TailProof(context, provenTo);
+        proofBarrier = null;
+        auditedAt = context.Time.GetTimestamp();
+        var interval = context.Options.Interval * (IntervalsPerAudit + (proof.Audit.Segments / SegmentsPerInterval));
+        auditInterval = interval < context.Options.RefreshInterval ? interval : context.Options.RefreshInterval;
+    }
+
+    // Returns whether the upload may go on.
+    private bool Resolve(TailProof pending)
+    {
+        var relation = pending.Advance();
+        lackingSince = relation is TailRelation.Gap or TailRelation.Unproven ? lackingSince ?? context.Time.GetTimestamp()
+            : relation == TailRelation.Pending ? lackingSince
+            : null;
+        if (relation == TailRelation.Pending || !(relation == TailRelation.Continues || MayDecide(relation)))
+        {
+            return false;
+        }
+
+        proof = null;
+        lackingSince = null;
+        if (relation is TailRelation.Continues or TailRelation.Empty or TailRelation.Gap)
+        {
+            mustRestart = relation != TailRelation.Continues;
+            Accept(pending);
+            return true;
+        }
+
+        timelines.Fork(pending.Audit, Explain(relation));
+        backups.Abandon();
+        provenTo = null;
+        auditedAt = null;
+        return false;
+    }
+
+    // A learner that lags is normal. Behind a barrier it has all that the cluster had chosen at the audit.
+    private bool MayDecide(TailRelation relation) => IsConfirmed && relation switch
+    {
+        TailRelation.Empty => true,
+        TailRelation.Gap or TailRelation.Unproven =>
+            context.Position.IsAlone || context.Time.HasPassed(lackingSince, context.Options.GapDelay),
+        _ => context.Register.HasPassed(proofBarrier ??= context.Register.SendBarrier(), context.Position),
+    };
+
+    private static string Explain(TailRelation relation) => relation switch
+    {
+        TailRelation.Ahead => "the archive has slots that the cluster has not chosen, as after disks were put back",
+        TailRelation.Diverged => "the archive has another log than the cluster, as after disks were put back or cloned",
+        TailRelation.Unproven => "no learner has the log by which the archive's end could be compared",
+        _ => throw new UnreachableException($"{relation} begins no timeline."),
+    };
+
+    private void Accept(TailProof proven)
+    {
+        var (audit, before) = (proven.Audit, context.Record);
+        var last = audit.Checks.FindLast(check => check.IsOfEverything);
+        var record = before with
+        {
+            Tail = proven.Tail,
+            Marker = audit.Marker ?? before.Marker,
+            IsEstablished = audit.Marker is not null || (before.IsEstablished && context.Archive.IsFolder),
+            Verified = audit.Checks.FindLast(check => check.IsOfEverything && check.IsResult),
+            Unfinished = last is { IsResult: false } ? last : null,
+        };
+        context.Progress = context.Progress with { Record = record, IsKnown = true, Bases = audit.Bases, Checks = audit.Checks };
+        provenTo = mustRestart ? null : proven.Tail.End;
+        if (proven.Tail.IsDamaged && !before.Tail.IsDamaged)
+        {
+            context.ReportGap(
+                $"The archive has a missing or damaged object up to slot {proven.Tail.Start}, so a new backup is made. 'paxosctl backup "
+                + "verify' names the object. Check the bucket's lifecycle rules.");
+        }
+        else if (proven.Tail.End < before.Tail.End)
+        {
+            context.Host.Warn($"The archive has lost the log after slot {proven.Tail.End}, which is uploaded again.");
+        }
+
+        timelines.ReviewOtherCluster();
+    }
+
+    private bool Upload(bool isLast)
+    {
+        var isEstablished = IsConfirmed && timelines.Establish();
+        if (mustRestart)
+        {
+            return isEstablished && Restart();
+        }
+
+        var outcome = log.Step(urgentTo: isLast ? context.Position.ChangedAt : backups.AwaitedLog);
+        if (outcome == LogUpload.Outcome.Trimmed)
+        {
+            provenTo = null;
+            auditedAt = null;
+            return false;
+        }
+
+        // A base must not finish in a history to which a clone of the cluster has written meanwhile.
+        if (!isLast && backups.AwaitedLog > auditedBase)
+        {
+            auditedBase = backups.AwaitedLog;
+            auditedAt = null;
+            return true;
+        }
+
+        return (!isLast && isEstablished && backups.Step()) || outcome == LogUpload.Outcome.Uploaded;
+    }
+
+    private bool Restart()
+    {
+        var before = context.Tail;
+        if (!TryRestartAtSnapshot() && !TryRestartAtPosition())
+        {
+            return false;
+        }
+
+        mustRestart = false;
+        restart = null;
+        provenTo = context.Tail.End;
+        if (before.End > Slot.None)
+        {
+            context.ReportGap(
+                $"The archive lacks the slots {new SlotRange(before.End.Next, context.Tail.End)}, and so do the learners' logs. A new "
+                + "chain begins.");
+        }
+
+        return true;
+    }
+
+    // The newest snapshot saves writing another one. A new timeline begins later, so that it shares no slot with its parent.
+    private bool TryRestartAtSnapshot()
+    {
+        var slot = context.Position.Snapshot;
+        var isUsable = restart is null && slot > context.Tail.End && (IsWritten || context.Record.Timeline == 0);
+        using var snapshot = isUsable ? context.Disk.OpenSnapshot(slot) : null;
+        return snapshot is not null && log.TryRestart(slot, snapshot.Manifest.ChainHash);
+    }
+
+    // The journal is a little behind the learner, so one position is tried until it is written.
+    private bool TryRestartAtPosition()
+    {
+        var (position, barrier) = restart ??= (context.Position, context.Register.SendBarrier());
+        if (position.AppliedTo > context.Tail.End && log.TryRestart(position.AppliedTo, position.Hash))
+        {
+            return true;
+        }
+
+        var isUseless = context.Disk.ReadLog(position.AppliedTo, 1) is not [] && context.Register.HasPassed(barrier, context.Position);
+        restart = isUseless ? null : restart;
+        return false;
+    }
+}

@@ -1,0 +1,24 @@
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace Paxos.Node.Disk.Linux;
+
+/// <summary>The device that a folder is on.</summary>
+internal static class FolderDevice
+{
+    // Of the major and minor number in struct statx, which every call fills in.
+    private const int DeviceOffset = 136;
+
+    /// <summary>False also where that cannot be found out.</summary>
+    public static bool IsSame(string first, string second) => Find(first) is { } device && device == Find(second);
+
+    private static ulong? Find(string path)
+    {
+        // An absolute path needs no folder to start from.
+        using var none = new SafeFileHandle(-1, ownsHandle: false);
+        Span<byte> status = stackalloc byte[LibC.StatusBytes];
+        return LibC.Status(none, Path.GetFullPath(path), 0, 0, ref MemoryMarshal.GetReference(status)) == 0
+            ? MemoryMarshal.Read<ulong>(status[DeviceOffset..])
+            : null;
+    }
+}

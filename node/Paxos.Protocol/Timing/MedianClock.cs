@@ -1,0 +1,54 @@
+namespace Paxos.Protocol.Timing;
+
+/// <summary>
+/// The median of the nodes' wall clocks, which a minority of wrong clocks does not move (rule H3). The others' clocks are remembered as
+/// offsets to this process's monotonic clock, so a step of its own wall clock is outvoted at once. Dates are milliseconds since 1970.
+/// </summary>
+public sealed class MedianClock
+{
+    /// <summary>The error of a sample at most. A process whose clock is this near the median takes its own, which is exact.</summary>
+    public const long ToleranceMilliseconds = 500;
+
+    private const long SampleAgeMillisecondsMax = 60_000;
+
+    private readonly SortedDictionary<string, (long Offset, Instant At)> samples = new(StringComparer.Ordinal);
+
+    // The median of all clocks is the own one, limited to these offsets.
+    private (long Low, long High, Instant Until)? bounds;
+
+    /// <summary>Another node has read its clock within a round trip that ends now.</summary>
+    public void Observe(string name, long date, long roundTripMilliseconds, Instant now)
+    {
+        if (roundTripMilliseconds <= 2 * ToleranceMilliseconds)
+        {
+            samples[name] = (date + (roundTripMilliseconds / 2) - now.Milliseconds, now);
+            FindBounds(now);
+        }
+    }
+
+    /// <summary>The date now, given what this process's wall clock says.</summary>
+    public long Read(long ownDate, Instant now)
+    {
+        if (bounds is { } old && now.HasReached(old.Until))
+        {
+            FindBounds(now);
+        }
+
+        var median = bounds is var (low, high, _) ? Math.Clamp(ownDate - now.Milliseconds, low, high) + now.Milliseconds : ownDate;
+        return Math.Abs(median - ownDate) <= ToleranceMilliseconds ? ownDate : median;
+    }
+
+    private void FindBounds(Instant now)
+    {
+        foreach (var (name, _) in samples.Where(sample => now.Since(sample.Value.At) >= SampleAgeMillisecondsMax).ToList())
+        {
+            samples.Remove(name);
+        }
+
+        // Of two clocks that differ, neither is known to be the wrong one.
+        var offsets = samples.Values.Select(sample => sample.Offset).Order().ToList();
+        bounds = offsets.Count < 2
+            ? null
+            : (offsets[(offsets.Count / 2) - 1], offsets[(offsets.Count + 1) / 2], now.Plus(SampleAgeMillisecondsMax));
+    }
+}

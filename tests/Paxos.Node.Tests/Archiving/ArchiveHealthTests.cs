@@ -1,0 +1,88 @@
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Backup.Writing;
+
+namespace Paxos.Node.Tests.Archiving;
+
+[Trait("Rule", "H6")]
+public sealed class ArchiveHealthTests : IDisposable
+{
+    private readonly MemoryObjects objects = new();
+    private readonly ScriptedLearner learner = new() { Options = new() { RefreshInterval = TimeSpan.FromSeconds(10) } };
+    private readonly Archiver archiver;
+
+    public ArchiveHealthTests()
+    {
+        archiver = learner.NewArchiver(() => objects.Open());
+        learner.Write(45, archiver);
+    }
+
+    public void Dispose()
+    {
+        archiver.Dispose();
+        objects.Dispose();
+    }
+
+    [Theory]
+    [InlineData("log")]
+    [InlineData("bases")]
+    public void Damage_is_an_alarm_until_a_new_backup_and_a_hole_in_the_window_until_it_verifies(string kind)
+    {
+        var damaged = objects.Objects.Last(it => it.Key.Split('/')[1] == kind).Value;
+        damaged[^1] ^= 1;
+        learner.Verify(objects.Open());
+        var states = new List<(bool, VerificationState)>();
+        objects.AfterCall = () => states.Add((archiver.JudgeHealth().IsHealthy, archiver.JudgeHealth().Verification));
+
+        learner.Write(25, archiver);
+
+        Assert.Contains((false, VerificationState.Damaged), states);
+        Assert.Equal((true, VerificationState.Good), states[^1]);
+        Assert.Contains("found damage", archiver.JudgeHealth().VerificationSentence, StringComparison.Ordinal);
+        Assert.True(RestorePlan.ListChains(objects.Open(), null)[^1].From > ScriptedLearner.Start.AddSeconds(45));
+
+        damaged[^1] ^= 1;
+        Assert.Empty(learner.Verify(objects.Open()).Damage);
+        Assert.Equal(ScriptedLearner.Start.AddSeconds(1), Assert.Single(RestorePlan.ListChains(objects.Open(), null)).From);
+    }
+
+    [Fact]
+    public void A_verification_that_fails_for_a_missing_key_is_told_until_one_succeeds()
+    {
+        Assert.Throws<BackupException>(() => learner.Verify(objects.Open(new ArchiveKeys([new byte[32]]))));
+        Assert.Equal(VerificationState.Failed, JudgeAfter(TimeSpan.Zero));
+
+        learner.Verify(objects.Open());
+        Assert.Equal(VerificationState.Good, JudgeAfter(TimeSpan.Zero));
+    }
+
+    [Fact]
+    public void A_verification_that_was_killed_is_told_after_a_day()
+    {
+        var killing = new WorkProgress(_ => throw new OperationCanceledException());
+        Assert.Throws<OperationCanceledException>(() => Verifier.Run(objects.Open(), new(), learner.Clock, killing, Assert.Fail));
+
+        Assert.Equal(VerificationState.None, JudgeAfter(TimeSpan.FromHours(23)));
+        Assert.Equal(VerificationState.Failed, JudgeAfter(TimeSpan.FromHours(2)));
+    }
+
+    [Fact]
+    public void A_verification_is_overdue_a_month_after_the_first_backup_and_one_of_a_part_does_not_count()
+    {
+        Assert.Equal(VerificationState.None, JudgeAfter(TimeSpan.FromDays(31)));
+        learner.Verify(objects.Open(), archiver.Progress.Bases[^1].Title);
+        Assert.Equal(VerificationState.Overdue, JudgeAfter(TimeSpan.FromDays(2)));
+
+        learner.Verify(objects.Open());
+        Assert.Equal(VerificationState.Good, JudgeAfter(TimeSpan.FromDays(31)));
+        Assert.Equal(VerificationState.Overdue, JudgeAfter(TimeSpan.FromDays(2)));
+    }
+
+    private VerificationState JudgeAfter(TimeSpan time)
+    {
+        learner.Wait(time);
+        learner.Write(25, archiver);
+        return archiver.JudgeHealth().Verification;
+    }
+}
