@@ -55,7 +55,8 @@ projects_to_build() {
   echo "$filter"
 }
 
-# The areas test the programs as they are shipped. Both builds run at once, because each alone leaves a core idle at times.
+# The areas test the programs as they are shipped. Their build leaves a core idle much of the time, so the tests' own build runs beside it,
+# and then all that only computes.
 build() {
   local programs status projects
   local -x "${FEW_COLLECTIONS[@]}"
@@ -69,6 +70,7 @@ build() {
     -p:UseSharedCompilation=true "-p:SharedCompilationId=$COMPILER"
   status=$?
   end_compiler "$COMPILER"
+  [[ $status -ne 0 ]] || has_tier quick || start_computing
   wait "$programs" && [[ $status -eq 0 ]]
 }
 
@@ -167,7 +169,7 @@ test_node() {
 }
 
 test_node_and_swarm() {
-  start_computing
+  ! has_tier quick || start_computing
   ! has_tier swarm || start swarm-engine tests/swarm/engine.sh
   wait_if_long
   ! has_tier node || test_node
@@ -219,11 +221,11 @@ test_areas() {
 run_tiers() {
   ! has_tier text || run text tests/checks/checks.sh
   { has_tier quick || has_area; } && goes_on || return 0
+  choose_seed
   if ! { find_dotnet && export_dotnet_root && build; }; then
     fail_suite "the build"
     return
   fi
-  choose_seed
   ! has_tier quick || test_quick
   has_area && goes_on || return 0
   test_areas
