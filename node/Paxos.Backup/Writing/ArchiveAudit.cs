@@ -52,7 +52,7 @@ internal sealed class ArchiveAudit
     {
         SegmentName? furthest = null;
         var newest = Tail.Base;
-        foreach (var name in history.ListSegments(newest?.Slot.Next ?? Slot.None))
+        foreach (var name in history.ListSegments(newest?.Slot ?? Slot.None))
         {
             try
             {
@@ -68,6 +68,9 @@ internal sealed class ArchiveAudit
             Tail = Tail.With(name);
             Segments++;
         }
+
+        // No log leads to such a base, and the next segment must say so, or the gap before it would pass for a loss.
+        Tail = Tail with { IsRestarted = newest is not null && Segments == 0 };
     }
 
     // A base that has another key restores nothing with this learner's keys either.

@@ -17,7 +17,7 @@ public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash
     /// <summary>The cluster time at <see cref="Date"/>; 0 if it is not known.</summary>
     public long ClusterTime { get; init; }
 
-    /// <summary>Whether a new chain begins at the end, and has no object yet.</summary>
+    /// <summary>Whether a new chain begins at the end, and has no segment yet.</summary>
     public bool IsRestarted { get; init; }
 
     /// <summary>Whether damage or a lost object is the reason for <see cref="NeedsBase"/>.</summary>

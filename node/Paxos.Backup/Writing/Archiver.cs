@@ -14,7 +14,8 @@ public sealed class Archiver : IDisposable
     // A server's words go into the log, and so into the archive.
     private const int FailureLengthMax = 1_000;
 
-    private static readonly TimeSpan SaveInterval = TimeSpan.FromMinutes(1);
+    // Nearly every version is saved. After a restart of all learners, those that were not would be used a second time.
+    private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(1);
 
     private readonly ArchiveContext context;
     private readonly RecordRegister register;
@@ -220,14 +221,11 @@ public sealed class Archiver : IDisposable
     private void Save(bool isLast)
     {
         var record = logged! with { RestoredFrom = logged.RestoredFrom ?? restoredFrom };
-        var isUrgent = isLast || Essentials(record) != Essentials(saved);
+        var isUrgent = isLast || record.Timeline != saved.Timeline || record.IsEstablished != saved.IsEstablished;
         if (record != saved && (isUrgent || context.Time.HasPassed(savedAt, SaveInterval)))
         {
             savedAt = context.Time.GetTimestamp();
             saved = context.Disk.SaveRecord(register.Encode(record)) ? record : saved;
         }
-
-        static (string, uint, bool, Origin?, Format.BaseName?) Essentials(ArchiveRecord it) =>
-            (it.Uploader, it.Timeline, it.IsEstablished, it.RestoredFrom, it.Tail.Base);
     }
 }
