@@ -25,7 +25,10 @@ needs_of() {
       printf '%s\n' "$linker" 'ip iproute2' 'iptables iptables' \
         {kube-apiserver,kube-controller-manager,kubeadm,kubectl,helm,etcd,promtool}' artifacts'
       ;;
-    swarm) printf '%s\n' "$linker" "${engine[@]}" ;;
+    swarm)
+      printf '%s\n' "$linker" "${engine[@]}"
+      [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || printf '%s\n' 'openssl openssl' 'weed artifacts'
+      ;;
     packages)
       printf '%s\n' "$linker" "${engine[@]}" 'xxhsum xxhash' {docker-registry,kube-apiserver,kubectl,helm}' artifacts'
       for name in python3 unzip zip mmdebstrap skopeo mandoc zsh fish; do

@@ -175,6 +175,7 @@ test_node_and_swarm() {
   ! has_tier node || test_node
   if has_tier swarm && is_long; then
     run swarm-acceptors tests/swarm/acceptors.sh
+    run swarm-archive tests/swarm/archive.sh
     run swarm-hosts tests/swarm/hosts.sh
     run swarm-tls tests/swarm/tls.sh
   fi

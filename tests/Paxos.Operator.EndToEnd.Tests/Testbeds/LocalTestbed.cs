@@ -106,6 +106,24 @@ internal sealed class LocalTestbed : Testbed
         await Pods.CutOffAsync(host);
     }
 
+    /// <summary>Deletes the namespace with the operator and all volumes but one, and makes it anew with only the operator.</summary>
+    /// <param name="retainedClaim">A new claim of this name gets the files of the old one.</param>
+    public async Task RecreateNamespaceAsync(string retainedClaim)
+    {
+        await Operator.KillAsync();
+        await keeping;
+        Assert.Empty(Proxy.Unauthorized);
+        await Kubectl.RunAsync("delete", "namespace", Namespace);
+        foreach (var volume in Directory.GetDirectories(Path.Combine(folder, "pods", "claims")).Except([VolumeOf(retainedClaim)]))
+        {
+            Directory.Delete(volume, recursive: true);
+        }
+
+        var kubernetes = await SharedKubernetes.GetAsync();
+        await kubernetes.CreateNamespaceAsync(Namespace);
+        await InstallAsync(kubernetes);
+    }
+
     /// <summary>The first operator. It is started again when it ends by itself, and not when a test ends it.</summary>
     public OperatorProcess Operator => Operators.Last(one => one.Identity == First);
 
@@ -178,8 +196,8 @@ internal sealed class LocalTestbed : Testbed
         await Tool.Find("helm", folder).RunAsync(
             "install", Release, Path.Combine(Repository.Root, "charts", "paxos-operator"), "--namespace", Namespace,
             "--set", $"replicas=0,crds.enabled=false,watchNamespace={Namespace}");
-        Proxy = await FaultProxy.StartAsync(kubernetes, await kubernetes.TokenAsync(Namespace, Release));
-        undo.Add("the proxy", () => Proxy.DisposeAsync().AsTask());
+        var proxy = Proxy = await FaultProxy.StartAsync(kubernetes, await kubernetes.TokenAsync(Namespace, Release));
+        undo.Add("the proxy", () => proxy.DisposeAsync().AsTask());
         await Proxy.WriteKubeconfigAsync(OperatorKubeconfig);
         Proxy.Faults.Noted += CrashAfter;
         keeping = KeepAsync();
