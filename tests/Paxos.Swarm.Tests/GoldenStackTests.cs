@@ -6,8 +6,7 @@ namespace Paxos.Swarm.Tests;
 public sealed class GoldenStackTests
 {
     // Each stands in place of a field that the case has.
-    private static readonly string[] Excluded =
-        [".volume.claimName", ".fromBackup.revision", ".fromBackup.name", ".serviceAccount.name", ".fromBackup.timeline"];
+    private static readonly string[] Excluded = [".volume.claimName", ".fromBackup.revision", ".fromBackup.name", ".serviceAccount.name"];
 
     public static TheoryData<string> Names => StackCase.Names;
 

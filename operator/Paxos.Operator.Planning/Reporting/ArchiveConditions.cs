@@ -69,9 +69,12 @@ public static class ArchiveConditions
             { Verification: "Overdue" } => ("False", "VerificationOverdue", told),
             { Verification: null, VerifiedAt: { } at, Damaged: true } => ("False", "ArchiveDamaged", $"The verification of {at:u} found "
                 + $"damage, which the log of the last Job of {drill} names. Create a PaxosBackup, which needs nothing older."),
-            { Verification: null, VerifiedAt: { } at } when spec.VerifySchedule == "@weekly" && view.Now - at > WeeklyAgeMax =>
+
+            // Only the operator knows the schedule.
+            { Verification: null or "Good", VerifiedAt: { } at } when spec.VerifySchedule == "@weekly" && view.Now - at > WeeklyAgeMax =>
                 ("False", "VerificationOverdue", $"The last verification was at {at:u}. Look at the Jobs of the CronJob {drill}."),
-            { Verification: null or "Good", VerifiedAt: { } at } => ("True", "ArchiveGood", $"The archive was verified at {at:u}."),
+            { Verification: null or "Good", VerifiedAt: { } at } =>
+                ("True", "ArchiveGood", report.VerificationSentence ?? $"The archive was verified at {at:u}."),
             _ => ("Unknown", "NotVerifiedYet", $"To verify the archive now: kubectl create job verify-now --from=cronjob/{drill}"),
         };
         found.Add(Verified, status, reason, message);

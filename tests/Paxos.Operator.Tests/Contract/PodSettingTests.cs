@@ -29,7 +29,6 @@ public sealed class PodSettingTests
         // That case has others in their place.
         "spec.backup.destination.volume.claimName", "spec.bootstrap.fromBackup.destination.volume.claimName",
         "spec.bootstrap.fromBackup.revision", "spec.bootstrap.fromBackup.name", "spec.learners.serviceAccount.name",
-        "spec.bootstrap.fromBackup.timeline",
 
         // The CronJob that verifies is kept beside these objects.
         "spec.backup.verifySchedule",

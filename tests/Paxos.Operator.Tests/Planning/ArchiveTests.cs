@@ -34,6 +34,14 @@ public sealed class ArchiveTests
     }
 
     [Fact]
+    public void A_weekly_verification_is_overdue_before_the_learners_say_so()
+    {
+        simulation.Now += TimeSpan.FromDays(9);
+
+        Assert.Equal("False VerificationOverdue", Describe("BackupVerified"));
+    }
+
+    [Fact]
     public void Among_older_learners_a_healthy_one_and_the_newest_verification_count()
     {
         simulation.Archives["learner1"] = new(Uploads: true, Healthy: false, "", simulation.Now, Damaged: true);

@@ -1676,7 +1676,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "68594b92eb41c8ec"
+    paxos.dev/applied-hash: "84fd125903b97982"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1711,7 +1711,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/account-hash: "59c624a5f248bd1d"
-        paxos.dev/template-hash: f935bad5fa94c90c
+        paxos.dev/template-hash: "173f82f03178438e"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1817,7 +1817,7 @@ spec:
         - name: PAXOS_ARCHIVE_KEEP
           value: "36h"
         - name: PAXOS_BEGIN_FROM
-          value: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1&addressing=path#cluster=00000000000000aa,at=2026-12-18 14:05:00 +01:00"
+          value: "s3://old/orders?endpoint=http://old.example.com&region=eu-north-1&addressing=path#cluster=00000000000000aa,timeline=0000000b,at=2026-12-18 14:05:00 +01:00"
         - name: PAXOS_BEGIN_ALLOW_EMPTY
           value: "true"
         - name: PAXOS_ARCHIVE_KEY_FILE

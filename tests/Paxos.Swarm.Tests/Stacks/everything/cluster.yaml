@@ -187,6 +187,7 @@ spec:
           addressing: Path
       encryptionSecret: orders-key
       clusterId: "00000000000000aa"
+      timeline: "0000000b"
       allowEmpty: true
       at: "2026-12-18 14:05:00 +0100 CET"
   quotas:
