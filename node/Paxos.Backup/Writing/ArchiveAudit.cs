@@ -11,18 +11,20 @@ namespace Paxos.Backup.Writing;
 internal sealed class ArchiveAudit
 {
     private readonly ClusterArchive history;
+    private readonly IReadOnlySet<(SegmentName, SegmentName)> compared;
 
     /// <param name="knownBase">A base that the cluster has logged as its own.</param>
-    /// <param name="comparedTo">Segments up to this slot were compared with each other before.</param>
+    /// <param name="compared">The <see cref="EqualOverlaps"/> of the audit before, which are not read again.</param>
     /// <exception cref="BackupException">The archive cannot be read.</exception>
-    public ArchiveAudit(ClusterArchive history, BaseName? knownBase, Slot comparedTo)
+    public ArchiveAudit(ClusterArchive history, BaseName? knownBase, IReadOnlySet<(SegmentName, SegmentName)> compared)
     {
         this.history = history;
+        this.compared = compared;
         Marker = history.FindMarker();
         Checks = history.ListChecks();
         Bases = history.ListBases();
         Tail = Bases is [.., var newest] ? ArchiveTail.Empty.With(newest) : ArchiveTail.Empty;
-        ReadLog(knownBase, comparedTo);
+        ReadLog(knownBase);
         if (Tail.Base is { } name && !name.IsDamaged(Checks) && !IsReadable(name))
         {
             Tail = Tail.WithDamageBefore(name.Slot.Next);
@@ -45,10 +47,13 @@ internal sealed class ArchiveAudit
     /// <summary>Whether it has two different logs for the same slots.</summary>
     public bool IsForked { get; private set; }
 
+    /// <summary>Segments that overlap and agree. They are known by name, because a clone's may arrive long after its slots.</summary>
+    public HashSet<(SegmentName, SegmentName)> EqualOverlaps { get; } = [];
+
     /// <summary>How many it has listed.</summary>
     public int Segments { get; private set; }
 
-    private void ReadLog(BaseName? knownBase, Slot comparedTo)
+    private void ReadLog(BaseName? knownBase)
     {
         SegmentName? furthest = null;
         var newest = Tail.Base;
@@ -56,7 +61,7 @@ internal sealed class ArchiveAudit
         {
             try
             {
-                IsForked |= furthest is not null && Slot.Max(furthest.Last, name.Last) > comparedTo && history.Contradict(furthest, name);
+                IsForked |= name.First <= furthest?.Last && !Agree(furthest, name);
                 IsForked |= newest != knownBase && name.First <= newest?.Slot.Next && history.ReadHash(name, newest.Slot) != newest.Hash;
             }
             catch (BackupException failure) when (failure.InnerException is null)
@@ -71,6 +76,17 @@ internal sealed class ArchiveAudit
 
         // No log leads to such a base, and the next segment must say so, or the gap before it would pass for a loss.
         Tail = Tail with { IsRestarted = newest is not null && Segments == 0 };
+    }
+
+    private bool Agree(SegmentName earlier, SegmentName later)
+    {
+        var agree = compared.Contains((earlier, later)) || !history.Contradict(earlier, later);
+        if (agree)
+        {
+            EqualOverlaps.Add((earlier, later));
+        }
+
+        return agree;
     }
 
     // A base that has another key restores nothing with this learner's keys either.

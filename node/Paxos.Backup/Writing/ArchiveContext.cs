@@ -32,6 +32,9 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
     /// <summary>For the batches of a leader before 0.6.0, which have no date.</summary>
     public SlotDates ApplyDates { get; } = new();
 
+    /// <inheritdoc cref="ArchiveAudit.EqualOverlaps"/>
+    public HashSet<(SegmentName, SegmentName)> EqualOverlaps { get; set; } = [];
+
     /// <summary>As it was when this step began.</summary>
     public LearnerPosition Position { get; set; } = null!;
 

@@ -71,7 +71,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
         if (proof is null && (isLast || context.Time.HasPassed(auditedAt, context.Options.Interval)))
         {
             auditedAt = now;
-            proof = new TailProof(context, provenTo: null);
+            proof = new TailProof(context, isTailProven: false);
             context.Progress = context.Progress with { Failure = null };
         }
 

@@ -42,22 +42,23 @@ internal sealed class TailProof
     private (Slot Slot, ChainHash Hash) reached;
     private (Slot Slot, ChainHash Hash)? goal;
 
-    /// <param name="provenTo">The end at the last proof, if the context's tail follows from that; null if there was none.</param>
+    /// <param name="isTailProven">Whether the context's tail follows from an earlier proof of this process.</param>
     /// <exception cref="Storage.BackupException">The archive cannot be read.</exception>
-    public TailProof(ArchiveContext context, Slot? provenTo)
+    public TailProof(ArchiveContext context, bool isTailProven)
     {
         this.context = context;
         context.Close();
         context.CheckMounted();
-        isAbandoned = provenTo is null && !FindTimeline();
+        isAbandoned = !isTailProven && !FindTimeline();
         Timeline = context.Record.Timeline;
         var known = context.Tail;
-        Audit = new ArchiveAudit(context.History, known.Base, provenTo ?? Slot.None);
+        Audit = new ArchiveAudit(context.History, known.Base, context.EqualOverlaps);
+        context.EqualOverlaps = Audit.EqualOverlaps;
         Tail = Complete(Audit.Tail, known);
         isLogged = (Tail.End, Tail.Hash) == (known.End, known.Hash);
         Tail = Tail with { ClusterTime = isLogged ? known.ClusterTime : 0 };
         reached = (Tail.End, Tail.Hash);
-        goal = isLogged && provenTo is not null ? reached : null;
+        goal = isLogged && isTailProven ? reached : null;
     }
 
     public uint Timeline { get; }

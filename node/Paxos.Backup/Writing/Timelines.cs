@@ -61,18 +61,23 @@ internal sealed class Timelines(ArchiveContext context)
     public void ReviewOtherCluster()
     {
         var age = TimeSpan.FromMilliseconds(context.Position.ClusterTime - Record.Marker?.ClusterTime ?? 0);
-        var isNew = Record is { Marker: null, Tail.Base: null };
-        var other = Record.RestoredFrom is null && (isNew || Record.OtherCluster != 0) && age < context.Options.Keep
-            ? context.Archive.ListHistories()
-                .Where(id => isNew ? id.ClusterId != context.Position.ClusterId : id.ClusterId == Record.OtherCluster)
-                .FirstOrDefault(id => !isNew || context.Archive.Of(id).ListBases().Count > 0).ClusterId
-            : 0;
-        var isNews = other != 0 && Record.OtherCluster == 0;
-        Record = Record with { OtherCluster = other };
-        if (isNews)
+        if (Record.OtherCluster != 0)
         {
+            var stays = Record.RestoredFrom is null && age < context.Options.Keep
+                && context.Archive.ListClusters().Contains(Record.OtherCluster);
+            Record = stays ? Record : Record with { OtherCluster = 0 };
+        }
+        else if (Record is { Marker: null, Tail.Base: null, RestoredFrom: null } && FindOtherCluster() is { } other)
+        {
+            Record = Record with { OtherCluster = other };
             context.Host.Warn(ArchiveHealth.DescribeOtherCluster(Record));
         }
+    }
+
+    private ulong? FindOtherCluster()
+    {
+        var others = new HistoryCatalog(context.Archive).All.Where(it => it.Id.ClusterId != context.Position.ClusterId);
+        return HistoryCatalog.FindCurrent([.. others.Where(it => it.Bases.Count > 0)]).MaxBy(it => it.LastWrite)?.Id.ClusterId;
     }
 
     private HistoryMarker CreateFirstMarker() =>

@@ -18,7 +18,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
     private long? firstBarrierAt;
     private TailProof? proof;
     private ulong? proofBarrier;
-    private Slot? provenTo;
+    private bool isTailProven;
     private long? auditedAt;
     private TimeSpan auditInterval;
     private Slot auditedBase;
@@ -76,7 +76,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
 
     private void Audit()
     {
-        proof = new TailProof(context, provenTo);
+        proof = new TailProof(context, isTailProven);
         proofBarrier = null;
         auditedAt = context.Time.GetTimestamp();
         var interval = context.Options.Interval * (IntervalsPerAudit + (proof.Audit.Segments / SegmentsPerInterval));
@@ -106,7 +106,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
 
         timelines.Fork(pending.Audit, Explain(relation));
         backups.Abandon();
-        provenTo = null;
+        isTailProven = false;
         auditedAt = null;
         return false;
     }
@@ -141,7 +141,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
             Unfinished = last is { IsResult: false } ? last : null,
         };
         context.Progress = context.Progress with { Record = record, IsKnown = true, Bases = audit.Bases, Checks = audit.Checks };
-        provenTo = mustRestart ? null : proven.Tail.End;
+        isTailProven = !mustRestart;
         if (proven.Tail.IsDamaged && !before.Tail.IsDamaged)
         {
             context.ReportGap(
@@ -167,7 +167,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         var outcome = log.Step(urgentTo: isLast ? context.Position.ChangedAt : backups.AwaitedLog);
         if (outcome == LogUpload.Outcome.Trimmed)
         {
-            provenTo = null;
+            isTailProven = false;
             auditedAt = null;
             return false;
         }
@@ -193,7 +193,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
 
         mustRestart = false;
         restart = null;
-        provenTo = context.Tail.End;
+        isTailProven = true;
         if (before.End > Slot.None)
         {
             context.ReportGap(
