@@ -1,4 +1,3 @@
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Snapshots;
 using Paxos.Protocol.Store;
@@ -143,7 +142,7 @@ public sealed class ValueFileTests
         int[] order = [.. Enumerable.Range(0, wholeChunks.Count), .. Enumerable.Range(0, wholeChunks.Count).Reverse()];
         Assert.All(order, number => Assert.Equal(wholeChunks[number].Hash, expander.ReadChunk(number).Hash));
         files.Files.Clear();
-        Assert.Throws<EncodingException>(() => expander.ReadChunk(wholeChunks.Count / 2));
+        Assert.Throws<DamagedValueException>(() => expander.ReadChunk(wholeChunks.Count / 2));
     }
 
     [Fact]
