@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Paxos.Node.Peers;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 
@@ -90,10 +89,10 @@ internal static class NodePorts
     private static void ConfigurePort(ListenOptions listen, NodeListener listener, bool isClientNode)
     {
         listen.Protocols = listener.Serves(PortServices.Peers | PortServices.Grpc) ? HttpProtocols.Http2 : HttpProtocols.Http1;
-        var former = listener.Kind == PortKind.Peer ? listen.ApplicationServices.GetRequiredService<FormerCluster>() : null;
+        var observer = listener.Kind == PortKind.Peer ? listen.ApplicationServices.GetRequiredService<IPeerPortObserver>() : null;
         listen.Use(next => connection =>
         {
-            former?.OnConnection();
+            observer?.OnConnection();
             connection.Features.Set(listener);
             return next(connection);
         });

@@ -1,3 +1,4 @@
+using Paxos.Node.Connections;
 using Paxos.Node.Protos;
 
 namespace Paxos.Node.Peers;
@@ -5,7 +6,7 @@ namespace Paxos.Node.Peers;
 /// <summary>
 /// The members of a cluster that was there before this node began a new one, as far as they still call it. May be used from any thread.
 /// </summary>
-internal sealed class FormerCluster(TimeProvider timeProvider)
+internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserver
 {
     private const int CallersMax = 64;
 

@@ -3,6 +3,7 @@ using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Browsing;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.OwnApi;
+using Paxos.Node.Connections;
 using Paxos.Node.Logging;
 using Paxos.Node.Loop;
 using Paxos.Node.Metering;
@@ -49,6 +50,7 @@ internal static class NodeServices
         services.AddSingleton<PeerEvents>();
         services.AddSingleton<ClusterIdFilter>();
         services.AddSingleton<FormerCluster>();
+        services.AddSingleton<IPeerPortObserver>(provider => provider.GetRequiredService<FormerCluster>());
         services.AddSingleton<SenderRegistry>();
         services.AddSingleton<PeerDialler>();
         services.AddSingleton<PeerRefusals>();
