@@ -41,6 +41,8 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
     /// <summary>What learners of earlier versions have answered; they have no views, so their answers are gathered here.</summary>
     public ByteBudget Gathered { get; } = new(Math.Min(shares.Limit.HeapBytes / 4, 512L << 20));
 
+    public bool IsShort => flows.IsShort;
+
     /// <summary>The bytes that answers hold now.</summary>
     public long UsedBytes => flows.Used + Gathered.Used + Math.Min(wholeAnswers.Used, wholeAnswers.Capacity);
 

@@ -12,6 +12,9 @@ internal sealed class ViewOpener(EtcdStore store, AnswerBudget budget)
     /// <summary>How often in a row a view may be gone before the call fails. Each learner that fails closes it once.</summary>
     public const int AttemptsMax = 4;
 
+    /// <summary>Whether somebody waits for the memory of streamed responses, or was lately refused it.</summary>
+    public bool IsMemoryShort => budget.IsShort;
+
     public static RpcException KeepsClosing() => RequestBudget.Refusal(
         $"the learner closed this answer's view {AttemptsMax} times for want of memory: try again later, or raise its memory");
 
