@@ -92,11 +92,14 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
                 $"{endpoint} refused ({exception.StatusCode}): {detail}",
                 PaxosctlExitCode.Rejected, MayHaveHappened: false, TryAnotherEndpoint: false),
         };
+
+        // The cluster's own words name the limit, which need not have an alarm.
+        var health = exception.Trailers.GetValue(ServiceTrailer)?.TrimEnd('.', ' ');
+        var known = Array.Find(KnownAdvice, advice => detail.Contains(advice.Words, StringComparison.Ordinal)).Advice;
         return failure with
         {
-            ClusterHealth = exception.Trailers.GetValue(ServiceTrailer)?.TrimEnd('.', ' '),
-            Advice = exception.Trailers.GetValue(RefusalTrailer)
-                ?? Array.Find(KnownAdvice, advice => detail.Contains(advice.Words, StringComparison.Ordinal)).Advice,
+            ClusterHealth = health,
+            Advice = exception.Trailers.GetValue(RefusalTrailer) ?? (health is null ? known : null),
         };
     }
 

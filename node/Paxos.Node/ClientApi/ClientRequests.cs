@@ -1,11 +1,13 @@
 using System.Collections.Concurrent;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Loop;
 using Paxos.Node.Metering;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Traffic;
 using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi;
@@ -16,7 +18,7 @@ namespace Paxos.Node.ClientApi;
 /// </summary>
 internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider timeProvider)
 {
-    /// <summary>Requests that may wait, apart from those in <see cref="RequestScheduler.ReservedPlaces"/>.</summary>
+    /// <summary>Requests that may wait, apart from those in <see cref="RequestLanes.ReservedPlaces"/>.</summary>
     public const int PendingMax = NodePorts.StreamsMax;
 
     /// <summary>A node that has found no leader after this time is not starting but cut off, and callers should go elsewhere.</summary>
@@ -45,7 +47,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     private volatile bool isStopping;
 
     /// <summary>The credit of the writes that enlarge the store.</summary>
-    public StoreSpace Space { get; } = new();
+    public WriteGate Writes { get; } = new(timeProvider);
 
     /// <summary>The configured time after which a silent leader is replaced.</summary>
     public TimeSpan ElectionTimeout { get; init; }
@@ -63,9 +65,6 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
 
     /// <summary>The recent load.</summary>
     public TrafficMeter Traffic { get; } = new(timeProvider);
-
-    /// <summary>The store's size when this node last checked it; null before that.</summary>
-    public Protocol.Store.StatisticsResult? Checked { get; set; }
 
     /// <summary>Requests that wait for a response.</summary>
     public int PendingCount => Volatile.Read(ref pendingCount);
@@ -106,7 +105,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
             return RunAsync(operation, kind, deadline, requester, cancellationToken);
         }
 
-        Space.End(requester.Growth);
+        Writes.End(requester.Growth);
         return Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node loads restored data"));
     }
 
@@ -203,7 +202,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
             }
 
             requester.Trace?.Add(CallWait.Queue, scheduler.FindQueueTime(request));
-            Space.End(requester.Growth);
+            Writes.End(requester.Growth);
             Interlocked.Decrement(ref pendingCount);
             Interlocked.Add(ref watchCount, -watches);
             Interlocked.Add(ref writeCount, -writes);

@@ -5,6 +5,7 @@ using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;
 using Paxos.Node.Traffic;
 using Paxos.Node.Users;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
@@ -57,6 +58,9 @@ internal class StoreGateway(
     /// only that its time is up, and no reason: its time began before the connection was made.
     /// </summary>
     public static readonly TimeSpan ResponseMargin = TimeSpan.FromSeconds(1);
+
+    // The id of a request that has not reached the client role.
+    private const ulong NotSent = 0;
 
     /// <summary>Whether authentication is enabled, as far as this node has seen.</summary>
     public bool KnowsUsers => access.IsEnabled;
@@ -256,14 +260,14 @@ internal class StoreGateway(
         Credentials credentials, Operation called, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
         var (operation, requester) = (OperationCodec.Encode(called), Requester.Of(credentials.Connection, called, credentials.Trace));
-        var credit = requester.Growth > 0 ? requests.Space.TakeAsync(requester.Growth, deadline, timeProvider, cancellationToken) : null;
-        return credit is null or { IsCompletedSuccessfully: true, Result: true }
+        var credit = requester.Growth > 0 ? requests.Writes.TakeAsync(requester.Growth, called, deadline, cancellationToken) : null;
+        return credit is null or { IsCompletedSuccessfully: true, Result: null }
             ? requests.SendAsync(operation, kind, deadline, requester, cancellationToken)
             : SendWithCreditAsync(credit, operation, kind, requester, deadline, cancellationToken);
     }
 
     private async Task<ClientResponse> SendWithCreditAsync(
-        Task<bool> credit,
+        Task<WriteVerdict?> credit,
         ReadOnlyMemory<byte> operation,
         RequestKind kind,
         Requester requester,
@@ -274,14 +278,18 @@ internal class StoreGateway(
         try
         {
             using var waiting = requester.Trace?.Measure(CallWait.Admission);
-            if (!await credit)
+            if (await credit is { } verdict)
             {
-                return new(0, ClientResponseKind.Done, OperationResultCodec.Encode(requests.Space.Refusal), string.Empty);
+                var refusal = new FailedResult(StoreError.QuotaExceeded, verdict.Sentence);
+                return new(NotSent, ClientResponseKind.Done, OperationResultCodec.Encode(refusal), string.Empty);
             }
         }
         catch (TimeoutException)
         {
-            return new(0, ClientResponseKind.Overloaded, default, "earlier writes take the free room");
+            var ending = requests.Health?.State >= ClusterHealthState.ReadsOnly
+                ? ClientResponseKind.Unavailable
+                : ClientResponseKind.Overloaded;
+            return new(NotSent, ending, default, "earlier writes have reserved the store's free capacity");
         }
 
         return await requests.SendAsync(operation, kind, LeftOf(deadline, start), requester, cancellationToken);
@@ -318,7 +326,9 @@ internal class StoreGateway(
         }
 
         OnResult(result);
-        return result is FailedResult { Error: StoreError.QuotaExceeded } ? requests.Space.Refusal : result;
+        return result is FailedResult { Error: StoreError.QuotaExceeded or StoreError.PrefixFull } full && response.RequestId != NotSent
+            ? requests.Writes.OnRefusal(full)
+            : result;
     }
 
     private TimeSpan LeftOf(TimeSpan deadline, long start) =>
@@ -329,7 +339,7 @@ internal class StoreGateway(
     private RpcException ToException(FailedResult failed) => failed.Error switch
     {
         StoreError.QuotaExceeded => ToException(StatusOf(failed), failed.Message),
-        StoreError.Corrupt => ToException(StatusOf(failed), HealthEvaluator.SentenceOf(AlarmKind.Corrupt)),
+        StoreError.Corrupt => ToException(StatusOf(failed), HealthEvaluator.CorruptSentence),
         StoreError.PrefixFull => new(StatusOf(failed), new Metadata { { RefusalTrailer, failed.Message } }),
         _ => new(StatusOf(failed)),
     };

@@ -19,3 +19,7 @@ internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long H
         return new MemoryStatus(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, held, shares.StoreBytes);
     }
 }
+
+/// <summary>How large a store the memory of a learner holds.</summary>
+/// <param name="IsDisk">Always false; a released field of the status document.</param>
+internal sealed record LearnerMemory(string Learner, long Bytes, MemorySource Source, bool IsDisk = false);

@@ -2,7 +2,8 @@ using System.Globalization;
 using System.IO.Hashing;
 using System.Text;
 using System.Text.Json.Serialization;
-using Paxos.Node.Memory;
+using Paxos.Node.FlowControl;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Store;
 
@@ -85,12 +86,19 @@ internal sealed record NodeStatus
     /// <summary>The quota of the store in this node's settings; 0: none.</summary>
     public long QuotaBytes { get; init; }
 
-    /// <summary>The least room that a learner's memory has for the store; null while none reports it.</summary>
-    public StoreRoom? StoreRoom { get; init; }
+    /// <summary>How large a store the smallest learner's memory holds; null while none reports it.</summary>
+    [JsonIgnore]
+    public SizeLimit? StoreMemory { get; init; }
 
-    /// <summary>What <see cref="StoreRoom"/> follows from.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
-    public StoreRooms StoreRooms { get; init; } = StoreRooms.Unknown;
+    /// <summary>The same in the status document.</summary>
+    public LearnerMemory? StoreRoom => StoreMemory is { } it ? new(it.Node, it.Bytes, CapacityText.SourceOf(it)) : null;
+
+    [JsonIgnore]
+    public EffectiveQuota EffectiveQuota => new(QuotaBytes, StoreMemory);
+
+    /// <summary>Whether the store has capacity for writes. <see cref="Service"/> has it in words.</summary>
+    [JsonIgnore]
+    public WriteVerdict Writes { get; init; } = WriteVerdict.Taken;
 
     /// <summary>The process's roles, as in its settings: <c>proposer</c>, <c>acceptor</c>, <c>learner</c>, <c>client</c>.</summary>
     public required IReadOnlyList<string> Roles { get; init; }

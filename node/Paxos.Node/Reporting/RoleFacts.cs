@@ -1,3 +1,4 @@
+using Paxos.Node.FlowControl;
 using Paxos.Node.Loop;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;
@@ -74,7 +75,7 @@ internal sealed record RoleFacts(
         foreach (var alarm in alarms)
         {
             yield return alarm == AlarmKind.StoreFull
-                ? new ReportedCondition(ReportedCondition.StoreFull, isBeyondRoom ? ReportedCondition.ForMemory : "")
+                ? new ReportedCondition(ReportedCondition.StoreFull, isBeyondRoom ? CapacityText.BeyondMemory : "")
                 : new ReportedCondition(ReportedCondition.StoreCorrupt);
         }
 

@@ -1,4 +1,5 @@
 using Paxos.Node.ClientApi;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Loop;
 using Paxos.Node.Memory;
 using Paxos.Node.Metering;
@@ -8,6 +9,7 @@ using Paxos.Node.Monitoring.Health;
 using Paxos.Node.Peers;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
@@ -45,7 +47,6 @@ internal sealed class StatusReporter : INodeStatusSource
     private readonly JournalGrowth journalGrowth = new();
     private readonly DateTimeOffset startedAt;
     private readonly Learner? ownLearner;
-    private readonly LearnerSpace? learnerSpace;
     private FreeSpace? freeSpace;
     private TimeSpan? diskFullIn;
     private ReportedTimings timings;
@@ -83,7 +84,6 @@ internal sealed class StatusReporter : INodeStatusSource
         this.meters = meters;
         client = Find<Client>()?.Role as Client;
         ownLearner = Find<Learner>()?.Role as Learner;
-        learnerSpace = Find<Learner>()?.Disk is { } disk ? new LearnerSpace(disk.Files.Path) : null;
         this.eventLog = eventLog;
         healthLog = new HealthLog(eventLog.Write);
         timings = new ReportedTimings(Sync: null, RoundTrip: null, options.Protocol.ElectionMinimumMilliseconds);
@@ -119,7 +119,6 @@ internal sealed class StatusReporter : INodeStatusSource
     /// <summary>Called after each tick by the owner of the event loop.</summary>
     public void AfterTick(Instant now)
     {
-        learnerSpace?.AfterTick(ownLearner!, membership, now);
         var lastRequest = Volatile.Read(ref requestedAt);
         var isRequested = lastRequest != long.MinValue
             && timeProvider.GetElapsedTime(lastRequest).TotalMilliseconds < RequestMemoryMilliseconds;
@@ -142,7 +141,6 @@ internal sealed class StatusReporter : INodeStatusSource
             publishedAt = now;
             progress.Add(now.Milliseconds, current.ChosenSlot);
             diskFullIn = ForecastDisk(now);
-            learnerSpace?.MeasureDisk(ownLearner!);
             timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
             PublishByGossip(current);
             healthLog.Observe(current.Service, now);
@@ -192,17 +190,9 @@ internal sealed class StatusReporter : INodeStatusSource
 
     private string FormatConditions(RoleFacts facts, NodeCondition condition)
     {
-        var statistics = new List<ReportedCondition>();
-        if (memory.StoreBytes > 0)
-        {
-            statistics.Add(new StoreRoom(options.Name, memory.StoreBytes, memory.Limit.Source).ToCondition());
-        }
-
-        if (learnerSpace?.RoomBytes is { } room)
-        {
-            statistics.Add(new ReportedCondition(ReportedCondition.DiskRoom, $"{room >> 20} MiB"));
-        }
-
+        var statistics = CapacityText.Format(requests.Writes.Read(control => control.Report))
+            .Select(entry => new ReportedCondition(entry.Name, entry.Detail))
+            .ToList();
         if (diskFullIn is { } left)
         {
             statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
@@ -247,22 +237,22 @@ internal sealed class StatusReporter : INodeStatusSource
 
         // A slot that another node has applied is chosen, even if this process does not know the newest slots itself.
         var chosen = Math.Max(facts.ChosenTo.Number, applied);
-        var cluster = CreateClusterFacts(facts, condition, members);
+        var cluster = CreateClusterFacts(facts, condition, members) with { Writes = requests.Writes.Verdict };
         var service = former.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
         requests.Health = service;
-        var rooms = new StoreRooms(ReportedRooms.FindLeast(cluster.Members), ReportedRooms.FindOnDisks(cluster.Members));
-        var (stored, apart) = ownLearner?.Store is { } store ? (store.Bytes, store.Bytes - store.IndexBytes)
-            : (requests.Checked?.Bytes ?? 0, requests.Checked?.ApartBytes ?? 0);
-        var room = rooms.Project(stored, apart);
+        var size = ownLearner?.Store is { } store
+            ? new StoreSize(store.Bytes, store.Bytes - store.IndexBytes)
+            : requests.Writes.Read(control => control.Credit.Size) ?? default;
+        var quota = new EffectiveQuota(options.QuotaBytes, requests.Writes.Capacity.ProjectMemory(size));
         return new NodeStatus
         {
             Name = options.Name,
             MemberName = options.MemberName,
             ClientUrls = options.AdvertiseClientUrls,
             QuotaBytes = options.QuotaBytes,
-            StoreRoom = room,
-            StoreRooms = rooms,
-            Warnings = client is not null && new StoreLimit(options.QuotaBytes, room).Warning is { } warning ? [warning] : [],
+            StoreMemory = quota.Memory,
+            Writes = cluster.Writes,
+            Warnings = client is not null && quota.Warning is { } warning ? [warning] : [],
             Roles = [.. options.Roles.Select(NodeOptions.NameOf)],
             Version = ProgramVersion.Text,
             ClusterId = $"{facts.Configuration?.ClusterId ?? 0:x16}",
@@ -283,7 +273,7 @@ internal sealed class StatusReporter : INodeStatusSource
             ReportedAt = now,
             UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,
             ResidentBytes = Environment.WorkingSet,
-            Memory = MemoryStatus.Read(memory) with { StoreRoomBytes = StoreRooms.Project(memory.StoreBytes, stored, apart) },
+            Memory = MemoryStatus.Read(memory) with { StoreRoomBytes = StoreCapacity.Project(memory.StoreBytes, size) },
             Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
             Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
             Acceptor = Find<Acceptor>() is { } it ? RoleStatusMapping.ToStatus((Acceptor)it.Role, it.Disk, diskFullIn) : null,

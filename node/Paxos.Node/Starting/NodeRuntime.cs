@@ -50,6 +50,7 @@ internal sealed partial class NodeRuntime : IDisposable
     private readonly ILogger<NodeRuntime> logger;
     private readonly IReadOnlyList<HostedRole> roles;
     private readonly Membership membership;
+    private readonly CapacityFeed capacity;
     private readonly StatusReporter reporter;
     private readonly NodeHost host;
     private readonly Thread thread;
@@ -114,6 +115,8 @@ internal sealed partial class NodeRuntime : IDisposable
         ReadJournals(router);
         ReturnFreeMemory();
         requests.OnDisksRead();
+        capacity = new CapacityFeed(options, roles, membership, requests.Writes);
+        capacity.Observe();
         reporter = new StatusReporter(
             options, roles, membership, addresses, peerEvents, former, requests, meters, eventLog, Complete, timeProvider);
         var heartbeat = TimeSpan.FromMilliseconds(options.Protocol.HeartbeatMilliseconds);
@@ -216,6 +219,7 @@ internal sealed partial class NodeRuntime : IDisposable
     private void AfterTick(Instant now)
     {
         archive.AfterTick(membership);
+        capacity.AfterTick(now);
         reporter.AfterTick(now);
         reader.RunReads(roles);
         foreach (var hosted in roles)

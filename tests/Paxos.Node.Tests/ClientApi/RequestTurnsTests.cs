@@ -4,6 +4,7 @@ using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
 using Paxos.Node.Loop;
 using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Scheduling;
 using Paxos.Protocol.Store;

@@ -9,6 +9,7 @@ using Paxos.Node.Metering;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Monitoring.Pages;
 using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.ClientApi;

@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi;
-using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;
@@ -23,8 +22,6 @@ public sealed class OverloadTests
         using var other = cluster.Clients[0].Another(ProcessCluster.Timeout);
         var (flooder, polite) = (new KV.KVClient(cluster.Clients[0].Channel), new KV.KVClient(other.Channel));
 
-        // A new node lets few bytes in until a learner has told it the store's size, and a paused one cannot. The second put awaits that.
-        await polite.PutAsync(Put("large", (int)StoreSpace.FirstCredit));
         var before = (await polite.PutAsync(Put("old", 1))).Header.Revision;
 
         cluster["learner1"].Pause();

@@ -162,7 +162,9 @@ internal sealed class ProgressTrial(SlowCluster slow)
         }
         catch (Exception failure) when (failure is RpcException or TimeoutException or InvalidOperationException)
         {
-            var reason = failure is RpcException call ? $"{call.StatusCode}: {call.Status.Detail}" : failure.Message;
+            var reason = failure is RpcException call
+                ? $"{call.StatusCode}: {call.Status.Detail} {call.Trailers.GetValue("paxos-service")}".TrimEnd()
+                : failure.Message;
             results.Add(new(name, clock.Elapsed, reason));
         }
 

@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using Grpc.Core;
+using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.ClientApi.Admission;
 
@@ -51,7 +52,7 @@ internal sealed class ArrivalClock(RequestRoom room, RequestBudget budget, TimeP
 
     private string? FindFault(TimeSpan age, long arrived) =>
         age >= ArrivalTimeMax ? $"the request has not arrived within {ArrivalTimeMax.TotalSeconds} s"
-        : arrived - lastCheck.Bytes < BytesPerCheckMin && room.SmallBytes + room.LargeBytes > RequestBudget.OwnBytes && budget.IsContended
+        : arrived - lastCheck.Bytes < BytesPerCheckMin && room.SmallBytes + room.LargeBytes > RequestMemory.OwnBytes && budget.IsContended
             ? $"the request arrives with less than {BytesPerCheckMin >> 10} KiB a second while others need its room"
         : null;
 }

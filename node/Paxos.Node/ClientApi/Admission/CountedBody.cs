@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Http.Features;
+using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.ClientApi.Admission;
 
@@ -22,7 +23,7 @@ internal sealed class CountedBody(HttpContext http, bool isOpenEnded, RequestRoo
 
     public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
-        if (partialBytes > RequestBudget.OwnBytes)
+        if (partialBytes > RequestMemory.OwnBytes)
         {
             budget.Resize(room, partialBytes);
             clock ??= new ArrivalClock(room, budget, timeProvider);

@@ -4,10 +4,10 @@ using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Guarding;
-using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
 using Paxos.Node.Metering;
 using Paxos.Node.Settings;
+using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.ClientApi.Admission;
 
@@ -65,7 +65,7 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
             {
                 var bytes = room.SmallBytes + room.LargeBytes;
                 budget.Leave(room);
-                budget.Resize(room, bytes > RequestBudget.OwnBytes ? bytes : 0);
+                budget.Resize(room, bytes > RequestMemory.OwnBytes ? bytes : 0);
             }
 
             return room;

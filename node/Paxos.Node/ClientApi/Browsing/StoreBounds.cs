@@ -1,5 +1,5 @@
-using Paxos.Node.Memory;
 using Paxos.Node.Protos;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Values;
 
@@ -9,21 +9,21 @@ namespace Paxos.Node.ClientApi.Browsing;
 internal static class StoreBounds
 {
     /// <param name="liveBytes">The size without history; null if this node does not compact to make room.</param>
-    public static IEnumerable<StoreBound> List(long quotaBytes, StoreRooms rooms, StatisticsResult store, long? liveBytes)
+    public static IEnumerable<StoreBound> List(long quotaBytes, StoreCapacity capacity, StatisticsResult store, long? liveBytes)
     {
         if (quotaBytes > 0)
         {
-            yield return Create(new StoreLimit(quotaBytes, Room: null).Describe(), quotaBytes, store.Bytes, liveBytes);
+            yield return Create(new SizeLimit(LimitKind.Quota, "", quotaBytes).Describe(), quotaBytes, store.Bytes, liveBytes);
         }
 
-        if (rooms.Memory is { } memory)
+        if (capacity.Memory is { } memory)
         {
             var bound = Create(memory.Describe(), memory.Bytes, store.Bytes - store.ApartBytes, liveBytes);
             bound.ValueBytesMax = ValuePlace.SmallBytesMax;
             yield return bound;
         }
 
-        if (rooms.Disk is { } disk)
+        if (capacity.Disk is { } disk)
         {
             yield return Create(disk.Describe(), disk.Bytes, store.Bytes, liveBytes: null);
         }

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Paxos.Backup.Etcd;
 using Paxos.Node.ClientApi.Etcd;
-using Paxos.Node.Monitoring;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
 using Paxos.Node.Traffic;
@@ -14,7 +14,7 @@ namespace Paxos.Node.ClientApi.Browsing;
 
 /// <summary>The service Usage of usage.proto.</summary>
 internal sealed class UsageService(
-    EtcdStore store, StoreBrowser browser, MemberCalls members, CallAudit audit, INodeStatusSource status, NodeOptions options)
+    EtcdStore store, StoreBrowser browser, MemberCalls members, CallAudit audit, WriteGate writes, NodeOptions options)
     : Usage.UsageBase
 {
     private static readonly Version QuotasSince = new(0, 5, 0);
@@ -94,7 +94,7 @@ internal sealed class UsageService(
     private async Task<IEnumerable<StoreBound>> ReadBoundsAsync(Credentials caller, CancellationToken cancellationToken)
     {
         var live = options.CompactsForQuota ? await ReadAsync(omitsHistory: true) : null;
-        return StoreBounds.List(options.QuotaBytes, status.Current.StoreRooms, await ReadAsync(omitsHistory: false), live?.Bytes);
+        return StoreBounds.List(options.QuotaBytes, writes.Capacity, await ReadAsync(omitsHistory: false), live?.Bytes);
 
         Task<StatisticsResult> ReadAsync(bool omitsHistory) => store.RunAsync<StatisticsResult>(
             caller, new StatisticsOperation(omitsHistory), RequestKind.LinearizableRead, cancellationToken);

@@ -122,7 +122,7 @@ internal sealed class StoreService(
         StoreError.QuotaExceeded => new Status(StatusCode.ResourceExhausted, $"The cluster {failed.Message}. Nothing was stored."),
         StoreError.ValueLost => new Status(StatusCode.DataLoss, failed.Message),
         StoreError.PrefixFull => new Status(StatusCode.ResourceExhausted, "A prefix is full. Nothing was stored."),
-        StoreError.Corrupt => new Status(StatusCode.DataLoss, $"The cluster {HealthEvaluator.SentenceOf(AlarmKind.Corrupt)}."),
+        StoreError.Corrupt => new Status(StatusCode.DataLoss, $"The cluster {HealthEvaluator.CorruptSentence}."),
         _ => new Status(StatusCode.InvalidArgument, failed.Message),
     };
 }

@@ -1,4 +1,5 @@
 using Paxos.Node.Metering;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Scheduling;
 
@@ -6,66 +7,35 @@ namespace Paxos.Node.ClientApi.Scheduling;
 
 /// <summary>A request from its arrival to its response. Its handler continues on the thread pool, and delays no role.</summary>
 internal sealed class ScheduledRequest(ClientRequest request, Requester requester)
-    : TaskCompletionSource<ClientResponse>(TaskCreationOptions.RunContinuationsAsynchronously)
+    : TaskCompletionSource<ClientResponse>(TaskCreationOptions.RunContinuationsAsynchronously), ILaneRequest
 {
     /// <summary>When its turn has come, with what is left of its deadline.</summary>
     public ClientRequest Request { get; set; } = request;
 
     public Requester Requester { get; } = requester;
 
+    public FlowId Flow => Requester.Flow;
+
     /// <summary>Null for a kind that takes no turns.</summary>
     public Lane? Lane { get; set; }
 
-    public FairQueue<ScheduledRequest>.Place? Place { get; set; }
+    public FairQueue<ILaneRequest>.Place? Place { get; set; }
 
     public long Bytes { get; set; }
 
-    /// <summary>When it began to wait, and later when it was sent.</summary>
     public TimeSpan Since { get; set; }
 
-    /// <summary>How long it waited for its turn; null while that has not come.</summary>
     public TimeSpan? Queued { get; set; } = TimeSpan.Zero;
 }
 
-/// <summary>The requests of one kind and class: those under way, and those that wait for their turn.</summary>
-internal sealed class Lane(FastestAnswer fastest)
-{
-    public FairQueue<ScheduledRequest> Waiting { get; } = new();
-
-    public InFlightWindow Window { get; } = new(fastest);
-
-    public TimeSpan AnsweredAt { get; set; } = TimeSpan.MinValue;
-}
-
-/// <summary>What becomes of a request that arrives.</summary>
-internal enum Arrival
-{
-    Sent,
-    Waits,
-    Refused,
-}
-
-/// <summary>
-/// Decides when a request goes to the client role, which numbers writes and serves everything in order. Each kind has lanes of its own,
-/// because reads go on while writes wait for a disk, and serializable reads without a quorum. May be used from any thread.
-/// </summary>
+/// <summary>Gives the node's <see cref="RequestLanes"/> a lock and a clock. May be used from any thread.</summary>
 internal sealed class RequestScheduler(TimeProvider timeProvider)
 {
-    /// <summary>Requests that may wait in each lane but those for bulk, even when the node has no room for others.</summary>
-    public const int ReservedPlaces = 1_024;
-
     // So that empty requests count too.
     private const int OverheadBytes = 128;
-    private const int LightBytesMax = 4 << 10;
-    private const int Classes = (int)RequestClass.Liveness + 1;
 
     private readonly Lock gate = new();
-    private readonly Lane[] lanes =
-    [
-        .. Enumerable.Range(0, (int)RequestKind.SerializableRead)
-            .SelectMany(_ => Enumerable.Repeat(new FastestAnswer(), Classes), (_, ofKind) => new Lane(ofKind)),
-    ];
-
+    private readonly RequestLanes lanes = new();
     private readonly long startedAt = timeProvider.GetTimestamp();
     private readonly RecentMinimum writeTime = new();
     private TimeSpan writeSampledAt;
@@ -89,25 +59,9 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         added.Since = Now;
         lock (gate)
         {
-            var isLight = given == RequestClass.Bulk && connection is { Requests: 0 } && added.Bytes <= LightBytesMax;
-            var own = isLight ? RequestClass.Light : given;
-            var lane = lanes[(((int)kind - 1) * Classes) + (int)own];
-            if (isNodeFull && (own == RequestClass.Bulk || lane.Waiting.Count >= ReservedPlaces))
-            {
-                return Arrival.Refused;
-            }
-
-            added.Lane = lane;
-            connection?.Requests += 1;
-            if (lane.Waiting.Count == 0 && lane.Window.HasRoom)
-            {
-                lane.Window.Add(added.Bytes);
-                return Arrival.Sent;
-            }
-
-            added.Queued = null;
-            added.Place = lane.Waiting.Enqueue(added.Requester.Flow, added, added.Bytes);
-            return Arrival.Waits;
+            var arrival = lanes.Add(added, kind, given, isAlone: connection is { Requests: 0 }, isNodeFull);
+            connection?.Requests += arrival == Arrival.Refused ? 0 : 1;
+            return arrival;
         }
     }
 
@@ -116,7 +70,7 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     {
         lock (gate)
         {
-            if (request.Place is not { } place || !request.Lane!.Waiting.Remove(place))
+            if (!RequestLanes.TryWithdraw(request))
             {
                 return false;
             }
@@ -139,11 +93,9 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         lock (gate)
         {
             connection?.Requests -= 1;
-            lane.Window.Remove(request.Bytes);
+            RequestLanes.Finish(request, isDone: response.Kind == ClientResponseKind.Done, now);
             if (response.Kind == ClientResponseKind.Done)
             {
-                lane.AnsweredAt = now;
-                lane.Window.OnAnswer(request.Bytes, request.Since, now, isHeldBack: lane.Waiting.Count > 0);
                 if (request.Request.Kind != RequestKind.Write)
                 {
                     connection?.LastReadBytes = response.Result.Length;
@@ -168,20 +120,17 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     {
         lock (gate)
         {
-            return [.. lanes.SelectMany(lane => lane.Waiting.Items())];
+            return [.. lanes.Waiting.Cast<ScheduledRequest>()];
         }
     }
 
     private static List<ScheduledRequest>? TakeDue(Lane lane, TimeSpan now)
     {
         List<ScheduledRequest>? due = null;
-        while (lane.Waiting.Count > 0 && lane.Window.HasRoom)
+        while (RequestLanes.TakeDue(lane, now) is ScheduledRequest next)
         {
-            var next = lane.Waiting.Dequeue();
-            next.Queued = now - next.Since;
-            var left = next.Request.DeadlineMilliseconds - (long)(now - next.Since).TotalMilliseconds;
-            (next.Request, next.Since) = (next.Request with { DeadlineMilliseconds = Math.Max(1, left) }, now);
-            lane.Window.Add(next.Bytes);
+            var left = next.Request.DeadlineMilliseconds - (long)next.Queued!.Value.TotalMilliseconds;
+            next.Request = next.Request with { DeadlineMilliseconds = Math.Max(1, left) };
             (due ??= []).Add(next);
         }
 

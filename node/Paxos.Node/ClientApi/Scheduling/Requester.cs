@@ -1,24 +1,10 @@
 using Paxos.Node.Connections;
 using Paxos.Node.Metering;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Scheduling;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Scheduling;
-
-/// <summary>Requests of one class never wait behind those of another.</summary>
-internal enum RequestClass
-{
-    Bulk,
-
-    /// <summary>A small request of a connection that has no other.</summary>
-    Light,
-
-    /// <summary>Deletions and compactions, which give memory back.</summary>
-    Cleanup,
-
-    /// <summary>What keeps leases and health checks from failing.</summary>
-    Liveness,
-}
 
 /// <summary>Whose turn a request takes, and in which class.</summary>
 /// <param name="Connection">Null for the node's own work.</param>
@@ -27,7 +13,7 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
 {
     public static Requester Node { get; } = new(null, string.Empty, RequestClass.Bulk);
 
-    /// <summary>The credit of <see cref="StoreSpace"/> that the request has taken before it is sent.</summary>
+    /// <summary>The credit of <see cref="WriteCredit"/> that the request has taken before it is sent.</summary>
     public long Growth { get; private init; }
 
     /// <summary>The call that waits for the request; null if none does, or it is not traced.</summary>
@@ -41,7 +27,7 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
         var (caller, operation) = Caller.Unwrap(called);
         return new(connection, caller?.Name ?? string.Empty, ClassOf(operation))
         {
-            Growth = StoreSpace.GrowthOf(operation),
+            Growth = WriteGrowth.Estimate(operation),
 
             // Slices are read ahead and a view is closed afterwards, so these may even outlast their call.
             Trace = operation is ReadSliceOperation or CloseViewOperation ? null : trace,

@@ -1,7 +1,6 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi;
 using Paxos.Node.Logging;
-using Paxos.Node.Memory;
 using Paxos.Node.Monitoring.Events;
 using Paxos.Node.Protos;
 
@@ -48,7 +47,7 @@ internal sealed class OwnReports(
         {
             Events = { events.Read() },
             Periods = { requests.Traffic.Periods.Read(timeProvider.GetUtcNow()) },
-            StoreLimitBytes = current.Client is null ? 0 : new StoreLimit(current.QuotaBytes, current.StoreRoom).Bytes,
+            StoreLimitBytes = current.Client is null ? 0 : current.EffectiveQuota.Bytes,
             BackupTime = current.Archive?.BackupAt?.ToUnixTimeMilliseconds() ?? 0,
             HasArchive = current.Archive is not null,
             FullestQuota = current.Learner?.Quotas.Fullest ?? 0,

@@ -1,6 +1,5 @@
-using System.Diagnostics;
-using Paxos.Node.Memory;
 using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Store;
 
@@ -20,6 +19,9 @@ internal sealed record ClusterFacts(
     bool HasLeader,
     IReadOnlyList<AlarmKind> Alarms)
 {
+    /// <summary>The verdict of the observer's flow control.</summary>
+    public WriteVerdict Writes { get; init; } = WriteVerdict.Taken;
+
     /// <summary>Whether an alarm is raised, according to the observer's store or to any running learner.</summary>
     public bool HasAlarm(AlarmKind alarm) => Alarms.Contains(alarm) || Members.Any(member => IsRunning(member)
         && ReportedCondition.Parse(member.Hints.Condition).Any(condition => condition.Alarm == alarm));
@@ -34,6 +36,10 @@ internal sealed record ClusterFacts(
 /// </summary>
 internal static class HealthEvaluator
 {
+    /// <summary>What the alarm CORRUPT means for the cluster, and how to end it.</summary>
+    public const string CorruptSentence = "does not serve: the alarm CORRUPT stands; if a restored folder is being loaded, let the load "
+        + "end it; otherwise compare the learners with paxosctl endpoint hashkv before you disarm it";
+
     /// <summary>The cluster's health; a function of the facts alone.</summary>
     public static ClusterHealth Evaluate(ClusterFacts facts)
     {
@@ -56,7 +62,7 @@ internal static class HealthEvaluator
 
         if (facts.HasAlarm(AlarmKind.Corrupt))
         {
-            return new ClusterHealth(ClusterHealthState.DoesNotServe, 0, SentenceOf(AlarmKind.Corrupt));
+            return new ClusterHealth(ClusterHealthState.DoesNotServe, 0, CorruptSentence);
         }
 
         if (!facts.HasLeader)
@@ -64,31 +70,25 @@ internal static class HealthEvaluator
             return WithSlowness(Down("no leader; the proposers elect one"), facts);
         }
 
-        return acceptors.Spare < 0 ? ReadsOnly(readers, $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors "
-                + $"can write, {acceptors.Needed} needed; {Remedy.Describe(acceptors.Missing, -acceptors.Spare)}")
-            : facts.HasAlarm(AlarmKind.StoreFull) ? ReadsOnly(roles, SentenceOf(AlarmKind.StoreFull) + ExplainFullMemory(facts))
-            : ReportedRooms.FindOnDisks(facts.Members) is { Bytes: 0 } disk ? ReadsOnly(roles, SentenceOf(disk))
-            : ArchiveWarnings.AddTo(WithSlowness(WithFillingDisk(Up(roles, isAlone: facts.Members.Count == 1), facts), facts), facts);
+        // Where acceptors are also stopped or stalled, there are more remedies than the verdict knows.
+        if (acceptors.Spare < 0 && (facts.Writes.Limit != LimitKind.AcceptorDisk
+            || acceptors.Missing.Any(node => node.Condition.Name != nameof(NodeCondition.NoSpace))))
+        {
+            return ReadsOnly(readers, $"serves reads only: {acceptors.Working} of {facts.Acceptors.Count} acceptors "
+                + $"can write, {acceptors.Needed} needed; {Remedy.Describe(acceptors.Missing, -acceptors.Spare)}");
+        }
+
+        if (facts.Writes.RefusesAll)
+        {
+            return ReadsOnly(acceptors.Spare < 0 ? readers : roles, facts.Writes.Sentence);
+        }
+
+        var health = Up(roles, isAlone: facts.Members.Count == 1);
+        health = health with { Sentence = health.Sentence + FormatRemedy(facts.Writes.Reason) };
+        return ArchiveWarnings.AddTo(WithSlowness(WithFillingDisk(health, facts), facts), facts);
     }
 
-    /// <summary>What an alarm of the store means for the cluster, and how to end it.</summary>
-    public static string SentenceOf(AlarmKind alarm) => alarm switch
-    {
-        AlarmKind.StoreFull => "serves reads only: the store is full (alarm NOSPACE); compact old revisions or delete keys, "
-            + "then end the alarm with paxosctl alarm disarm",
-        AlarmKind.Corrupt => "does not serve: the alarm CORRUPT stands; if a restored folder is being loaded, let the load end it; "
-            + "otherwise compare the learners with paxosctl endpoint hashkv before you disarm it",
-        _ => throw new UnreachableException($"An alarm of kind {alarm}."),
-    };
-
-    /// <summary>The same for disks that are nearly full. That needs no alarm: writes go on as soon as there is room.</summary>
-    public static string SentenceOf(StoreRoom disk) => $"serves reads only: {disk.Describe()}";
-
     public static ClusterHealth Down(string reason) => new(ClusterHealthState.DoesNotServe, 0, $"does not serve: {reason}");
-
-    private static string ExplainFullMemory(ClusterFacts facts) => FormatRemedy(ReportedRooms.FindLeast(
-        facts.Members.Where(member => ReportedCondition.Find(member, ReportedCondition.StoreFull) == ReportedCondition.ForMemory))
-        ?.Describe() ?? "");
 
     private static ClusterHealth WithFillingDisk(ClusterHealth health, ClusterFacts facts) => facts.Members
         .Where(ClusterFacts.IsRunning)

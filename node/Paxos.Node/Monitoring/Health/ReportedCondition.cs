@@ -1,3 +1,4 @@
+using Paxos.Node.FlowControl;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
@@ -17,25 +18,16 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     public const string TrimBlocked = "TrimBlocked";
 
     /// <summary>A learner works, but its store accepts nothing that makes it larger: alarm NOSPACE.</summary>
-    public const string StoreFull = "StoreFull";
+    public const string StoreFull = CapacityText.Alarm;
 
     /// <summary>A learner works, but its store refuses everything: alarm CORRUPT.</summary>
     public const string StoreCorrupt = "StoreCorrupt";
-
-    /// <summary>A figure: how large a store the memory of a learner holds.</summary>
-    public const string Room = "Room";
-
-    /// <summary>A figure: how large a store the disk of a learner holds, once it keeps values apart.</summary>
-    public const string DiskRoom = "DiskRoom";
 
     /// <summary>A figure: when an acceptor's disk is full, while trimming is blocked.</summary>
     public const string DiskFullIn = "DiskFullIn";
 
     /// <summary>Figures: the member's <see cref="ReportedTimings"/>.</summary>
     public const string Timings = "Timings";
-
-    /// <summary>The detail of <see cref="StoreFull"/> on a learner whose room, and not the quota, is used up.</summary>
-    public const string ForMemory = "memory";
 
     // Nodes of every version show the first name as the member's state, so this one stands before statistics alone.
     private const string Alive = nameof(MemberState.Alive);
@@ -71,7 +63,7 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     public static string? Find(Member member, string name) =>
         Parse(member.Hints.Condition).Where(condition => condition.Name == name).Select(condition => condition.Detail).FirstOrDefault();
 
-    /// <summary>The conditions, followed by statistics that say nothing against the member.</summary>
+    /// <summary>The conditions, followed by statistics that say nothing against the member, as far as they fit.</summary>
     public static string Format(IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics)
     {
         if (statistics.Count == 0)
@@ -81,7 +73,8 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
 
         var tail = Separator + string.Join(Separator, statistics);
         var head = conditions.Count == 0 ? Alive : Format(conditions);
-        return (head.Length + tail.Length <= GossipLimits.ConditionMax ? head : conditions[0].Name) + tail;
+        var text = (head.Length + tail.Length <= GossipLimits.ConditionMax || conditions.Count == 0 ? head : conditions[0].Name) + tail;
+        return text.Length <= GossipLimits.ConditionMax ? text : Format(conditions, [.. statistics.SkipLast(1)]);
     }
 
     /// <summary>The same with timings at the end, unless they would displace anything: the rest says whether the cluster serves.</summary>

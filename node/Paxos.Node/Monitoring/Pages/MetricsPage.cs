@@ -1,6 +1,6 @@
 using Paxos.Node.Logging;
-using Paxos.Node.Memory;
 using Paxos.Node.Monitoring.Events;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Monitoring.Pages;
@@ -43,6 +43,13 @@ internal static class MetricsPage
         text.Gauge("paxos_service_state", "1 for how the whole cluster serves, as this node judges, 0 for the others.")
             .StateSet("state", Enum.GetValues<ClusterHealthState>(), status.Service.State);
         text.Gauge("paxos_service_may_fail", "How many nodes of any kind may fail at once.", status.Service.MayFail);
+        text.Gauge("paxos_write_limit", "1 for the limit that refuses writes, with the node that has it; None while they are taken.");
+        foreach (var limit in Enum.GetValues<LimitKind>())
+        {
+            var isReached = limit == status.Writes.Limit;
+            text.Sample(Flag(isReached), ("limit", limit.ToString()), ("member", isReached ? status.Writes.Node : ""));
+        }
+
         text.Gauge("paxos_alarm", "1 for an alarm of the store, until a person ends it.");
         foreach (var alarm in Enum.GetValues<AlarmKind>().Select(NodeStatus.NameOf))
         {
@@ -289,7 +296,7 @@ internal static class MetricsPage
 
         if (status.Client is not null)
         {
-            var limit = new StoreLimit(status.QuotaBytes, status.StoreRoom);
+            var limit = status.EffectiveQuota;
             text.Gauge("paxos_store_limit_bytes", "The size beyond which writes are refused, or 0; the label says what sets it.")
                 .Sample(limit.Bytes, ("source", limit.IsMemory ? "Memory" : "Quota"));
         }

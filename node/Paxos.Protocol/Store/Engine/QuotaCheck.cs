@@ -30,7 +30,7 @@ internal sealed class QuotaCheck(KeySpace keys)
     }
 
     // The writer may lack the right to read the prefix, so the message has no figure of its keys.
-    private static FailedResult Refuse(PrefixQuota quota) => new(
+    public static FailedResult Refuse(PrefixQuota quota) => new(
         StoreError.PrefixFull,
         $"The prefix \"{KeyText.Escape(quota.Prefix.Span)}\" has no room for this write within its quota of {quota.BytesMax} bytes. "
         + "Delete keys under it, or raise the quota with 'paxosctl quota set'.");

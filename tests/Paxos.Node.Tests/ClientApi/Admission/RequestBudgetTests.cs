@@ -3,8 +3,8 @@ using Grpc.Core;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Admission;
-using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Connections;
+using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.Tests.ClientApi.Admission;
 
@@ -26,6 +26,9 @@ public sealed class RequestBudgetTests
     [Theory]
     [InlineData(1, 10_000)]
     [InlineData(10_000, 3)]
+    [Trait("Rule", "S4")]
+    [Trait("Rule", "S5")]
+    [Trait("Rule", "S6")]
     public void Greedy_callers_stay_within_the_budget_and_leave_room_for_a_modest_one(int connections, int calls)
     {
         for (var index = 0; index < connections; index++)
@@ -47,10 +50,10 @@ public sealed class RequestBudgetTests
         int Count(RequestClass of) => Enumerable.Range(0, 10_000).TakeWhile(_ => TryTake(flooder, 10, of)).Count();
 
         Assert.InRange(Count(RequestClass.Bulk), budget.CallsMax * 3 / 4, budget.CallsMax * 5 / 6);
-        Assert.Equal(RequestBudget.ReservedCalls, Count(RequestClass.Cleanup));
-        Assert.Equal(RequestBudget.ReservedCalls, Count(RequestClass.Liveness));
+        Assert.Equal(RequestMemory.ReservedCalls, Count(RequestClass.Cleanup));
+        Assert.Equal(RequestMemory.ReservedCalls, Count(RequestClass.Liveness));
         rooms.ForEach(room => room.Dispose());
-        Assert.InRange(Count(RequestClass.Liveness) - RequestBudget.ReservedCalls, budget.CallsMax * 3 / 4, budget.CallsMax * 5 / 6);
+        Assert.InRange(Count(RequestClass.Liveness) - RequestMemory.ReservedCalls, budget.CallsMax * 3 / 4, budget.CallsMax * 5 / 6);
     }
 
     [Fact]

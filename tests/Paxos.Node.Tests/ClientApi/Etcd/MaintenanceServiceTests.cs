@@ -56,7 +56,7 @@ public sealed class MaintenanceServiceTests
     public async Task A_store_beyond_its_quota_refuses_writes_until_the_alarm_is_ended()
     {
         await using var port = await EtcdPort.StartAsync(1, "--quota-compaction", "false");
-        var put = new PutRequest { Key = EtcdPort.Bytes("k"), Value = ByteString.CopyFrom(new byte[1_200_000]) };
+        var put = new PutRequest { Key = EtcdPort.Bytes("k"), Value = ByteString.CopyFrom(new byte[600_000]) };
         await port.Kv.PutAsync(put);
 
         var refusal = await port.UntilRefusedAsync(put);

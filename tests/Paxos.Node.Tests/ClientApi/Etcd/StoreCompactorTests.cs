@@ -55,6 +55,37 @@ public sealed class StoreCompactorTests
         Assert.Equal(0, port.Role.CompactRevision);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(8)]
+    public async Task Only_the_writes_that_fit_into_the_quota_are_taken(int atOnce)
+    {
+        await using var port = await EtcdPort.StartAsync(quotaMebibytes: 1);
+        var failures = new List<Exception?>();
+
+        foreach (var keys in Enumerable.Range(0, 8).Chunk(atOnce))
+        {
+            failures.AddRange(await Task.WhenAll(keys.Select(key => Record.ExceptionAsync(
+                () => port.Kv.PutAsync(new PutRequest(Large) { Key = EtcdPort.Bytes($"{key}") }).ResponseAsync))));
+        }
+
+        Assert.Equal(3, failures.Count(failure => failure is null));
+        Assert.All(failures.OfType<RpcException>(), refusal =>
+            Assert.EndsWith("raise quota-mebibytes", refusal.Trailers.GetValue("paxos-service"), StringComparison.Ordinal));
+        Assert.Single((await port.Maintenance.AlarmAsync(new AlarmRequest())).Alarms);
+    }
+
+    [Fact]
+    public async Task A_put_that_keeps_a_small_value_fits_into_a_small_quota()
+    {
+        await using var port = await EtcdPort.StartAsync(quotaMebibytes: 1);
+        await port.PutAsync("one", "small");
+
+        await port.Kv.PutAsync(new PutRequest { Key = Large.Key, IgnoreValue = true });
+
+        Assert.Equal(0, port.Role.CompactRevision);
+    }
+
     [Fact]
     public async Task Without_compaction_a_full_store_raises_the_alarm()
     {

@@ -1,8 +1,9 @@
+using Paxos.Node.FlowControl;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Monitoring.Health;
 using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Tests.Monitoring.Health;
 
@@ -95,6 +96,7 @@ public sealed class HealthEvaluatorTests
     public void Conditions_that_members_report_count(string names, string condition, string sentence)
     {
         var facts = Change(Healthy, names, member => member with { Hints = member.Hints with { Condition = condition } });
+        facts = facts with { Writes = WriteVerdict.Of(facts.Members.Select(CapacityText.Parse), facts.Acceptors, facts.Quorum) };
 
         Assert.Equal(sentence, HealthEvaluator.Evaluate(facts).Sentence);
     }
@@ -201,9 +203,6 @@ public sealed class HealthEvaluatorTests
         Assert.Equal(
             new ClusterHealth(ClusterHealthState.ServesWithoutSpare, 0, "serves, none may fail: it has only one node"),
             HealthEvaluator.Evaluate(one));
-        Assert.StartsWith(
-            "serves reads only: the store is full", HealthEvaluator.Evaluate(one with { Alarms = [AlarmKind.StoreFull] }).Sentence,
-            StringComparison.Ordinal);
     }
 
     private static ClusterFacts Change(ClusterFacts facts, string names, Func<Member, Member> change) => facts with

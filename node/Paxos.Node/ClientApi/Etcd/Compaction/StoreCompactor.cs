@@ -1,11 +1,11 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Scheduling;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Loop;
-using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Settings;
 using Paxos.Node.Users;
 using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -20,7 +20,7 @@ namespace Paxos.Node.ClientApi.Etcd.Compaction;
 internal sealed partial class StoreCompactor(
     EtcdStore store,
     ClientRequests requests,
-    StoreSpace space,
+    WriteGate writes,
     INodeStatusSource status,
     NodeOptions options,
     NodeFailure failure,
@@ -41,14 +41,20 @@ internal sealed partial class StoreCompactor(
     private readonly long start = timeProvider.GetTimestamp();
     private readonly RetentionRule retention = new(options.RetainedTime, options.RetainedRevisions);
     private readonly QuotaRule quota = new(options.QuotaBytes);
-    private StoreLimit limit = new(options.QuotaBytes, Room: null);
-    private StoreRooms rooms = StoreRooms.Unknown;
-    private int clientNodes = 1;
-    private bool hasLimit;
+    private long? warnedMemory;
+    private ulong checkedSlot = status.Last.AppliedSlot;
     private long checkedTotal;
     private TimeSpan nextReport;
 
     private TimeSpan Now => timeProvider.GetElapsedTime(start);
+
+    private bool NeedsAlarm => writes.Read(control => control.Credit.NeedsAlarm);
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        writes.Update(control => control.Credit.SetLimits(options.QuotaBytes, control.Credit.Capacity));
+        return base.StartAsync(cancellationToken);
+    }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -63,7 +69,7 @@ internal sealed partial class StoreCompactor(
             while (true)
             {
                 await Task.Delay(DemandIntervalMin, timeProvider, stoppingToken);
-                await Task.WhenAny(space.Demand, Task.Delay(delay, timeProvider, stoppingToken));
+                await Task.WhenAny(writes.Demand, Task.Delay(delay, timeProvider, stoppingToken));
                 stoppingToken.ThrowIfCancellationRequested();
                 delay = await CheckAsync(stoppingToken);
             }
@@ -83,24 +89,27 @@ internal sealed partial class StoreCompactor(
     /// <returns>The time until the next check.</returns>
     private async Task<TimeSpan> CheckAsync(CancellationToken cancellationToken)
     {
-        // Without requests this node has not made the store larger. At the start it still looks for the learners' room, to warn early.
-        var isIdle = requests.Total == checkedTotal && !space.Demand.IsCompleted;
-        if (isIdle && hasLimit && !retention.IsDue(Now))
+        FollowCapacity();
+
+        // The writes of other nodes use up the capacity for which this one has credit.
+        var slot = status.Last.AppliedSlot;
+        var followsLimit = writes.Read(control => control.FollowsLimit);
+        var isIdle = requests.Total == checkedTotal && (slot == checkedSlot || !requests.IsOpen) && !writes.Demand.IsCompleted;
+        if (isIdle && !followsLimit && !retention.IsDue(Now))
         {
             return QuotaRule.IntervalMax;
         }
 
-        ReadLimit();
-        var ended = space.Ended;
-        StatisticsResult? statistics = null;
         try
         {
-            if (!retention.IsDue(Now) && (isIdle || !quota.IsEnabled))
+            if (!quota.IsEnabled && !followsLimit && !retention.IsDue(Now))
             {
+                EndCheck(writes.BeginCheck(), statistics: null);
                 return QuotaRule.IntervalMax;
             }
 
-            statistics = await ReadStatisticsAsync(cancellationToken);
+            var statistics = await ReadStatisticsAsync(cancellationToken);
+            await FollowPrefixAsync(cancellationToken);
             if (retention.FindRevisionToCompact(Now, statistics, IsLeading) is { } old)
             {
                 await CompactAsync(old, cancellationToken);
@@ -118,69 +127,89 @@ internal sealed partial class StoreCompactor(
         }
         finally
         {
-            checkedTotal = requests.Total;
-            var (room, bytes) = rooms.FindTightest(statistics?.Bytes ?? 0, statistics?.ApartBytes ?? 0);
-            space.Renew(ended, statistics is null ? null : bytes, limit with { Room = room }, clientNodes);
+            (checkedTotal, checkedSlot) = (requests.Total, slot);
         }
     }
 
-    private void ReadLimit()
+    private void FollowCapacity()
     {
-        var current = status.Current;
-        var isNew = current.StoreRooms.Memory?.Bytes != rooms.Memory?.Bytes;
-        rooms = current.StoreRooms;
-        Project();
-        if (isNew && limit.Warning is { } warning)
+        var (capacity, size) = writes.Read(control => (control.Credit.Capacity, control.Credit.Size));
+        var limit = new EffectiveQuota(options.QuotaBytes, capacity.ProjectMemory(size ?? default));
+        quota.Quota = limit.Bytes;
+        if (capacity.Memory?.Bytes != warnedMemory && limit.Warning is { } warning)
         {
             LogLimit(warning);
         }
 
-        hasLimit = limit.Room is not null || Now > ClientRequests.StartTime;
-        clientNodes = Math.Max(1, current.Members.Count(member => member.Roles.Contains("client") && member.AwayMilliseconds == 0));
+        warnedMemory = capacity.Memory?.Bytes;
     }
 
-    private void Project()
+    private async Task FollowPrefixAsync(CancellationToken cancellationToken)
     {
-        limit = new StoreLimit(options.QuotaBytes, rooms.Project(requests.Checked?.Bytes ?? 0, requests.Checked?.ApartBytes ?? 0));
-        quota.Quota = limit.Bytes;
+        if (writes.Read(control => control.Prefix.IsFollowed))
+        {
+            var read = await store.RunAsync<QuotasResult>(
+                Credentials.Node, new QuotasOperation(), RequestKind.SerializableRead, cancellationToken);
+            writes.Update(control => control.Prefix.OnQuotas(read.Quotas, Now));
+        }
     }
 
     private async Task<StatisticsResult> KeepBelowQuotaAsync(StatisticsResult statistics, CancellationToken cancellationToken)
     {
         // A learner before 0.5.0 does not tell it. Then it is only known after all history was compacted.
-        if (options.CompactsForQuota && quota.NeedsMinimum(statistics.Bytes)
-            && await ReadLiveStatisticsAsync(cancellationToken) is { } live)
+        var live = options.CompactsForQuota && (quota.NeedsMinimum(statistics.Bytes) || NeedsAlarm)
+            ? await ReadLiveStatisticsAsync(cancellationToken)
+            : null;
+        if (live is not null)
         {
             quota.SetMinimum(live.Bytes);
         }
 
-        for (var round = 0; options.CompactsForQuota && round < RoundsMax; round++)
+        statistics = options.CompactsForQuota ? await CompactForQuotaAsync(statistics, cancellationToken) : statistics;
+        if (NeedsAlarm && live?.Bytes + writes.Read(control => control.Credit.NeededBytes) <= quota.Quota)
         {
-            if (quota.FindRevisionToCompact(Now, statistics, IsLeading) is not { } target)
+            // The keys fit, so it is history that is not freed yet, or that other nodes have written meanwhile.
+            statistics = await SweepAsync(cancellationToken);
+            if (statistics.Revision > Math.Max(statistics.CompactRevision, KeyValueStore.FirstRevision))
+            {
+                return statistics;
+            }
+        }
+
+        if (NeedsAlarm)
+        {
+            var alarm = new AlarmOperation(store.Cluster.Self, AlarmKind.StoreFull, IsRaised: true);
+            await store.RunAsync<AlarmResult>(Credentials.Node, alarm, RequestKind.Write, cancellationToken);
+            LogAlarm(statistics.Bytes >> 10, writes.Read(control => control.Credit.AlarmCause!.Describe()));
+            statistics = await ReadStatisticsAsync(cancellationToken);
+        }
+
+        return statistics;
+    }
+
+    private async Task<StatisticsResult> CompactForQuotaAsync(StatisticsResult statistics, CancellationToken cancellationToken)
+    {
+        for (var round = 0; round < RoundsMax; round++)
+        {
+            // A write that does not fit counts as if it were stored.
+            var wanted = NeedsAlarm ? statistics with { Bytes = Math.Max(statistics.Bytes, quota.Quota + 1) } : statistics;
+            if (quota.FindRevisionToCompact(Now, wanted, IsLeading) is not { } target)
             {
                 break;
             }
 
             await CompactAsync(target, cancellationToken);
             ReportQuotaCompaction(target, statistics.Bytes);
-            var isAll = target == statistics.Revision;
             statistics = await SweepAsync(cancellationToken);
-            if (isAll && quota.IsNear(statistics.Bytes))
+            if (target == statistics.Revision && quota.IsNear(statistics.Bytes))
             {
                 quota.SetMinimum(statistics.Bytes);
             }
 
-            if (!quota.IsExceeded(statistics.Bytes))
+            if (!NeedsAlarm)
             {
                 break;
             }
-        }
-
-        if (quota.IsExceeded(statistics.Bytes) && statistics.Alarms.All(alarm => alarm.Kind != AlarmKind.StoreFull))
-        {
-            var alarm = new AlarmOperation(store.Cluster.Self, AlarmKind.StoreFull, IsRaised: true);
-            await store.RunAsync<AlarmResult>(Credentials.Node, alarm, RequestKind.Write, cancellationToken);
-            LogAlarm(statistics.Bytes >> 10, limit.Describe());
         }
 
         return statistics;
@@ -191,7 +220,7 @@ internal sealed partial class StoreCompactor(
         if (Now >= nextReport)
         {
             nextReport = Now + ReportInterval;
-            LogQuotaCompaction(revision, bytes >> 10, limit.Bytes >> 10);
+            LogQuotaCompaction(revision, bytes >> 10, quota.Quota >> 10);
         }
     }
 
@@ -201,12 +230,29 @@ internal sealed partial class StoreCompactor(
         return cluster.Leader == cluster.Self;
     }
 
+    // Every read renews the credit, so that writes do not wait for the end of a slow compaction.
     private async Task<StatisticsResult> ReadStatisticsAsync(CancellationToken cancellationToken)
     {
-        requests.Checked = await store.RunAsync<StatisticsResult>(
-            Credentials.Node, new StatisticsOperation(), RequestKind.SerializableRead, cancellationToken);
-        Project();
-        return requests.Checked;
+        var check = writes.BeginCheck();
+        StatisticsResult? statistics = null;
+        try
+        {
+            return statistics = await store.RunAsync<StatisticsResult>(
+                Credentials.Node, new StatisticsOperation(), RequestKind.SerializableRead, cancellationToken);
+        }
+        finally
+        {
+            EndCheck(check, statistics);
+        }
+    }
+
+    private void EndCheck(SizeCheck check, StatisticsResult? statistics)
+    {
+        StoreSize? size = statistics is null
+            ? null
+            : new(statistics.Bytes, statistics.ApartBytes, statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull));
+        writes.Update(control => control.Credit.EndCheck(check, size));
+        FollowCapacity();
     }
 
     private async Task<StatisticsResult?> ReadLiveStatisticsAsync(CancellationToken cancellationToken) => await store.TryRunAsync(
@@ -224,7 +270,7 @@ internal sealed partial class StoreCompactor(
     {
         var statistics = await ReadStatisticsAsync(cancellationToken);
         var batchesMax = KeyValueStore.SweepBatchesMax(statistics.Bytes);
-        for (var batch = 1; batch <= batchesMax && quota.IsNear(statistics.Bytes); batch++)
+        for (var batch = 1; batch <= batchesMax && (quota.IsNear(statistics.Bytes) || NeedsAlarm); batch++)
         {
             // Each batch of the log frees a slice. This operation changes nothing, and each one that is awaited makes a batch.
             await store.RunAsync<TimeToLiveResult>(

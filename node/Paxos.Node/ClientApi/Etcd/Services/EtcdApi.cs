@@ -40,7 +40,7 @@ internal static class EtcdApi
             provider.GetRequiredService<MemoryShares>().RequestBytes, provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<RequestAdmission>();
         services.AddSingleton<SlowCallLog>();
-        services.AddSingleton(provider => provider.GetRequiredService<ClientRequests>().Space);
+        services.AddSingleton(provider => provider.GetRequiredService<ClientRequests>().Writes);
         services.AddHostedService<StoreCompactor>();
         services.AddSingleton<EtcdStore>();
         services.AddSingleton<AnswerBudget>().AddSingleton<SlowCallers>().AddSingleton<ViewOpener>().AddSingleton<KvAnswers>();

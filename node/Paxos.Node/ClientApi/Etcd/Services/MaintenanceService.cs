@@ -1,11 +1,11 @@
 using Grpc.Core;
 using Paxos.Api.Backups;
 using Paxos.Node.ClientApi.Etcd.Answers;
-using Paxos.Node.Memory;
 using Paxos.Node.Monitoring;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Users;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Values;
@@ -31,7 +31,7 @@ internal sealed class MaintenanceService(
         var statistics = await ReadStatisticsAsync(RequestKind.SerializableRead, context);
         var cluster = store.Cluster;
         var current = status.Current;
-        var limit = new StoreLimit(options.QuotaBytes, current.StoreRoom);
+        var limit = new EffectiveQuota(options.QuotaBytes, current.StoreMemory);
         if (limit.IsMemory)
         {
             new MemoryBound(limit.QuotaBytes, ValuePlace.SmallBytesMax).AddTo(context.ResponseTrailers);

@@ -1,0 +1,104 @@
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.FlowControl;
+
+/// <summary>Gives the node's <see cref="WriteControl"/> a lock, tasks and timers. May be used from any thread.</summary>
+internal sealed class WriteGate(TimeProvider timeProvider)
+{
+    private static readonly Task<WriteVerdict?> Granted = Task.FromResult<WriteVerdict?>(null);
+
+    private readonly Lock gate = new();
+    private readonly WriteControl control = new();
+    private TaskCompletionSource demand = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long ended;
+
+    /// <summary>Completes when the store should be checked before its time.</summary>
+    public Task Demand => Volatile.Read(ref demand).Task;
+
+    public WriteVerdict Verdict => Read(it => it.Verdict);
+
+    public StoreCapacity Capacity => Read(it => it.Credit.Capacity);
+
+    /// <summary>Reads under the lock.</summary>
+    public T Read<T>(Func<WriteControl, T> read)
+    {
+        lock (gate)
+        {
+            return read(control);
+        }
+    }
+
+    /// <summary>Gives the control an input under the lock.</summary>
+    public void Update(Action<WriteControl> input)
+    {
+        lock (gate)
+        {
+            input(control);
+            if (!control.Credit.IsCheckDue && demand.Task.IsCompleted)
+            {
+                Volatile.Write(ref demand, new(TaskCreationOptions.RunContinuationsAsynchronously));
+            }
+        }
+    }
+
+    /// <summary>Takes credit for a write, which must then be followed by <see cref="End"/>.</summary>
+    /// <returns>Null, or why the write is refused.</returns>
+    /// <exception cref="TimeoutException">No credit came within the deadline.</exception>
+    public Task<WriteVerdict?> TakeAsync(long bytes, Operation called, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        lock (gate)
+        {
+            var decision = control.Credit.TryTake(bytes) ? Granted : WaitAsync(bytes, called, deadline, cancellationToken);
+            if (control.Credit.IsCheckDue)
+            {
+                demand.TrySetResult();
+            }
+
+            return decision;
+        }
+    }
+
+    /// <summary>The write has its response, or nobody waits for it any more.</summary>
+    public void End(long bytes) => Interlocked.Add(ref ended, bytes);
+
+    public SizeCheck BeginCheck() => Read(it => it.Credit.BeginCheck(Interlocked.Read(ref ended)));
+
+    /// <summary>Takes a refusal of the store, and returns it as its caller gets it.</summary>
+    public FailedResult OnRefusal(FailedResult failed)
+    {
+        lock (gate)
+        {
+            if (failed.Error == StoreError.QuotaExceeded)
+            {
+                return failed with { Message = control.AlarmVerdict.Sentence };
+            }
+
+            control.Prefix.OnRefusal(failed);
+            return failed;
+        }
+    }
+
+    // It begins under the lock.
+    private async Task<WriteVerdict?> WaitAsync(long bytes, Operation called, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        var decision = new TaskCompletionSource<WriteVerdict?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var (_, operation) = Caller.Unwrap(called);
+        var write = control.Credit.Wait(
+            bytes, WriteGrowth.Known(operation), isTaken => decision.SetResult(isTaken ? null : control.Verdict));
+        await ((Task)decision.Task).WaitAsync(deadline, timeProvider, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // The lock decides between credit and giving up, so that no credit is taken for a write that has left.
+        lock (gate)
+        {
+            if (control.Credit.TryWithdraw(write))
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                throw new TimeoutException();
+            }
+        }
+
+        return await decision.Task;
+    }
+}

@@ -1,0 +1,70 @@
+namespace Paxos.Protocol.FlowControl;
+
+/// <summary>Whether the store has capacity for writes, and if not, why. Refusals and every status print this (rule S2).</summary>
+/// <param name="Node">The node that has the limit, or the first of several; empty if no node has it.</param>
+/// <param name="Reason">The limit and what raises it, as a part of a sentence.</param>
+public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
+{
+    private const string AlarmReason =
+        "the store is full (alarm NOSPACE); compact old revisions or delete keys, then end the alarm with paxosctl alarm disarm";
+
+    /// <summary>No limit is reached.</summary>
+    public static WriteVerdict Taken { get; } = new(LimitKind.None, "", "");
+
+    /// <summary>Whether no write that enlarges the store is taken.</summary>
+    public bool RefusesAll => Limit is not (LimitKind.None or LimitKind.PrefixQuota);
+
+    /// <summary>For such a verdict, the words that continue "The cluster".</summary>
+    public string Sentence => $"serves reads only: {Reason}";
+
+    /// <summary>Of several limits it names the one to be raised first: without acceptors, nobody can delete or end an alarm.</summary>
+    /// <param name="acceptors">Those of the configuration.</param>
+    /// <param name="quorum">How many of them must vote.</param>
+    public static WriteVerdict Of(IEnumerable<CapacityReport> reports, IReadOnlyList<string> acceptors, int quorum)
+    {
+        var sorted = reports.OrderBy(report => report.Node, StringComparer.Ordinal).ToList();
+        var capacity = StoreCapacity.Of(sorted);
+        var running = sorted.FindAll(report => report.AwayMilliseconds is null);
+        if (JudgeAcceptors(running, acceptors, quorum) is { } full)
+        {
+            return full;
+        }
+
+        if (running.Exists(report => report.HasAlarm))
+        {
+            var isMemory = Find(LimitKind.Memory) is not null || running.Exists(report => report.IsBeyondMemory);
+            return ((isMemory ? capacity.Memory : null) ?? Find(LimitKind.Quota)) is { } cause
+                ? new(cause.Kind, cause.Node, $"{AlarmReason}; {cause.Describe()}")
+                : new(LimitKind.Alarm, "", AlarmReason);
+        }
+
+        // A disk needs no alarm: writes go on as soon as it has space.
+        if (capacity.Disk is { } disk && (disk.Bytes == 0 || Find(LimitKind.LearnerDisk) is not null))
+        {
+            return new(disk.Kind, disk.Node, disk.Describe());
+        }
+
+        return Find(LimitKind.PrefixQuota) is { } prefix ? new(prefix.Kind, "", prefix.Describe()) : Taken;
+
+        SizeLimit? Find(LimitKind kind) =>
+            running.Find(report => report.Reached.Kind == kind) is { } found ? new(kind, found.Node, found.Reached.QuotaBytes) : null;
+    }
+
+    private static WriteVerdict? JudgeAcceptors(List<CapacityReport> running, IReadOnlyList<string> acceptors, int quorum)
+    {
+        var voters = running.FindAll(report => acceptors.Contains(report.Node));
+        var full = voters.Where(report => report.IsAcceptorFull).Select(report => report.Node).ToList();
+        var writing = voters.Count - full.Count;
+        if (full.Count == 0 || writing >= quorum)
+        {
+            return null;
+        }
+
+        var conjunction = quorum - writing < full.Count ? "or" : "and";
+        var names = full.Count == 1 ? full[0] : $"{string.Join(", ", full.SkipLast(1))} {conjunction} {full[^1]}";
+        return new(
+            LimitKind.AcceptorDisk,
+            full[0],
+            $"{writing} of {acceptors.Count} acceptors can write, {quorum} needed; free space on the disk of {names}");
+    }
+}

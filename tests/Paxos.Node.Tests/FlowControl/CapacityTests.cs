@@ -1,0 +1,122 @@
+using Paxos.Node.FlowControl;
+using Paxos.Node.Memory;
+using Paxos.Node.Monitoring.Health;
+using Paxos.Node.Reporting;
+using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
+
+namespace Paxos.Node.Tests.FlowControl;
+
+public sealed class CapacityTests
+{
+    private static readonly SizeLimit Small = CapacityText.MemoryOf("small", 66 << 20, MemorySource.Container);
+    private static readonly SizeLimit Large = CapacityText.MemoryOf("large", 900 << 20, MemorySource.Setting);
+
+    [Theory]
+    [InlineData(MemberState.Alive, 3_600, "small")]
+    [InlineData(MemberState.Left, 299, "small")]
+    [InlineData(MemberState.Dead, 299, "small")]
+    [InlineData(MemberState.Dead, 301, "large")]
+    public void The_least_room_counts_until_its_learner_has_been_away_for_long(MemberState state, int seconds, string expected)
+    {
+        var small = Learner(Small) with { State = state, StateMilliseconds = seconds * 1_000 };
+        Member[] members = [Learner("old", "Ready"), Learner(Large), small];
+
+        Assert.Equal(expected == "small" ? Small : Large, CapacityOf(members).Memory);
+    }
+
+    [Theory]
+    [InlineData("Ready")]
+    [InlineData("Alive, Room")]
+    [InlineData("Alive, Room -1 MiB Container")]
+    [InlineData("Alive, Room 0 MiB Container")]
+    [InlineData("Alive, Room 99999999999999 MiB Container")]
+    public void A_text_without_a_usable_room_sets_no_limit(string text) => Assert.Null(CapacityOf([Learner("one", text)]).Memory);
+
+    // Older nodes show the first name as the member's state, and reject a longer text.
+    [Fact]
+    public void The_room_changes_no_state_and_survives_conditions_that_are_too_long()
+    {
+        ReportedCondition[] many = [new("CatchingUp", new string('x', 110))];
+
+        Assert.Equal("Alive, Room 66 MiB Container", ReportedCondition.Format([], EntriesOf(Small)));
+        Assert.Equal("CatchingUp, Room 66 MiB Container", ReportedCondition.Format(many, EntriesOf(Small)));
+        Assert.All(ReportedCondition.Parse(Learner(Small).Hints.Condition), it => Assert.Equal(RoleSet.None, it.BlockedRoles(RoleSet.All)));
+    }
+
+    [Theory]
+    [InlineData(32, 32, false)]
+    [InlineData(2_048, 66, true)]
+    [InlineData(0, 66, false)]
+    public void History_is_kept_below_the_lower_of_quota_and_memory(long quota, long expected, bool warns)
+    {
+        var limit = new EffectiveQuota(quota << 20, Small);
+
+        Assert.Equal((expected << 20, warns), (limit.Bytes, limit.Warning is not null));
+    }
+
+    [Fact]
+    public void Values_in_files_do_not_count_against_the_memory() =>
+        Assert.Equal(10 * Small.Bytes, StoreCapacity.Project(Small.Bytes, new StoreSize(500 << 20, ApartBytes: 450 << 20)));
+
+    [Fact]
+    public void A_report_has_the_released_text_and_displaces_other_figures()
+    {
+        var report = new CapacityReport("small", RoleSet.Of(Role.Learner))
+        {
+            Memory = Small,
+            DiskBytes = 700 << 20,
+            HasAlarm = true,
+            Reached = new(LimitKind.Quota, 2_000_000),
+        };
+
+        var text = ReportedCondition.Format([new(ReportedCondition.StoreFull)], [.. EntriesOf(report), new("Other", new string('x', 70))]);
+
+        Assert.Equal("StoreFull, Room 66 MiB Container, DiskRoom 700 MiB, Limit Quota 2000000", text);
+        Assert.Equal(report, CapacityText.Parse(Learner("small", text)));
+    }
+
+    [Theory]
+    [InlineData(new[] { 0 }, 0)]
+    [InlineData(new[] { 0, 700 }, 700)]
+    [InlineData(new[] { 0, 900, 700 }, 700)]
+    [InlineData(new[] { 0, 900, 0 }, 0)]
+    public void Only_the_disks_of_most_learners_stop_writes(int[] rooms, int expected)
+    {
+        var members = rooms.Select((room, index) => Learner($"learner{index}", $"Alive, DiskRoom {room} MiB"));
+
+        Assert.Equal((long)expected << 20, CapacityOf(members).Disk!.Bytes);
+    }
+
+    [Theory]
+    [InlineData("0.5.0", 0, true)]
+    [InlineData("0.4.0", 60, false)]
+    [InlineData("", 1, false)]
+    [InlineData("", 10, true)]
+    public void Values_are_not_kept_apart_while_an_older_node_runs_or_may_not_have_been_heard_yet(string other, int seconds, bool expected)
+    {
+        var versions = new Dictionary<string, string> { ["own"] = "0.5.0", ["other"] = other };
+
+        Assert.Equal(expected, LearnerSpace.KnowsNoOlderNode(versions, ["own", "other"], TimeSpan.FromSeconds(seconds)));
+    }
+
+    private static StoreCapacity CapacityOf(IEnumerable<Member> members) => StoreCapacity.Of([.. members.Select(CapacityText.Parse)]);
+
+    private static ReportedCondition[] EntriesOf(SizeLimit memory) => EntriesOf(new CapacityReport("", RoleSet.None) { Memory = memory });
+
+    private static ReportedCondition[] EntriesOf(CapacityReport report) =>
+        [.. CapacityText.Format(report).Select(entry => new ReportedCondition(entry.Name, entry.Detail))];
+
+    private static Member Learner(SizeLimit memory) => Learner(memory.Node, ReportedCondition.Format([], EntriesOf(memory)));
+
+    private static Member Learner(string name, string condition) => new(
+        name,
+        new MemberDetails(RoleSet.Of(Role.Learner), "", "", "", "0.5.0", 1),
+        1,
+        MemberState.Alive,
+        0,
+        0,
+        0,
+        MemberHints.None with { Condition = condition });
+}
