@@ -316,6 +316,13 @@ internal sealed class Counters
     /// <summary>Archives that became several times as old as their retention.</summary>
     public long AgedArchives { get; set; }
 
+    /// <summary>Writes that waited for a check of the store's size.</summary>
+    public long CreditWaits { get; set; }
+
+    public long RefusedRequests { get; set; }
+
+    public long RefusedResponses { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -337,7 +344,7 @@ internal sealed class Counters
         string[] firsts =
         [
             Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), nameof(ValuesRead),
-            nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), "",
+            nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), nameof(CreditWaits), nameof(CreditWaits), "",
         ];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])
@@ -352,7 +359,7 @@ internal sealed class Counters
             yield return $"in {seeds} seeds there was no {property.Name}.";
         }
 
-        if (kind is not (RunKind.Slow or RunKind.Archive) && RunsWithLeaderChange * 2 < seeds)
+        if (kind is not (RunKind.Slow or >= RunKind.Archive) && RunsWithLeaderChange * 2 < seeds)
         {
             yield return $"only {RunsWithLeaderChange} of {seeds} seeds had a leader change; half must.";
         }

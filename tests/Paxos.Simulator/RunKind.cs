@@ -29,4 +29,7 @@ internal enum RunKind
 
     /// <summary>An archive lives through bad days, and a judge restores from it.</summary>
     Archive,
+
+    /// <summary>Greedy, slow and vanishing callers meet the limits of a store and of a client node.</summary>
+    Flow = 10,
 }

@@ -364,4 +364,24 @@ internal enum PlantedBug
     ExpiresByWallClock,
     /// <summary>H7: retention takes the parts of an earlier backup for unfinished.</summary>
     DeletesPartsOfListedBase,
+
+    // Flow control.
+    /// <summary>S1: a check gives back the credit of writes that it has not seen.</summary>
+    CheckForgetsWritesUnderWay,
+    /// <summary>S1: a write is taken while the store is below the quota, whatever its size.</summary>
+    WritePassesQuota,
+    /// <summary>S2: the verdict names a disk only when it has no byte left.</summary>
+    DiskIsFullOnlyAtZero,
+    /// <summary>S3: a check refuses a write that came after it began.</summary>
+    EarlierCheckRefuses,
+    /// <summary>S3: before the first check a node has credit for one mebibyte.</summary>
+    BurstWaitsForFirstCheck,
+    /// <summary>S4: a large request that has waited is read whether it fits or not.</summary>
+    QueuedRequestIgnoresShare,
+    /// <summary>S5: one connection may hold all memory for responses.</summary>
+    ConnectionTakesAllResponses,
+    /// <summary>S5: all responses are of one class.</summary>
+    SmallResponseWaitsForLarge,
+    /// <summary>S6: a request whose caller has gone still gets its memory.</summary>
+    VanishedRequestStaysQueued,
 }

@@ -17,7 +17,7 @@ internal static class SeedRun
 #endif
 
     /// <summary>What the run of a seed is about.</summary>
-    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Archive, (Math.Max(1, seed) - 1) / KindSeeds);
+    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Flow, (Math.Max(1, seed) - 1) / KindSeeds);
 
     /// <summary>Runs a seed.</summary>
     /// <param name="seed">It decides everything.</param>
@@ -42,6 +42,7 @@ internal static class SeedRun
             RunKind.Slow => new SlowRun(seed, options, trace),
             RunKind.Leases => new LeaseRun(seed, options, trace),
             RunKind.Archive => new Archiving.ArchiveRun(seed, options, trace),
+            RunKind.Flow => new Flow.FlowRun(seed, trace),
             _ => new FaultRun(seed, options, trace),
         };
         var (checker, violation) = FindViolation(simulation);

@@ -1,0 +1,160 @@
+namespace Paxos.Protocol.FlowControl;
+
+/// <summary>What one response holds of a <see cref="ResponseMemory"/>, or waits for.</summary>
+/// <param name="responseBytes">The size of the whole response; the largest possible if it is not known.</param>
+/// <param name="bytes">The memory that it needs at a time.</param>
+public sealed class ResponseReservation(ulong connection, long responseBytes, long bytes)
+{
+    /// <summary>Whether it holds its memory.</summary>
+    public bool IsGranted { get; internal set; }
+
+    /// <summary>Since when it has waited for its caller to read; null while it waits for the cluster.</summary>
+    public TimeSpan? UnreadSince { get; set; }
+
+    internal ulong Connection => connection;
+
+    internal int SizeClass { get; set; } = ResponseMemory.ClassOf(responseBytes);
+
+    internal long Bytes { get; set; } = bytes;
+
+    internal long ExtraBytes { get; set; }
+
+    internal Action? Grant { get; set; }
+
+    internal LinkedListNode<ResponseReservation>? Place { get; set; }
+}
+
+/// <summary>
+/// A share of memory for responses (rule S4). One connection gets a quarter of it, and each class of size leaves a part to the smaller
+/// ones (rule S5). One response of each class and of each connection may exceed that, so that none waits for ever.
+/// </summary>
+public sealed class ResponseMemory(long capacity)
+{
+    /// <summary>A caller that takes nothing for this long is not worth waiting for. The slowest one that is served takes a slice.</summary>
+    public static readonly TimeSpan StallTime = TimeSpan.FromSeconds(2);
+
+    private static readonly (long ResponseBytesMax, int Sixteenths)[] Classes =
+        [(32 << 10, 16), (256 << 10, 15), (1 << 20, 14), (long.MaxValue, 12)];
+
+    private readonly Dictionary<ulong, Account> accounts = [];
+    private readonly LinkedList<ResponseReservation>[] waiting = [[], [], [], []];
+    private readonly LinkedList<ResponseReservation>[] holding = [[], [], [], []];
+
+    /// <summary>The bytes that responses hold. An oversized one counts as all that the largest class may have.</summary>
+    public long UsedBytes { get; private set; }
+
+    /// <summary>What one connection may hold.</summary>
+    public long ConnectionBytesMax => capacity / 4;
+
+    /// <summary>Whether a response waits for memory that other connections may hold.</summary>
+    public bool HasWaiting => waiting.Any(queue => queue.Count > 0);
+
+    /// <summary>Grants a reservation now or later. Admission bounds how many wait.</summary>
+    /// <param name="grant">Is called when it has its memory, and must not call this object.</param>
+    public void Reserve(ResponseReservation response, Action grant)
+    {
+        if (!accounts.TryGetValue(response.Connection, out var account))
+        {
+            accounts.Add(response.Connection, account = new());
+        }
+
+        response.Grant = grant;
+        response.Bytes = ChargeOf(response.Bytes);
+        response.Place = account.Waiting.AddLast(response);
+        Serve(account);
+    }
+
+    /// <summary>Adds bytes to a granted reservation while half of the memory is free.</summary>
+    public bool TryExtend(ResponseReservation response, long bytes)
+    {
+        var extra = !HasWaiting && UsedBytes + bytes <= capacity / 2 ? bytes : 0;
+        response.ExtraBytes += extra;
+        UsedBytes += extra;
+        return extra > 0;
+    }
+
+    /// <summary>Replaces the estimate of a granted reservation by the size of the response, which exists already.</summary>
+    public void Resize(ResponseReservation response, long responseBytes, long bytes)
+    {
+        var account = accounts[response.Connection];
+        var more = ChargeOf(bytes) - response.Bytes;
+        account.Bytes += more;
+        response.Bytes += more;
+        UsedBytes += more;
+        response.SizeClass = ClassOf(responseBytes);
+        Move(response, holding[response.SizeClass]);
+        Serve(account);
+    }
+
+    /// <summary>Gives the memory back, or ends the wait for it. A second call does nothing.</summary>
+    public void Release(ResponseReservation response)
+    {
+        if (response.Place?.List is not { } list)
+        {
+            return;
+        }
+
+        var account = accounts[response.Connection];
+        list.Remove(response.Place);
+        account.Bytes -= list == account.Waiting ? 0 : response.Bytes;
+        UsedBytes -= response.IsGranted ? response.Bytes + response.ExtraBytes : 0;
+        response.IsGranted = false;
+        Serve(account);
+        if (account.Bytes == 0)
+        {
+            accounts.Remove(response.Connection);
+        }
+    }
+
+    /// <summary>Whether a response that waits should be refused, because callers that do not read hold the memory that it needs.</summary>
+    public bool IsBlockedByStalled(ResponseReservation response, TimeSpan now)
+    {
+        var stalled = holding.SelectMany(list => list).Where(holder => now - holder.UnreadSince >= StallTime).ToList();
+        var own = stalled.Where(holder => holder.Connection == response.Connection).Sum(holder => holder.Bytes);
+        var all = stalled.Sum(holder => holder.Bytes + holder.ExtraBytes);
+        return !FitsConnection(own, response)
+            || (stalled.Exists(holder => holder.SizeClass == response.SizeClass) && all + response.Bytes > LimitOf(response.SizeClass));
+    }
+
+    internal static int ClassOf(long responseBytes) => Array.FindIndex(Classes, it => responseBytes <= it.ResponseBytesMax);
+
+    private static void Move(ResponseReservation response, LinkedList<ResponseReservation> target)
+    {
+        response.Place!.List!.Remove(response.Place);
+        target.AddLast(response.Place);
+    }
+
+    private long LimitOf(int sizeClass) => capacity / 16 * Classes[sizeClass].Sixteenths;
+
+    private long ChargeOf(long bytes) => Math.Clamp(bytes, 1, LimitOf(Classes.Length - 1));
+
+    private bool FitsConnection(long held, ResponseReservation response) => held == 0 || held + response.Bytes <= ConnectionBytesMax;
+
+    // A connection's quarter also bounds what it has in the common queues, so nobody waits behind its whole backlog.
+    private void Serve(Account account)
+    {
+        while (account.Waiting.First?.Value is { } next && FitsConnection(account.Bytes, next))
+        {
+            account.Bytes += next.Bytes;
+            Move(next, waiting[next.SizeClass]);
+        }
+
+        for (var size = 0; size < Classes.Length; size++)
+        {
+            while (waiting[size].First?.Value is { } next && (holding[size].Count == 0 || UsedBytes + next.Bytes <= LimitOf(size)))
+            {
+                Move(next, holding[size]);
+                UsedBytes += next.Bytes;
+                next.IsGranted = true;
+                next.Grant!();
+            }
+        }
+    }
+
+    private sealed class Account
+    {
+        public long Bytes { get; set; }
+
+        public LinkedList<ResponseReservation> Waiting { get; } = [];
+    }
+}
