@@ -5,13 +5,16 @@ namespace Paxos.Node.Memory;
 /// <summary>Finds the memory limit of the process's control group, which is how containers and systemd limit it.</summary>
 internal static class ControlGroup
 {
+    // Above memory.high the kernel does not end a process, but throttles it until it no longer answers in time.
+    private static readonly string[] LimitFiles = ["memory.max", "memory.high"];
+
     /// <summary>The lowest limit of the group and of those above it, in version 1 or 2; null if there is none.</summary>
     /// <param name="read">Gives a file's text, or null if it cannot be read.</param>
     public static long? FindMemoryLimit(Func<string, string?> read) => (read("/proc/self/cgroup") ?? "")
         .Split('\n')
         .SelectMany(line => line.Split(':', 3) switch
         {
-            ["0", "", var group] => Upwards(group).Select(path => $"/sys/fs/cgroup{path}/memory.max"),
+            ["0", "", var group] => Upwards(group).SelectMany(path => LimitFiles.Select(file => $"/sys/fs/cgroup{path}/{file}")),
             [_, var controllers, var group] when controllers.Split(',').Contains("memory") =>
                 Upwards(group).Select(path => $"/sys/fs/cgroup/memory{path}/memory.limit_in_bytes"),
             _ => [],
