@@ -28,6 +28,8 @@ internal static class TreeShape
             node.Count >= least && node.Count <= TreeNode.Capacity,
             $"a node of the index has {node.Count} entries; {least} to {TreeNode.Capacity} are allowed");
         CheckKeys(pages, node, low, high);
+        var bytes = Enumerable.Range(0, node.Count).Sum(index => node.LiveBytesAt(index, pages));
+        Invariant.Check(bytes == node.LiveBytes, $"a node of the index counts {node.LiveBytes} live bytes and has {bytes}");
         if (node is LeafNode leaf)
         {
             CheckUnused(leaf);

@@ -170,7 +170,8 @@ public class KeyTreeTests
         long revision,
         bool isLive)
     {
-        var version = isLive ? new KeyVersion(revision, revision, 1, default) : KeyVersion.Tombstone(revision);
+        ReadOnlyMemory<byte> value = new byte[revision % 400];
+        var version = isLive ? new KeyVersion(revision, revision, 1, value) : KeyVersion.Tombstone(revision);
         var history = KeyHistory.Append(arena, model.TryGetValue(key, out var before) ? before : null, Bytes(key), version);
         model[key] = history;
         editor.Set(history);
@@ -195,6 +196,8 @@ public class KeyTreeTests
         AssertCount(model, tree, from, end, key => ByBytes.Compare(key, from) >= 0 && ByBytes.Compare(key, end) < 0);
         AssertCount(model, tree, from, "\0", key => ByBytes.Compare(key, from) >= 0);
         AssertCount(model, tree, from, "", key => key == from);
+        var prefixed = model.Where(entry => entry.Value.IsLive && entry.Key.StartsWith(from[..2], StringComparison.Ordinal));
+        Assert.Equal(prefixed.Sum(entry => entry.Key.Length + entry.Value.Newest.Value.Length), tree.SumLiveBytes(Bytes(from[..2])));
     }
 
     private static void AssertCount(

@@ -58,7 +58,7 @@ internal sealed class QuotaTable
         }
     }
 
-    /// <summary>Sets a quota or removes it. For a new one it walks the keys of the prefix.</summary>
+    /// <summary>Sets a quota or removes it.</summary>
     /// <returns>Why it was not done; null if it was.</returns>
     public FailedResult? Set(PrefixQuota quota, KeyTree keys)
     {
@@ -80,7 +80,7 @@ internal sealed class QuotaTable
     }
 
     private static long Measure(ReadOnlyMemory<byte> prefix, KeyTree keys) =>
-        keys.Within(KeyRange.OfPrefix(prefix)).Sum(history => KeySpace.LiveBytesOf(history));
+        keys.SumLiveBytes(prefix) + (keys.CountLive(KeyRange.OfPrefix(prefix)) * KeySpace.LiveBytesOf(keyBytes: 0, valueBytes: 0));
 
     private void Link()
     {

@@ -13,16 +13,16 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
     {
         Shift(index, index + 1);
         Items[index] = item;
-        LiveKeys += LiveKeysOf(item);
+        Sum(index, 1, pages);
         UpdateHead(index, pages);
     }
 
     /// <summary>Removes <paramref name="count"/> entries from <paramref name="index"/> on.</summary>
-    public void Remove(int index, int count)
+    public void Remove(int index, int count, VersionPages pages)
     {
-        foreach (var item in Items[index..(index + count)])
+        for (var removed = index; removed < index + count; removed++)
         {
-            LiveKeys -= LiveKeysOf(item);
+            Sum(removed, -1, pages);
         }
 
         Shift(index + count, index);
@@ -36,15 +36,13 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
         var other = (EntryNode<TItem>)source;
         Shift(index, index + count);
         other.Items[sourceIndex..(sourceIndex + count)].CopyTo(Items[index..]);
-        LiveKeys += other.LiveKeys;
-        other.Remove(sourceIndex, count);
-        LiveKeys -= other.LiveKeys;
+        var (keys, bytes) = (other.LiveKeys, other.LiveBytes);
+        other.Remove(sourceIndex, count, pages);
+        LiveKeys += keys - other.LiveKeys;
+        LiveBytes += bytes - other.LiveBytes;
         UpdateHeads(pages);
         other.UpdateHeads(pages);
     }
-
-    /// <summary>The number of live keys in or below an item.</summary>
-    protected abstract int LiveKeysOf(TItem item);
 
     private void Shift(int from, int to)
     {
@@ -75,22 +73,28 @@ internal sealed class InnerNode(object owner) : EntryNode<(byte[] Key, TreeNode 
 
     public override TreeNode NewSibling() => new InnerNode(Owner);
 
-    protected override int LiveKeysOf((byte[] Key, TreeNode Node) item) => item.Node.LiveKeys;
+    public override int LiveKeysAt(int index) => Items[index].Node.LiveKeys;
+
+    public override long LiveBytesAt(int index, VersionPages pages) => Items[index].Node.LiveBytes;
 }
 
 /// <summary>A leaf: the versions of its keys.</summary>
 internal sealed class LeafNode(object owner) : EntryNode<VersionIds>(owner)
 {
     /// <summary>Replaces the versions of the key at <paramref name="index"/>.</summary>
-    public void Replace(int index, VersionIds ids)
+    public void Replace(int index, VersionIds ids, VersionPages pages)
     {
-        LiveKeys += LiveKeysOf(ids) - LiveKeysOf(Items[index]);
+        Sum(index, -1, pages);
         Items[index] = ids;
+        Sum(index, 1, pages);
     }
 
     public override ReadOnlySpan<byte> KeyAt(int index, VersionPages pages) => pages.ReadKey(Items[index].Newest).Span;
 
     public override TreeNode NewSibling() => new LeafNode(Owner);
 
-    protected override int LiveKeysOf(VersionIds item) => item.Newest.IsTombstone ? 0 : 1;
+    public override int LiveKeysAt(int index) => Items[index].Newest.IsTombstone ? 0 : 1;
+
+    public override long LiveBytesAt(int index, VersionPages pages) =>
+        Items[index].Newest is { IsTombstone: false } id ? pages.Read(id, out var key).Value.Length + key.Length : 0;
 }

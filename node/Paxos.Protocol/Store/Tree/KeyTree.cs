@@ -59,10 +59,12 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
             return Find(range.From.Span) is { IsLive: true } ? 1 : 0;
         }
 
-        var below = CountLiveBelow(range.From.Span);
-        var until = range.IsUnbounded ? Root.LiveKeys : CountLiveBelow(range.RangeEnd.Span);
-        return Math.Max(until - below, 0);
+        return Sum(range, Root.LiveKeys, static (node, index, _) => node.LiveKeysAt(index));
     }
+
+    /// <summary>The bytes of the present keys with a prefix and of their values, in logarithmic time.</summary>
+    public long SumLiveBytes(ReadOnlyMemory<byte> prefix) =>
+        Sum(KeyRange.OfPrefix(prefix), Root.LiveBytes, static (node, index, pages) => node.LiveBytesAt(index, pages));
 
     // The path holds the inner nodes above the current leaf, each with the index of its next child.
     private IEnumerable<KeyHistory> Walk(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd)
@@ -114,16 +116,19 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
         return (LeafNode)node;
     }
 
-    private long CountLiveBelow(ReadOnlySpan<byte> key)
+    private long Sum(KeyRange range, long total, Func<TreeNode, int, VersionPages, long> weigh) =>
+        Math.Max(0, (range.IsUnbounded ? total : SumBelow(range.RangeEnd.Span, weigh)) - SumBelow(range.From.Span, weigh));
+
+    private long SumBelow(ReadOnlySpan<byte> key, Func<TreeNode, int, VersionPages, long> weigh)
     {
-        var count = 0L;
+        var sum = 0L;
         var node = Root;
         while (node is InnerNode inner)
         {
             var child = inner.ChildIndex(key, pages);
             for (var i = 0; i < child; i++)
             {
-                count += inner.Items[i].Node.LiveKeys;
+                sum += weigh(inner, i, pages);
             }
 
             node = inner.Items[child].Node;
@@ -133,9 +138,9 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
         var found = leaf.Search(key, pages);
         for (var i = 0; i < (found >= 0 ? found : ~found); i++)
         {
-            count += leaf.Items[i].Newest.IsTombstone ? 0 : 1;
+            sum += weigh(leaf, i, pages);
         }
 
-        return count;
+        return sum;
     }
 }

@@ -125,7 +125,7 @@ internal sealed class KeyTreeEditor
         var found = leaf.Search(key, pages);
         if (found >= 0)
         {
-            leaf.Replace(found, ids);
+            leaf.Replace(found, ids, pages);
             return null;
         }
 
@@ -143,9 +143,9 @@ internal sealed class KeyTreeEditor
         }
 
         var child = ToWritableChild(node, index);
-        node.LiveKeys -= child.LiveKeys;
+        node.Sum(index, -1, pages);
         var newChild = Set(child, key, ids, onRightEdge && index == node.Count - 1);
-        node.LiveKeys += child.LiveKeys;
+        node.Sum(index, 1, pages);
         if (newChild is null)
         {
             return null;
@@ -162,16 +162,16 @@ internal sealed class KeyTreeEditor
         {
             var found = leaf.Search(key, pages);
             Invariant.Check(found >= 0, $"the index does not hold the key of {key.Length} bytes to be taken out");
-            leaf.Remove(found, 1);
+            leaf.Remove(found, 1, pages);
             return;
         }
 
         var inner = (InnerNode)node;
         var index = inner.ChildIndex(key, pages);
         var child = ToWritableChild(inner, index);
-        inner.LiveKeys -= child.LiveKeys;
+        inner.Sum(index, -1, pages);
         Remove(child, key);
-        inner.LiveKeys += child.LiveKeys;
+        inner.Sum(index, 1, pages);
         if (child.Count < TreeNode.CountMin)
         {
             Refill(inner, index);
@@ -183,7 +183,7 @@ internal sealed class KeyTreeEditor
     {
         if (node.Items[index].Node.Count == 0)
         {
-            node.Remove(index, 1);
+            node.Remove(index, 1, pages);
             return;
         }
 
@@ -200,7 +200,7 @@ internal sealed class KeyTreeEditor
         if (total <= TreeNode.Capacity)
         {
             left.Take(right, 0, left.Count, right.Count, pages);
-            node.Remove(rightIndex, 1);
+            node.Remove(rightIndex, 1, pages);
             return;
         }
 

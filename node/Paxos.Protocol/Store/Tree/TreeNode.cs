@@ -28,6 +28,9 @@ internal abstract class TreeNode(object owner)
     /// <summary>The number of keys below this node that exist at present.</summary>
     public int LiveKeys;
 
+    /// <summary>The bytes of those keys and their newest values.</summary>
+    public long LiveBytes;
+
     private const int PrefixBytesMax = 256;
 
     private byte[] prefix = [];
@@ -38,6 +41,19 @@ internal abstract class TreeNode(object owner)
 
     /// <summary>The key of an entry; they ascend. That of a child is a lower bound of the child's keys.</summary>
     public abstract ReadOnlySpan<byte> KeyAt(int index, VersionPages pages);
+
+    /// <summary>An entry's part of <see cref="LiveKeys"/>.</summary>
+    public abstract int LiveKeysAt(int index);
+
+    /// <summary>An entry's part of <see cref="LiveBytes"/>.</summary>
+    public abstract long LiveBytesAt(int index, VersionPages pages);
+
+    /// <summary>Adds an entry to the sums, or with a sign of -1 takes it off.</summary>
+    public void Sum(int index, int sign, VersionPages pages)
+    {
+        LiveKeys += sign * LiveKeysAt(index);
+        LiveBytes += sign * LiveBytesAt(index, pages);
+    }
 
     /// <summary>The index of the entry with <paramref name="key"/>, or the complement of the index at which to insert it.</summary>
     public int Search(ReadOnlySpan<byte> key, VersionPages pages)
