@@ -23,6 +23,9 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
     public IEnumerable<SnapshotAddresses> Addresses =>
         durable.Where(file => file.IsWhole()).Select(file => file.Addresses).OfType<SnapshotAddresses>();
 
+    /// <summary>The bytes of all files.</summary>
+    public long Bytes => durable.Append(begun).Sum(file => file?.Chunks.Values.Sum(chunk => chunk.Length) ?? 0);
+
     /// <summary>Whether there is no space for another one.</summary>
     public bool IsFull { get; set; }
 
@@ -43,6 +46,11 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
                 break;
             case DropSnapshotFile drop when drop.Attempt == begunAs:
                 begun = null;
+                break;
+            case DeleteOlderSnapshots delete:
+                durable.RemoveAll(held => held.Manifest!.Slot < delete.Kept);
+                world.Checkers.SnapshotHeld(owner, Newest);
+                TellAfter(0, new OlderSnapshotsDeleted(IsDone: true));
                 break;
             case ReadSnapshotChunk read:
                 var file = durable.Find(held => held.Manifest!.Id == read.Snapshot);
@@ -106,7 +114,7 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
 
     private void Write(WriteSnapshotChunk write)
     {
-        if (IsFull || world.Random.Chance(world.Faults.FullSnapshotDisk))
+        if (IsFull || world.Find(owner.Name)!.Values.FreeBytes < write.Chunk.Length || world.Random.Chance(world.Faults.FullSnapshotDisk))
         {
             world.Counters.SnapshotsFailed++;
             begun = null;

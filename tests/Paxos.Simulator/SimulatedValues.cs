@@ -27,6 +27,12 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
     /// <summary>Until when there is no space.</summary>
     public long FullUntil { get; set; }
 
+    /// <summary>The size of the disk, which the value files share with the snapshots; null for no limit.</summary>
+    public long? CapacityBytes { get; set; }
+
+    /// <summary>What is left of <see cref="CapacityBytes"/>.</summary>
+    public long? FreeBytes => CapacityBytes is { } capacity ? capacity - Bytes - Process.Snapshots.Bytes : null;
+
     private SimulatedProcess Process => world.Find(owner.Name)!;
 
     /// <summary>A process starts.</summary>
@@ -74,7 +80,7 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
     /// <inheritdoc/>
     public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values)
     {
-        if (world.Agenda.Now < FullUntil)
+        if (MeasureFreeBytes() < values.Sum(value => value.Length))
         {
             return "the disk is full";
         }
@@ -113,6 +119,9 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
 
         world.Counters.ValueFilesDeleted += files.Remove(file) ? 1 : 0;
     }
+
+    /// <inheritdoc/>
+    public long? MeasureFreeBytes() => world.Agenda.Now < FullUntil ? 0 : FreeBytes;
 
     /// <summary>A snapshot becomes durable.</summary>
     public void RequireDurable(SnapshotAddresses? snapshot)

@@ -31,6 +31,9 @@ internal interface IDisk
 
     /// <summary>Makes every creation, renaming and deletion so far durable.</summary>
     public void SyncFolder();
+
+    /// <summary>The free space of the folder's volume; null if it is not known.</summary>
+    public long? MeasureFreeBytes() => null;
 }
 
 /// <summary>An open file. Every member throws <see cref="DiskException"/> when the disk fails.</summary>

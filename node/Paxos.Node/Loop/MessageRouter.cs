@@ -105,7 +105,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
                 OnJournalRead(request);
                 break;
             case BeginSnapshotFile or WriteSnapshotChunk or SealSnapshotFile or DropSnapshotFile or ReadSnapshotChunk
-                when OnSnapshotWork is not null:
+                or DeleteOlderSnapshots when OnSnapshotWork is not null:
                 OnSnapshotWork(message);
                 break;
             default:

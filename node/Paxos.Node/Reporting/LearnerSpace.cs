@@ -1,4 +1,3 @@
-using Paxos.Node.Monitoring.Health;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip.Swim;
@@ -8,13 +7,10 @@ namespace Paxos.Node.Reporting;
 
 /// <summary>
 /// Tells a learner what only its process knows, and finds how large a store its disk holds. Writes are refused before the disk is full,
-/// because deleting, compacting and packing need room too.
+/// because deleting, compacting and garbage collection need free space too.
 /// </summary>
-internal sealed class LearnerSpace(string folder)
+internal sealed class LearnerSpace
 {
-    /// <summary>What stays free beside two snapshots: for packing a file, and for the journals of learner and acceptor.</summary>
-    public const long ReserveBytes = 256 << 20;
-
     // A put is written to the acceptor's journal, the learner's log and a value file, which may share a disk.
     private const int DiskPerStoreByte = 3;
 
@@ -23,9 +19,6 @@ internal sealed class LearnerSpace(string folder)
     // Gossip has told of every running node long before.
     private static readonly TimeSpan GossipTime = TimeSpan.FromSeconds(10);
 
-    private readonly FreeSpace space = new(folder);
-    private long storeBytesBefore;
-    private bool isDiskShort;
     private Instant? ledSince;
 
     /// <summary>How large the store may be; 0 if the reserve is reached, null if it is not known or the store is all in memory.</summary>
@@ -46,22 +39,16 @@ internal sealed class LearnerSpace(string folder)
             membership.Members.ToDictionary(member => member.Name, member => member.Version),
             learner.Configuration!.Acceptors.Select(acceptor => acceptor.Name).Append(learner.Leader),
             TimeSpan.FromMilliseconds(now.Since(since)));
-        learner.SetSurroundings(mayKeepApart, isDiskShort);
+        learner.SetSurroundings(mayKeepApart, isDiskShort: false);
     }
 
     /// <summary>Called once a second, likewise.</summary>
     public void MeasureDisk(Learner learner)
     {
-        var reserve = ReserveBytes + (2 * learner.SnapshotBytes);
-        var free = learner.Store.KeepsValuesApart ? space.Poll() : null;
-
-        // The free space was asked for at the call before.
-        var left = (free - reserve) / DiskPerStoreByte;
+        var (left, storeBytes) = (learner.Headroom?.WritableBytes / DiskPerStoreByte, learner.Headroom?.StoreBytes);
 
         // Gossip sends each change to every node, so the figure stays while it tells about what is left.
-        var isNear = RoomBytes - storeBytesBefore is var told && told > left / 2 && told <= left;
-        RoomBytes = left <= 0 ? 0 : isNear ? RoomBytes : storeBytesBefore + (left * 3 / 4);
-        storeBytesBefore = learner.Store.Bytes;
-        isDiskShort = free < 2 * reserve;
+        var isNear = RoomBytes - storeBytes is var told && told > left / 2 && told <= left;
+        RoomBytes = left <= 0 ? 0 : isNear ? RoomBytes : storeBytes + (left * 3 / 4);
     }
 }

@@ -18,7 +18,7 @@ internal sealed class CapacityFeed(NodeOptions options, IReadOnlyList<HostedRole
 
     private readonly Learner? learner = roles.Select(hosted => hosted.Role).OfType<Learner>().FirstOrDefault();
     private readonly LearnerSpace? space =
-        roles.FirstOrDefault(hosted => hosted.Role is Learner)?.Disk is { } disk ? new LearnerSpace(disk.Files.Path) : null;
+        roles.FirstOrDefault(hosted => hosted.Role is Learner)?.Disk is not null ? new LearnerSpace() : null;
 
     private readonly CapacityReport constant = new(options.Name, RoleSet.Of([.. options.Roles]))
     {

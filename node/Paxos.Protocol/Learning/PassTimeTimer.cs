@@ -20,7 +20,8 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
         ? Math.Max(0, node.Now.Since(changedAt) - Math.Max(0, end - clusterTime))
         : 0;
 
-    public void Tick(NodeId? leader)
+    /// <param name="isUrgent">Whether free space depends on the next slice of a sweep, or on the next snapshot.</param>
+    public void Tick(NodeId? leader, bool isUrgent)
     {
         if (state.Machine.ClusterTime != clusterTime)
         {
@@ -29,7 +30,7 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
             nextRequest = default;
         }
 
-        if (leader is not { } known || FindDelay() is not { } delay || !node.Now.HasReached(nextRequest))
+        if (leader is not { } known || FindDelay(isUrgent) is not { } delay || !node.Now.HasReached(nextRequest))
         {
             return;
         }
@@ -44,11 +45,11 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
     }
 
     // How long after the last batch the next one is needed; null if nothing waits for it.
-    private long? FindDelay()
+    private long? FindDelay(bool isUrgent)
     {
         var store = state.Machine.Store;
         var needsSlot = store.IsSweeping || snapshots.NeedsSlot;
-        long? forSlot = needsSlot ? node.Options.SweepMilliseconds : null;
+        long? forSlot = !needsSlot ? null : isUrgent ? 0 : node.Options.SweepMilliseconds;
         return store.FirstLeaseEnd is { } end
             ? Math.Clamp(end - clusterTime, 0, Math.Min(node.Options.PassTimeMilliseconds, forSlot ?? long.MaxValue))
             : forSlot;

@@ -23,6 +23,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     private bool isLate;
     private bool hasFailed;
     private Slot requested;
+    private Slot deletedBefore;
 
     /// <summary>The journal keeps the slots after this one, whatever the snapshots hold; null if nothing else needs them.</summary>
     public Slot? KeepsLogAfter { get; set; }
@@ -92,6 +93,12 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>Begins a snapshot that is late or failed, and writes the next slice of one that was begun.</summary>
     public void Tick()
     {
+        if (attempt.Finished is { IsFetched: false } && values.Writer.HasFailed)
+        {
+            // It waits for values that find no space, and meanwhile keeps the files whose deletion would give them some.
+            GiveUpOwn();
+        }
+
         var isRetry = retryAt is { } at && node.Now.HasReached(at);
         var isAwaited = retryAt is null && Slot.Max(EpochStartedIn, Slot.Max(requested, state.BegunIn)) > (Durable?.Slot ?? Slot.None);
         if ((isLate || isRetry || isAwaited) && !IsBusy && state.AppliedTo > (Durable?.Slot ?? Slot.None))
@@ -155,7 +162,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         if (Durable is { } older)
         {
             // The older one and the log after it are kept, in case the new one turns out to be damaged.
-            node.Persist(new TrimRecord(Slot.Min(older.Slot, KeepsLogAfter ?? older.Slot)));
+            TrimLog(older.Slot);
         }
 
         (Durable, durableValues) = (done.Manifest, done.Values);
@@ -165,6 +172,29 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
 
         node.Report(new SnapshotReady(done.Manifest.Id, done.Manifest.Chunks.Count, done.IsFetched));
+    }
+
+    /// <summary>Gives up the snapshot to fall back on, with its log and value files. That frees space without needing any.</summary>
+    public void DeleteOlder()
+    {
+        if (sealing is null && Whole is { LeavesValuesApart: true, Slot: var newest } && newest > deletedBefore)
+        {
+            deletedBefore = newest;
+            node.SendToHost(new DeleteOlderSnapshots(newest));
+        }
+    }
+
+    public void OnOlderDeleted(OlderSnapshotsDeleted deleted)
+    {
+        if (!deleted.IsDone)
+        {
+            deletedBefore = Slot.None;
+        }
+        else if (deletedBefore == Durable?.Slot)
+        {
+            values.Retention.OnOlderDeleted();
+            TrimLog(deletedBefore);
+        }
     }
 
     /// <summary>The disk has no room. The last durable snapshot stays, and this learner tries again later.</summary>
@@ -210,10 +240,12 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         };
     }
 
+    private void TrimLog(Slot slot) => node.Persist(new TrimRecord(Slot.Min(slot, KeepsLogAfter ?? slot)));
+
     private void Begin()
     {
         // While a store is converted, some values have no address that a snapshot could name.
-        isLate = state.Machine.Store is { KeepsValuesApart: true, Values.UnplacedCount: > 0 };
+        isLate = state.Machine.Store is { KeepsValuesApart: true } store && (store.Values.UnplacedCount > 0 || values.Writer.HasFailed);
         retryAt = null;
         if (isLate || Freeze() is not { } source)
         {

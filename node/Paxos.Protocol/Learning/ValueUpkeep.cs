@@ -2,6 +2,7 @@ using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning;
 
@@ -15,6 +16,8 @@ internal sealed class ValueUpkeep(BaseNode node, AppliedState state, ValueKeeper
     private Instant nextSnapshot;
     private Slot saved;
     private long savedBytes;
+    private long indexBytesPeak;
+    private int snapshotsOwed;
 
     /// <summary>Whether every node that is known can read the command.</summary>
     public bool MayPropose { get; set; }
@@ -35,12 +38,41 @@ internal sealed class ValueUpkeep(BaseNode node, AppliedState state, ValueKeeper
         if (durable != saved)
         {
             (saved, savedBytes, nextSnapshot) = (durable, values.Log.AppendedBytes, node.Now.Plus(limits.ReleaseMilliseconds));
+            snapshotsOwed = Math.Max(0, snapshotsOwed - 1);
         }
 
         var isMended = snapshots.Whole is null && durable > Slot.None && store.Values.MissingCount == 0;
         if (store.KeepsValuesApart && (isMended || (node.Now.HasReached(nextSnapshot) && IsWorthSnapshot())))
         {
             snapshots.Request(durable.Next);
+        }
+
+        indexBytesPeak = store.KeepsValuesApart ? Math.Max(indexBytesPeak, store.IndexBytes) : 0;
+        if (store.KeepsValuesApart && values.NeedsSpace)
+        {
+            FreeSpace(durable);
+        }
+    }
+
+    // Writes are what makes snapshots due, and they are refused now.
+    private void FreeSpace(Slot durable)
+    {
+        var store = state.Machine.Store;
+        if (!store.IsSweeping && GarbageCollectionRule.IsWorthwhile(indexBytesPeak - store.IndexBytes, indexBytesPeak))
+        {
+            // Deleted keys and small values take space in each of the kept snapshots.
+            (indexBytesPeak, snapshotsOwed) = (store.IndexBytes, node.Options.SnapshotsKept);
+        }
+
+        var freesSpace = snapshotsOwed > 0 || values.Retention.SnapshotBytes > 0;
+        if (freesSpace)
+        {
+            snapshots.Request(durable.Next);
+        }
+
+        if (values.Space.IsExhausted && (freesSpace || values.Collector.IsBlocked || values.Writer.HasFailed))
+        {
+            snapshots.DeleteOlder();
         }
     }
 

@@ -119,6 +119,13 @@ public sealed record SealSnapshotFile(ulong Attempt, SnapshotManifest Manifest) 
 /// <summary>Gives up an attempt.</summary>
 public sealed record DropSnapshotFile(ulong Attempt) : Message;
 
+/// <summary>Durably deletes the snapshots before a slot; the response is <see cref="OlderSnapshotsDeleted"/>.</summary>
+public sealed record DeleteOlderSnapshots(Slot Kept) : Message;
+
+/// <summary>The response to <see cref="DeleteOlderSnapshots"/>.</summary>
+/// <param name="IsDone">False if the disk cannot delete them now.</param>
+public sealed record OlderSnapshotsDeleted(bool IsDone) : Message;
+
 /// <summary>Reads one chunk for another learner; the response is <see cref="SnapshotChunkRead"/>.</summary>
 /// <param name="Requester">The other learner.</param>
 public sealed record ReadSnapshotChunk(NodeId Requester, SnapshotId Snapshot, int Index) : Message;

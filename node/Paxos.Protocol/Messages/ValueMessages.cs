@@ -69,6 +69,21 @@ public sealed record DeleteValueFile(long File) : ValueWork
     }
 }
 
+/// <summary>Measures the free space that the writes and deletions before it have left.</summary>
+public sealed record MeasureFreeSpace : ValueWork
+{
+    /// <inheritdoc/>
+    public override Message Run(IValueFiles files)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        return new FreeSpaceMeasured(files.MeasureFreeBytes());
+    }
+}
+
+/// <summary>The outcome of <see cref="MeasureFreeSpace"/>.</summary>
+/// <param name="Bytes">Null if the disk does not tell.</param>
+public sealed record FreeSpaceMeasured(long? Bytes) : Message;
+
 /// <summary>A learner begins to move the large values of its store into value files.</summary>
 public sealed record ValuesGoApart(long Count, long Bytes) : Event;
 

@@ -26,6 +26,12 @@ public sealed partial class Learner
             case SnapshotChunkRead read:
                 transfer.OnChunkRead(read);
                 break;
+            case OlderSnapshotsDeleted deleted:
+                snapshots.OnOlderDeleted(deleted);
+                break;
+            case FreeSpaceMeasured measured:
+                values.OnMeasured(measured, SnapshotBytes);
+                break;
             case ValuesRead read:
                 values.Reads.OnRead(read);
                 break;

@@ -111,6 +111,9 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>Its value files and its cache.</summary>
     public ValueStatus Values => values.Status;
 
+    /// <summary>The last measurement of its disk; null if there is none, as for a store without value files.</summary>
+    public DiskHeadroom? Headroom => values.Headroom;
+
     /// <summary>Bytes of the newest durable snapshot; 0 without one.</summary>
     public long SnapshotBytes => snapshots.Durable?.Length ?? 0;
 
@@ -150,9 +153,11 @@ public sealed partial class Learner : AdoptingNode
     public SalvagedState? Salvage() =>
         !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options, values.Log) : null;
 
-    /// <summary>Tells what only the host knows: whether no node is older than 0.5.0, and whether the disk is nearly full.</summary>
+    /// <summary>Tells what only the host knows.</summary>
+    /// <param name="mayKeepValuesApart">Whether no node is older than 0.5.0.</param>
+    /// <param name="isDiskShort">Whether to save space even where the value files report enough of it.</param>
     public void SetSurroundings(bool mayKeepValuesApart, bool isDiskShort) =>
-        (upkeep.MayPropose, values.IsDiskShort) = (mayKeepValuesApart, isDiskShort);
+        (upkeep.MayPropose, values.SavesSpace) = (mayKeepValuesApart, isDiskShort);
 
     /// <summary>For an archive: keeps the journal after a slot, or with null no longer.</summary>
     public void KeepLogAfter(Slot? slot) => snapshots.KeepsLogAfter = slot;
@@ -262,7 +267,7 @@ public sealed partial class Learner : AdoptingNode
         upkeep.Tick(leader.Node);
         leader.DropSilent();
         catchUp.RequestMissing();
-        passTime.Tick(leader.Node);
+        passTime.Tick(leader.Node, isUrgent: values.NeedsSpace);
         foreach (var client in subscriptions.RemoveSilent())
         {
             watches.RemoveAll(client);

@@ -11,6 +11,17 @@ public sealed class RootFactAttribute : FactAttribute
         Skip = Obstacle.Value;
     }
 
+    /// <summary>Whether only long runs have the test.</summary>
+    public bool IsLong
+    {
+        get;
+        set
+        {
+            field = value;
+            Skip ??= value ? new LongFactAttribute().Skip : null;
+        }
+    }
+
     private static string? FindObstacle()
     {
         if (!Environment.IsPrivilegedProcess)

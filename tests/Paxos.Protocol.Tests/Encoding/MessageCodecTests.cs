@@ -112,7 +112,8 @@ public sealed class MessageCodecTests
                 typeof(BeginSnapshotFile), typeof(WriteSnapshotChunk), typeof(SealSnapshotFile), typeof(DropSnapshotFile),
                 typeof(ReadSnapshotChunk), typeof(SnapshotChunkWritten), typeof(SnapshotWritten), typeof(SnapshotWriteFailed),
                 typeof(SnapshotChunkRead), typeof(ReadValues), typeof(ValuesRead), typeof(WriteValues), typeof(ValuesWritten),
-                typeof(SyncValues), typeof(ValuesSynced), typeof(DeleteValueFile)])
+                typeof(SyncValues), typeof(ValuesSynced), typeof(DeleteValueFile), typeof(MeasureFreeSpace), typeof(FreeSpaceMeasured),
+                typeof(DeleteOlderSnapshots), typeof(OlderSnapshotsDeleted)])
             .Select(type => type.Name);
 
         Assert.Empty(missing);

@@ -177,13 +177,6 @@ public sealed class ValueFileTests
         void Add(int key) => importer.Add(new KeyValue(Key(key), new byte[100_000], 2 + key, 2 + key, 1));
     }
 
-    [Theory]
-    [InlineData(false, new long[] { 60, 50, 40 }, new long[0])]
-    [InlineData(false, new long[] { 90, 10, 30, 20 }, new long[] { 1, 3 })]
-    [InlineData(true, new long[] { 100, 60, 95 }, new long[] { 1 })]
-    public void The_emptiest_files_are_packed_once_half_of_all_is_dead(bool isDiskShort, long[] live, long[] expected) => Assert.Equal(
-        expected, PackingRule.Choose([.. live.Select((bytes, file) => ((long)file, 100L, bytes))], slack: 0, isDiskShort).Order());
-
     private static byte[] Key(long number) => System.Text.Encoding.ASCII.GetBytes($"key{number:D3}");
 
     private static RangeOperation Get(long key) => new(Key(key), default, Limit: 0, Revision: 0, MinModRevision: 0);

@@ -85,6 +85,18 @@ internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null, Spac
         }
     }
 
+    public long? MeasureFreeBytes()
+    {
+        try
+        {
+            return new DriveInfo(path).AvailableFreeSpace;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Makes the entries of the folder <paramref name="folder"/> durable.</summary>
     /// <exception cref="DiskException">The folder cannot be opened or synced.</exception>
     internal static void SyncFolder(string folder)

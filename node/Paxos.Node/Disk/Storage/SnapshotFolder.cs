@@ -1,4 +1,5 @@
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Snapshots;
 
@@ -79,7 +80,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         unfinished.Dispose();
         unfinished = null;
         disk.SyncFolder();
-        DeleteOld();
+        Delete(Names().SkipLast(kept), isGradual: true);
         return true;
     }
 
@@ -91,6 +92,24 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
             unfinished.Dispose();
             unfinished = null;
             disk.DeleteIfPossible(NewName);
+        }
+    }
+
+    /// <summary>Durably deletes the snapshots before that of a slot.</summary>
+    /// <returns>False if the disk cannot do so now, or does not have that one.</returns>
+    /// <exception cref="DiskException">The disk fails.</exception>
+    public bool TryDeleteBefore(Slot slot)
+    {
+        try
+        {
+            var (names, name) = (Names(), SnapshotFile.NameOf(slot));
+            Delete(names.Take(names.IndexOf(name)), isGradual: false);
+            disk.SyncFolder();
+            return Names().IndexOf(name) == 0;
+        }
+        catch (DiskException failure) when (failure.IsRetryable)
+        {
+            return false;
         }
     }
 
@@ -124,9 +143,9 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
 
     private List<string> Names() => [.. disk.List().Where(SnapshotFile.IsSnapshot)];
 
-    private void DeleteOld()
+    private void Delete(IEnumerable<string> names, bool isGradual)
     {
-        foreach (var name in Names().SkipLast(kept))
+        foreach (var name in names)
         {
             if (open is not null && SnapshotFile.NameOf(open.Manifest.Slot) == name)
             {
@@ -134,7 +153,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
                 open = null;
             }
 
-            disk.DeleteIfPossible(name, isGradual: true);
+            disk.DeleteIfPossible(name, isGradual);
         }
     }
 

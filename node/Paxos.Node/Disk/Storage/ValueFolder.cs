@@ -13,6 +13,9 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
     private const string Prefix = "values-";
     private const int BufferBytes = 1 << 20;
 
+    // With less free space a file is freed at once, because the next measurement decides whether writes are refused.
+    private const long GradualFreeBytesMin = 2L << 30;
+
     private readonly IDisk disk;
     private readonly ConcurrentDictionary<long, IDiskFile> files = new();
     private readonly Lock writing = new();
@@ -102,10 +105,12 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
             if (files.TryRemove(file, out var open))
             {
                 open.Dispose();
-                disk.DeleteIfPossible(NameOf(file), isGradual: true);
+                disk.DeleteIfPossible(NameOf(file), isGradual: MeasureFreeBytes() is not < GradualFreeBytesMin);
             }
         }
     }
+
+    public long? MeasureFreeBytes() => disk.MeasureFreeBytes();
 
     public void Dispose()
     {

@@ -94,6 +94,9 @@ internal sealed class SnapshotThread : IDisposable
             case ReadSnapshotChunk read:
                 report(new SnapshotChunkRead(read.Requester, read.Snapshot, read.Index, folder.ReadChunk(read.Snapshot, read.Index)));
                 break;
+            case DeleteOlderSnapshots delete:
+                report(new OlderSnapshotsDeleted(folder.TryDeleteBefore(delete.Kept)));
+                break;
             case DropSnapshotFile:
                 folder.Abort();
                 break;

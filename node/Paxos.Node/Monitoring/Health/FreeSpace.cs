@@ -1,3 +1,5 @@
+using Paxos.Node.Disk.Linux;
+
 namespace Paxos.Node.Monitoring.Health;
 
 /// <summary>The free bytes of a folder's volume, for the event loop, which must not wait for a disk that hangs.</summary>
@@ -18,15 +20,5 @@ internal sealed class FreeSpace(string folder)
         return bytes;
     }
 
-    private long? Read()
-    {
-        try
-        {
-            return new DriveInfo(folder).AvailableFreeSpace;
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
-    }
+    private long? Read() => new LinuxDisk(folder).MeasureFreeBytes();
 }

@@ -7,8 +7,8 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// A learner's large values, once its store keeps them apart: puts together the parts that write, read, cache, pack, scrub, mend and delete
-/// them. Until then it does nothing.
+/// A learner's large values, once its store keeps them apart: puts together the parts that write, read, cache, collect, scrub, repair and
+/// delete them. Until then it does nothing.
 /// </summary>
 internal sealed class ValueKeeper
 {
@@ -20,6 +20,7 @@ internal sealed class ValueKeeper
     private readonly ValueScrubber scrubber;
     private KeyValueStore store;
     private Instant nextPlan;
+    private bool isMeasuring;
 
     public ValueKeeper(BaseNode node, AppliedState state)
     {
@@ -31,7 +32,7 @@ internal sealed class ValueKeeper
         Reads = new ValueReads(node, state);
         Mender = new ValueMender(node, state, Writer);
         Waits = new ValueWaits(node, state, Reads, Mender);
-        Packer = new ValuePacker(node, state, Writer, Reads);
+        Collector = new ValueCollector(node, state, Writer, Reads);
         Retention = new ValueRetention(node, Log);
         source = new ValueSource(node, state, Reads);
         scrubber = new ValueScrubber(node, state, Reads);
@@ -47,12 +48,23 @@ internal sealed class ValueKeeper
 
     public ValueWaits Waits { get; }
 
-    public ValuePacker Packer { get; }
+    public ValueCollector Collector { get; }
 
     public ValueRetention Retention { get; }
 
-    /// <summary>Whether the host finds the disk so full that space counts for more than work.</summary>
-    public bool IsDiskShort { get; set; }
+    /// <summary>Whether the host asks to save space, however much is free.</summary>
+    public bool SavesSpace { get; set; }
+
+    /// <summary>The disk as it was last measured.</summary>
+    public DiskSpace Space { get; private set; } = new() { FreeBytes = DiskSpace.UnlimitedBytes };
+
+    public DiskHeadroom? Headroom { get; private set; }
+
+    /// <summary>Whether space counts for more than work.</summary>
+    public bool IsDiskShort => SavesSpace || Space.IsLow;
+
+    /// <summary>Whether writes or garbage collection wait for free space.</summary>
+    public bool NeedsSpace => Space.IsFull || Collector.IsBlocked;
 
     /// <summary>The memory for cached values: most of what the index leaves of the store's. The rest is for views.</summary>
     public long CacheBytes => Math.Min(
@@ -63,7 +75,7 @@ internal sealed class ValueKeeper
     public bool AreViewsCostly { get; set; }
 
     public ValueStatus Status =>
-        new(Log.Bytes, CacheBytes, Reads.Count, Packer.PackedBytes, Reads.Losses, Mender.IsHopeless, Writer.Failure);
+        new(Log.Bytes, CacheBytes, Reads.Count, Collector.WrittenBytes, Reads.Losses, Mender.IsHopeless, Writer.Failure);
 
     /// <summary>To be called whenever the store may have been replaced, or may have begun to keep its values apart.</summary>
     public void Follow()
@@ -73,7 +85,7 @@ internal sealed class ValueKeeper
             store = state.Machine.Store;
             store.Values.Attach(Log);
             Mender.Restart();
-            Packer.Restart();
+            Collector.Restart();
             scrubber.Restart();
         }
 
@@ -123,16 +135,15 @@ internal sealed class ValueKeeper
             return;
         }
 
-        if (node.Now.HasReached(nextPlan))
+        // No file is deleted during a measurement, so that its result fits the list of files.
+        if (!isMeasuring && node.Now.HasReached(nextPlan))
         {
             nextPlan = node.Now.Plus(2L * node.Options.ResendMilliseconds);
-            var files = store.Values.ListFiles();
-            Retention.DeleteUnused(files, oldestView);
-            AreViewsCostly = Retention.ViewBytes > (IsDiskShort ? 0 : store.Values.Bytes) + (4L * node.Options.Values.FileBytes);
-            if (store.Values.IsPlacing)
-            {
-                Packer.Plan(files, IsDiskShort);
-            }
+            Retention.DeleteUnused(store.Values.ListFiles(), oldestView);
+            var viewBytesMax = Space.IsFull ? 0 : (IsDiskShort ? 0 : store.Values.Bytes) + (4L * node.Options.Values.FileBytes);
+            AreViewsCostly = Retention.ViewBytes > viewBytesMax;
+            isMeasuring = true;
+            node.SendToHost(new MeasureFreeSpace());
         }
 
         Reads.Tick();
@@ -150,13 +161,30 @@ internal sealed class ValueKeeper
         }
 
         Waits.Flush();
-        Packer.Step();
+        Collector.Step();
         Writer.Flush(isTick);
         store.Values.EvictReplaced(node.Options.Values.ReplacedBytes);
         // Values that have no file yet cannot leave, and looking at them again after each message would cost much.
         if (isTick || store.Values.UnplacedCount == 0)
         {
             store.Values.Evict(Math.Max(CacheBytes, Log.WaitingBytes));
+        }
+    }
+
+    /// <param name="snapshotBytes">The size of the newest snapshot, without the addresses of its values.</param>
+    public void OnMeasured(FreeSpaceMeasured measured, long snapshotBytes)
+    {
+        isMeasuring = false;
+        var files = store.Values.ListFiles();
+        Space = new DiskSpace(
+            (measured.Bytes ?? DiskSpace.UnlimitedBytes) - Log.WaitingBytes,
+            Collector.CountCopiedBytes(files),
+            snapshotBytes + (sizeof(long) * store.Values.Count),
+            node.Options.Values.FileBytes);
+        Headroom = measured.Bytes is not null && store.KeepsValuesApart ? new DiskHeadroom(Space.WritableBytes, store.Bytes) : null;
+        if (store.Values.IsPlacing)
+        {
+            Collector.Plan(files, Space, IsDiskShort);
         }
     }
 

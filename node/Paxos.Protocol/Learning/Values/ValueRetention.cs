@@ -14,6 +14,9 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
     // The generation in which each file that the store does not use was first seen to be so.
     private readonly Dictionary<long, long> unusedSince = [];
 
+    // The attempt of the newest durable snapshot; 0 for the one that the start has found.
+    private ulong written;
+
     /// <summary>The bytes of the files that only snapshots need.</summary>
     public long SnapshotBytes { get; private set; }
 
@@ -38,7 +41,13 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
     {
         var kept = node.Options.SnapshotsKept;
         snapshots.RemoveRange(0, Math.Max(0, snapshots.Count(snapshot => snapshot.Attempt <= attempt) - kept));
+
+        // The figure is outdated until the files are looked at again, and must not cause another snapshot.
+        (written, SnapshotBytes) = (attempt, 0);
     }
+
+    /// <summary>The host has deleted all durable snapshots but the newest.</summary>
+    public void OnOlderDeleted() => snapshots.RemoveRange(0, Math.Max(0, snapshots.Count(snapshot => snapshot.Attempt <= written) - 1));
 
     /// <param name="oldestView">The least <see cref="ValueLog.Generation"/> of the open views.</param>
     public void DeleteUnused(IReadOnlyList<(long File, long Bytes, long Live)> files, long oldestView)

@@ -20,6 +20,8 @@ internal sealed class ValueWriter(BaseNode node, ValueLog log)
     /// <summary>Why values cannot be written; empty if they can.</summary>
     public string Failure { get; private set; } = string.Empty;
 
+    public bool HasFailed => Failure.Length > 0;
+
     /// <summary>Whether the disk keeps up, so that more batches may be applied.</summary>
     public bool HasRoom => log.WaitingBytes < node.Options.Values.QueueBytes;
 

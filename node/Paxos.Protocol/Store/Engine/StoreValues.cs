@@ -39,6 +39,9 @@ public sealed class StoreValues
 
     internal bool IsPlacing => arena.Values.Placing is not null;
 
+    /// <summary>The garbage in the file that values are appended to.</summary>
+    internal long OpenFileGarbageBytes => ValuePlace.OffsetOf(Log!.End) - arena.Values.LiveBytesIn(ValuePlace.FileOf(Log.End));
+
     /// <summary>From now on, these are the files that addresses point into.</summary>
     internal void Attach(ValueLog log)
     {

@@ -12,10 +12,10 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
 {
     private const int StepBytes = 1 << 20;
 
-    // Files are looked at after so many bytes, and as many dead ones are not worth packing.
-    private const int PackingBytes = 256 << 20;
+    // Files are looked at after so many bytes, and as much garbage is not worth collecting.
+    private const int CollectionBytes = 256 << 20;
 
-    private long packedAt;
+    private long collectedAt;
 
     /// <summary>The files that it writes.</summary>
     public ValueLog Log => log;
@@ -37,9 +37,10 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
             Flush(values);
         }
 
-        if (log.AppendedBytes - packedAt >= PackingBytes)
+        if (log.AppendedBytes - collectedAt >= CollectionBytes)
         {
-            var chosen = PackingRule.Choose([.. values.ListFiles().Where(file => file.Live > 0)], PackingBytes, isDiskShort: false);
+            var space = new DiskSpace(log.Files.MeasureFreeBytes() ?? DiskSpace.UnlimitedBytes, 0, SnapshotBytes: 0, CollectionBytes);
+            var chosen = GarbageCollectionRule.Plan(values.ListFiles(), space, isDiskShort: false).Files;
             Place(values, address => chosen.Contains(ValuePlace.FileOf(address)));
             foreach (var (file, _, _) in values.ListFiles().Where(file => file.Live == 0))
             {
@@ -47,7 +48,7 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
                 log.Files.Delete(file);
             }
 
-            packedAt = log.AppendedBytes;
+            collectedAt = log.AppendedBytes;
         }
     }
 

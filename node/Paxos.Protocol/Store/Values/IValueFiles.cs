@@ -21,4 +21,7 @@ public interface IValueFiles
 
     /// <summary>Deletes a file, if it exists.</summary>
     public void Delete(long file);
+
+    /// <summary>The free space of their disk; null if it is not known.</summary>
+    public long? MeasureFreeBytes() => null;
 }

@@ -84,6 +84,9 @@ public sealed class ValueLog
     /// <summary>Uses no number below this one any more.</summary>
     internal void SkipTo(long file) => End = Math.Max(End, ValuePlace.StartOf(file));
 
+    /// <summary>The next value begins a new file.</summary>
+    internal void CloseFile() => SkipTo(ValuePlace.FileOf(End) + 1);
+
     /// <summary>Whether a value lies within a file.</summary>
     internal bool Covers(ValuePlace place) => ValuePlace.OffsetOf(place.Address) + place.Length <= sizes.GetValueOrDefault(place.File);
 

@@ -1,0 +1,42 @@
+namespace Paxos.Protocol.Store.Values;
+
+/// <summary>How a learner divides the free space of its disk between writes and the reserve that freeing space needs.</summary>
+/// <param name="FreeBytes">The free space, less the values that wait to be written.</param>
+/// <param name="CopiedBytes">What garbage collection has copied out of files that are not deleted yet.</param>
+/// <param name="SnapshotBytes">The size of a snapshot's file.</param>
+/// <param name="FileBytes">The size of a value file.</param>
+internal readonly record struct DiskSpace(long FreeBytes, long CopiedBytes, long SnapshotBytes, long FileBytes)
+{
+    /// <summary>Stands for free space that is not known. Sums with it do not overflow.</summary>
+    public const long UnlimitedBytes = 1L << 60;
+
+    // One for garbage collection, one for the next segment of each of two journals, and one for writes that are under way.
+    private const int ReserveFiles = 4;
+
+    public long ReserveBytes => (ReserveFiles * FileBytes) + (2 * SnapshotBytes);
+
+    /// <summary>
+    /// The free space beyond the reserve; it may be negative. The copy of one file is charged to the reserve, or writes would be refused
+    /// again whenever a file is collected.
+    /// </summary>
+    public long WritableBytes => FreeBytes + Math.Min(CopiedBytes, FileBytes) - ReserveBytes;
+
+    /// <summary>Whether space counts for more than work.</summary>
+    public bool IsLow => WritableBytes < ReserveBytes;
+
+    /// <summary>Whether writes are refused, or soon will be.</summary>
+    public bool IsFull => WritableBytes < FileBytes;
+
+    /// <summary>Whether even the reserve is gone, so that a file and a snapshot may not fit.</summary>
+    public bool IsExhausted => FreeBytes < FileBytes + SnapshotBytes;
+
+    /// <summary>Whether garbage collection may copy the live bytes of one more file.</summary>
+    public bool MayCopy(long bytes)
+    {
+        // Only a snapshot releases the old file. Beyond one file, half of the space is left to writes.
+        var budget = FileBytes + (Math.Max(0, FreeBytes + CopiedBytes - ReserveBytes) / 2);
+        return bytes + SnapshotBytes <= FreeBytes && (CopiedBytes == 0 || CopiedBytes + bytes <= budget);
+    }
+
+    public DiskSpace AfterCopying(long bytes) => this with { FreeBytes = FreeBytes - bytes, CopiedBytes = CopiedBytes + bytes };
+}

@@ -1,0 +1,48 @@
+namespace Paxos.Protocol.Store.Values;
+
+/// <summary>
+/// Chooses the files whose live values are copied, so that the files can be deleted: the emptiest, as soon as all take twice their values.
+/// Under uniform overwriting those are four fifths garbage by then, so copying adds a quarter to what is written (Rosenblum and Ousterhout,
+/// 1992). The less free space there is, the less garbage may stay.
+/// </summary>
+internal static class GarbageCollectionRule
+{
+    /// <summary>Whether freeing so much is worth writing the whole again, even on a full disk.</summary>
+    public static bool IsWorthwhile(long garbageBytes, long bytes) => garbageBytes > bytes / 32;
+
+    /// <param name="files">The closed files. Those without live values need no copying, and are left out.</param>
+    /// <param name="isDiskShort">Whether space counts for more than work.</param>
+    public static GarbageCollectionPlan Plan(IEnumerable<(long File, long Bytes, long Live)> files, DiskSpace space, bool isDiskShort)
+    {
+        var used = files.Where(file => file.Live > 0).ToList();
+        var (live, garbage) = (used.Sum(file => file.Live), used.Sum(file => file.Bytes - file.Live));
+        var allowed = isDiskShort ? Math.Clamp(space.WritableBytes, 0, live / 10) : live + space.FileBytes;
+        var (chosen, lacksSpace) = (new HashSet<long>(), false);
+        if (garbage <= allowed)
+        {
+            return new GarbageCollectionPlan(chosen, lacksSpace);
+        }
+
+        // A pass visits the whole index, so it frees a twentieth more than it must.
+        var candidates = used.Where(file => IsWorthwhile(file.Bytes - file.Live, file.Bytes));
+        foreach (var file in candidates.OrderBy(file => (double)file.Live / file.Bytes).TakeWhile(_ => garbage > allowed - (live / 20)))
+        {
+            if (!space.MayCopy(file.Live))
+            {
+                lacksSpace = true;
+                continue;
+            }
+
+            chosen.Add(file.File);
+            space = space.AfterCopying(file.Live);
+            garbage -= file.Bytes - file.Live;
+        }
+
+        return new GarbageCollectionPlan(chosen, lacksSpace);
+    }
+}
+
+/// <summary>The next pass of garbage collection.</summary>
+/// <param name="Files">The files to copy from.</param>
+/// <param name="LacksSpace">Whether further files have to wait for free space.</param>
+internal sealed record GarbageCollectionPlan(IReadOnlySet<long> Files, bool LacksSpace);
