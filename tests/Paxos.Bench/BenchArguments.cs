@@ -15,7 +15,7 @@ internal sealed record BenchArguments
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
-          against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, large, operator
+          against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, large, operator, fan-out, greedy
           beside etcd        loads, pods, requests, memory, failover; under memory limits (cgroups): absence, lists, flood
           alone              growth, sizing, acceptors, security, stages
           to judge a change  paired, which is not among all
@@ -46,7 +46,7 @@ internal sealed record BenchArguments
           [--limit-mebibytes N]            of each process in lists and flood (default: 7168 and twice a list)
           [--round-trips N,N]              ms between nodes (default: 2,20,80,200,400 in slow; 400 in slow-member; 0 in leases)
           [--syncs N,N]                    ms added to each sync (default: 2,100,1000 in slow; 1000 in slow-member; 0 in leases)
-          [--tls off,on]                   (default: both in slow; off in slow-member and leases)
+          [--tls off,on]                   (default: both in slow and fan-out; off in slow-member, leases and greedy)
           [--parallel N]                   clusters at once in slow and leases (default: one for each core, up to 16)
         Exit code: 0 when every goal is reached, 1 when one is missed or the machine lacks something, 2 for wrong arguments.
         'Paxos.Bench recorded' runs the recorded workload on a cluster that is already running.

@@ -22,8 +22,9 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     /// <summary>The parts of the manual, in its order.</summary>
     public static IReadOnlyList<string> OfManual { get; } =
     [
-        "documented", "loads", "pods", "requests", "memory", "failover", "absence", "lists", "flood", "growth", "catch-up", "snapshots",
-        "keys", "archive", "restore", "page", "usage", "large", "sizing", "acceptors", "security", "operator", "stages",
+        "documented", "loads", "pods", "requests", "memory", "failover", "absence", "lists", "flood", "fan-out", "greedy", "growth",
+        "catch-up", "snapshots", "keys", "archive", "restore", "page", "usage", "large", "sizing", "acceptors", "security", "operator",
+        "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -55,15 +56,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Tabled(await OnEachAsync(part, new Memory(progress).MeasureAsync), ResultTables.Of);
             case "failover":
                 return Tabled(await OnEachAsync(part, new Failover(arguments.Kills, progress).MeasureAsync), ResultTables.Of);
-            case "absence":
-                var absence = await overload.MeasureAbsenceAsync(SystemsOf(part));
-                return new(absence, OverloadTables.Of(absence, arguments.Overload));
-            case "lists":
-                var lists = await overload.MeasureListsAsync(SystemsOf(part));
-                return new(lists, OverloadTables.Of(lists, arguments.Overload));
-            case "flood":
-                var flood = await overload.MeasureFloodAsync(SystemsOf(part));
-                return new(flood, OverloadTables.Of(flood, arguments.Overload));
+            case "absence" or "lists" or "flood" or "fan-out" or "greedy":
+                return await MeasureOverloadAsync(part);
             case "growth":
                 return await MeasureGrowthAsync();
             case "catch-up":
@@ -126,6 +120,26 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         }
 
         return results;
+    }
+
+    private async Task<Report> MeasureOverloadAsync(string part)
+    {
+        switch (part)
+        {
+            case "absence":
+                var absence = await overload.MeasureAbsenceAsync(SystemsOf(part));
+                return new(absence, OverloadTables.Of(absence, arguments.Overload));
+            case "lists":
+                var lists = await overload.MeasureListsAsync(SystemsOf(part));
+                return new(lists, OverloadTables.Of(lists, arguments.Overload));
+            case "flood":
+                var flood = await overload.MeasureFloodAsync(SystemsOf(part));
+                return new(flood, OverloadTables.Of(flood, arguments.Overload));
+            default:
+                var crowds = new Crowds(await PaxosCluster.FindNodeAsync(), arguments.Slowness.Tls, progress);
+                var figures = await (part == "fan-out" ? crowds.MeasureFanOutAsync() : crowds.MeasureGreedAsync());
+                return new(figures, ResultTables.Of(part, figures));
+        }
     }
 
     private async Task<Report> MeasureSlownessAsync(string part)

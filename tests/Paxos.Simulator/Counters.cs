@@ -316,6 +316,18 @@ internal sealed class Counters
     /// <summary>Archives that became several times as old as their retention.</summary>
     public long AgedArchives { get; set; }
 
+    /// <summary>Events that reached the callers of a client node's watches.</summary>
+    public long EventsJudged { get; set; }
+
+    /// <summary>Reads of history that was compacted.</summary>
+    public long RetainedReads { get; set; }
+
+    /// <summary>Revisions that were streamed to one watch.</summary>
+    public long LargeRevisions { get; set; }
+
+    /// <summary>Streams that were ended because their callers did not read.</summary>
+    public long EvictedStreams { get; set; }
+
     /// <summary>Writes that waited for a check of the store's size.</summary>
     public long CreditWaits { get; set; }
 
@@ -344,7 +356,7 @@ internal sealed class Counters
         string[] firsts =
         [
             Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), nameof(ValuesRead),
-            nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), nameof(CreditWaits), nameof(CreditWaits), "",
+            nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), nameof(EventsJudged), nameof(CreditWaits), "",
         ];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])

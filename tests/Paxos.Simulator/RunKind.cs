@@ -30,6 +30,9 @@ internal enum RunKind
     /// <summary>An archive lives through bad days, and a judge restores from it.</summary>
     Archive,
 
+    /// <summary>Watches come and go at client nodes, and each is judged as if it were the only one.</summary>
+    Watches,
+
     /// <summary>Greedy, slow and vanishing callers meet the limits of a store and of a client node.</summary>
-    Flow = 10,
+    Flow,
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Options;
@@ -14,6 +15,9 @@ internal sealed class ClientPortTransport(
     NodeOptions options, ClientConnections connections, IOptionsFactory<SocketTransportOptions> socketOptions, ILoggerFactory loggers)
     : IConnectionListenerFactory, IConnectionListenerFactorySelector
 {
+    private const int TcpNotSentLowWater = 25; // TCP_NOTSENT_LOWAT
+    private const int UnsentBytesMax = 32 << 10;
+
     private readonly SocketTransportFactory sockets = new(Options.Create(CreateOptions(socketOptions)), loggers);
 
     public bool CanBind(EndPoint endpoint) =>
@@ -30,6 +34,24 @@ internal sealed class ClientPortTransport(
 
         // What a connection has read ahead is outside the budget of requests. The web server's default is 1 MiB.
         created.MaxReadBufferSize = 64 << 10;
+        created.MaxWriteBufferSize = NodePorts.SendAheadBytes;
+        created.CreateBoundListenSocket = CreateSocket;
         return created;
+    }
+
+    // The kernel would take megabytes for each caller that does not read, and count them against the container. Connections inherit this.
+    private static Socket CreateSocket(EndPoint endpoint)
+    {
+        var socket = SocketTransportOptions.CreateDefaultBoundListenSocket(endpoint);
+        try
+        {
+            socket.SetRawSocketOption((int)ProtocolType.Tcp, TcpNotSentLowWater, BitConverter.GetBytes(UnsentBytesMax));
+        }
+        catch (SocketException)
+        {
+            // A Unix socket has a small buffer anyway, and a sandbox may not know the option.
+        }
+
+        return socket;
     }
 }

@@ -11,7 +11,8 @@ internal sealed class GrowingWriter(PipeWriter writer) : PipeWriter
     /// <summary>The size of a large buffer. It comes from the runtime's shared pool, and goes back when it is sent.</summary>
     public const int LargeBytes = 32 << 10;
 
-    private const int SmallBytes = 4 << 10;
+    // The pieces in which thousands of watchers get a large event stay below this.
+    private const int SmallBytes = 8 << 10;
 
     private long unflushed;
 

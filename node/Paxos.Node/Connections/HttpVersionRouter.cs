@@ -48,8 +48,8 @@ internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters me
     public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
         http1.BindAsync(endpoint, cancellationToken);
 
-    // Null: the caller has gone, was silent for too long, or the server stops.
-    private static async Task<bool?> BeginsWithPrefaceAsync(ConnectionContext connection)
+    /// <returns>Null if the caller has gone, was silent for too long, or the server stops.</returns>
+    public static async Task<bool?> BeginsWithPrefaceAsync(ConnectionContext connection)
     {
         var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? default;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(connection.ConnectionClosed, stopping);

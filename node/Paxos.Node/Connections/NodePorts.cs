@@ -13,7 +13,7 @@ internal static class NodePorts
     /// <summary>Bytes of a request unless <c>max-request-bytes</c> is raised: a value of 1.5 MiB, its key, and the rest.</summary>
     public const int RequestBytesMax = 2 << 20;
 
-    /// <summary>Connections of applications on one client port; an idle one costs some 20 KiB.</summary>
+    /// <summary>Connections of applications on one client port, however much memory there is for them.</summary>
     public const int ClientConnectionsMax = 10_000;
 
     /// <summary>Connections of browsers, probes and collectors.</summary>
@@ -37,6 +37,12 @@ internal static class NodePorts
 
     /// <summary>Bytes that another node may send ahead on its stream; a frame has about 1 MiB.</summary>
     public const int PeerWindowBytes = 4 << 20;
+
+    /// <summary>
+    /// Bytes for an application after which a writer waits, at each step on their way to the socket. The web server's 64 KiB would add up
+    /// to hundreds of megabytes for a few thousand callers, and the kernel's buffer keeps the connection busy meanwhile.
+    /// </summary>
+    public const int SendAheadBytes = 6 << 10;
 
     /// <summary>Opens the ports.</summary>
     public static void Configure(KestrelServerOptions kestrel, NodeOptions options)
@@ -102,7 +108,13 @@ internal static class NodePorts
             : listener.Kind == PortKind.Client ? ClientConnectionsMax
             : WebConnectionsMax;
         listen.Use(new ConnectionLimit(connectionsMax).Wrap);
+        if (listener.Kind == PortKind.Client)
+        {
+            listen.Use(listen.ApplicationServices.GetRequiredService<CallerLimits>().Wrap(listener.TakesTls));
+        }
+
         listen.Use(ActivatorUtilities.CreateInstance<TlsPort>(listen.ApplicationServices, listener).Wrap);
+        listen.Use(ConnectionRefusals.Wrap);
         listen.Use(CallerConnection.Wrap);
         if (listener.Serves(PortServices.Grpc))
         {

@@ -16,13 +16,20 @@ internal sealed class TlsPipe : IDuplexPipe
     private static readonly StreamPipeReaderOptions Reading = new(bufferSize: RecordBytes, leaveOpen: true, useZeroByteReads: true);
 
     // Each segment becomes one record. Writers wait while 64 KiB are not encrypted yet.
-    private static readonly PipeOptions Writing = new(minimumSegmentSize: RecordBytes, useSynchronizationContext: false);
+    private static readonly PipeOptions ToPeer = new(minimumSegmentSize: RecordBytes, useSynchronizationContext: false);
 
-    private readonly Pipe output = new(Writing);
+    private static readonly PipeOptions ToCaller = new(
+        pauseWriterThreshold: NodePorts.SendAheadBytes,
+        resumeWriterThreshold: NodePorts.SendAheadBytes / 2,
+        minimumSegmentSize: RecordBytes / 2,
+        useSynchronizationContext: false);
+
+    private readonly Pipe output;
     private readonly Task sending;
 
-    public TlsPipe(SslStream stream)
+    public TlsPipe(SslStream stream, bool isPeer)
     {
+        output = new Pipe(isPeer ? ToPeer : ToCaller);
         Input = PipeReader.Create(stream, Reading);
         sending = SendAsync(stream);
     }

@@ -51,7 +51,8 @@ internal sealed partial class TlsPort(
 
         var identity = connection.Features.Get<RemoteIdentity>();
         using var counted = connections.Add(listener.Kind, from, identity);
-        await (identity is null ? next(connection) : ServeAsync(connection, new TlsPipe(stream!), identity, next));
+        var isPeer = listener.Kind == PortKind.Peer;
+        await (identity is null ? next(connection) : ServeAsync(connection, new TlsPipe(stream!, isPeer), identity, next));
     };
 
     private static IPAddress? AddressOf(ConnectionContext connection) => (connection.RemoteEndPoint as IPEndPoint)?.Address;

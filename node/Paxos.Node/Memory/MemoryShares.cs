@@ -1,4 +1,5 @@
 using Paxos.Protocol;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Memory;
 
@@ -64,13 +65,20 @@ internal sealed record MemoryShares
     /// <summary>The heap that the process's roles need with all their shares in use, apart from the store.</summary>
     public required long WorkingBytes { get; init; }
 
+    /// <summary>
+    /// The memory for connections, streams and watches: what the shares and the store leave, but at least a quarter of the limit. The
+    /// store counts with the gaps in its pages.
+    /// </summary>
+    /// <param name="storedBytes">The index and the cached values of the process's learner.</param>
+    public long CallerBytes(long storedBytes) => Math.Max(LimitBytes / 4, Limit.HeapBytes - WorkingBytes - (storedBytes * 3 / 2));
+
     /// <summary>The bounds of the roles, within these shares.</summary>
     public ProtocolOptions ApplyTo(ProtocolOptions options) => options with
     {
         QueuedBytesMax = (int)Math.Min(options.QueuedBytesMax, QueueBytes),
         VoteTailBytesMax = Math.Min(options.VoteTailBytesMax, VoteBytes),
         LogBytesMax = (int)Math.Min(options.LogBytesMax, LogBytes),
-        Views = new(ViewBytes, StoreBytes),
+        Views = new(ViewBytes, StoreBytes) { RetainedMilliseconds = ViewLimits.UsualRetainedMilliseconds },
         Values = options.Values with
         {
             // Early enough that the store does not outgrow the memory while the command is on its way.

@@ -26,6 +26,9 @@ internal sealed class NodeMeters
 
     public WallClock Clock { get; } = new(TimeProvider.System);
 
+    /// <summary>Null without the client role.</summary>
+    public Memory.CallerMemory? Callers { get; set; }
+
     public Counter ClientSentBytes { get; } = new();
 
     public Counter ClientReceivedBytes { get; } = new();

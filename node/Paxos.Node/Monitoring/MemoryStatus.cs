@@ -10,13 +10,16 @@ namespace Paxos.Node.Monitoring;
 /// <param name="StoreRoomBytes">How large a store this process's learner holds; 0 without one.</param>
 internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long HeapLimitBytes, long HeapBytes, long StoreRoomBytes)
 {
-    public static MemoryStatus Read(MemoryShares shares)
+    /// <summary>Null without the client role.</summary>
+    public CallerMemory? Callers { get; init; }
+
+    public static MemoryStatus Read(MemoryShares shares, CallerMemory? callers)
     {
         // After any other collection the heap still has its old garbage, and a healthy node would seem full.
         var (blocking, background) = (GC.GetGCMemoryInfo(GCKind.FullBlocking), GC.GetGCMemoryInfo(GCKind.Background));
         var collection = blocking.Index > background.Index ? blocking : background;
         var held = collection.HeapSizeBytes - collection.FragmentedBytes;
-        return new MemoryStatus(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, held, shares.StoreBytes);
+        return new(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, held, shares.StoreBytes) { Callers = callers };
     }
 }
 

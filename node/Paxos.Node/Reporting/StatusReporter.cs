@@ -273,7 +273,7 @@ internal sealed class StatusReporter : INodeStatusSource
             ReportedAt = now,
             UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,
             ResidentBytes = Environment.WorkingSet,
-            Memory = MemoryStatus.Read(memory) with { StoreRoomBytes = StoreCapacity.Project(memory.StoreBytes, size) },
+            Memory = MemoryStatus.Read(memory, meters.Callers) with { StoreRoomBytes = StoreCapacity.Project(memory.StoreBytes, size) },
             Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
             Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
             Acceptor = Find<Acceptor>() is { } it ? RoleStatusMapping.ToStatus((Acceptor)it.Role, it.Disk, diskFullIn) : null,

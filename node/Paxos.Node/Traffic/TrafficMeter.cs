@@ -9,7 +9,7 @@ internal sealed class TrafficMeter(TimeProvider timeProvider)
     private static readonly TimeSpan LaggingTime = TimeSpan.FromSeconds(1);
 
     private readonly HeavyHitters hitters = new(timeProvider.GetUtcNow());
-    private readonly ConcurrentDictionary<object, (RequestSource Source, long Since)> behind = new();
+    private readonly ConcurrentDictionary<object, (RequestSource Source, long Since)> behind = new(ReferenceEqualityComparer.Instance);
 
     public PeriodHistory Periods { get; } = new();
 
@@ -19,12 +19,17 @@ internal sealed class TrafficMeter(TimeProvider timeProvider)
     /// <summary>Counts an answer that flows after its request has ended.</summary>
     public void AddBytes(RequestSource source, long bytes) => hitters.Add(timeProvider.GetUtcNow(), source, null, bytes, TimeSpan.Zero);
 
-    /// <summary>Counts a watch as behind until it has caught up.</summary>
-    public async Task FollowAsync(RequestSource source, Task catchingUp)
+    /// <summary>Counts a watch as behind from now on; without a source, no longer.</summary>
+    public void SetLagging(object watch, RequestSource? source)
     {
-        behind[catchingUp] = (source, timeProvider.GetTimestamp());
-        await catchingUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        behind.TryRemove(catchingUp, out _);
+        if (source is { } lagging)
+        {
+            behind[watch] = (lagging, timeProvider.GetTimestamp());
+        }
+        else
+        {
+            behind.TryRemove(watch, out _);
+        }
     }
 
     public Top ReadTop()

@@ -13,6 +13,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
     private readonly WatchIndex watches = new(node.Options.WatchesMax);
     private long notifiedTo;
     private long notifiedAccess;
+    private long compactRevision;
 
     public int Count => watches.Count;
 
@@ -101,17 +102,23 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
     }
 
     /// <summary>
-    /// Answers the watches whose deadline has come. Every change up to the current revision was reported before, so this answer also tells
-    /// how far the watch has got.
+    /// Answers the watches whose deadline has come, and all after a compaction, which may have passed the position that their client
+    /// nodes know. Every change up to the current revision was reported before, so the answer tells how far the watch has got.
     /// </summary>
     public void EndExpired()
     {
         while (watches.FindExpired(node.Now) is { } watch)
         {
-            watches.Remove(watch);
-            var revision = state.Machine.Store.Revision;
-            var none = new ChangesResult(revision, Math.Max(watch.Operation.From, revision + 1), []) { AccessVersion = notifiedAccess };
-            Respond(watch.Client, watch.RequestId, OperationResultCodec.Encode(none));
+            End(watch);
+        }
+
+        if (node.Options.Views.RetainedMilliseconds > 0 && compactRevision != state.Machine.Store.CompactRevision)
+        {
+            compactRevision = state.Machine.Store.CompactRevision;
+            foreach (var watch in watches.All)
+            {
+                End(watch);
+            }
         }
     }
 
@@ -121,6 +128,14 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
     private static bool IsEmpty(ChangesOperation operation, OperationResult result) =>
         result is ChangesResult { Changes.Count: 0 } changes && changes.Next > changes.Revision
         && changes.AccessVersion <= operation.KnownAccessVersion;
+
+    private void End(WaitingWatch watch)
+    {
+        watches.Remove(watch);
+        var revision = state.Machine.Store.Revision;
+        var none = new ChangesResult(revision, Math.Max(watch.Operation.From, revision + 1), []) { AccessVersion = notifiedAccess };
+        Respond(watch.Client, watch.RequestId, OperationResultCodec.Encode(none));
+    }
 
     private void RespondWithValues(Operation read, List<(NodeId Client, ulong RequestId)> equal)
     {

@@ -35,6 +35,15 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     /// <summary>The largest slice, which is far below the size of a message.</summary>
     public const int SliceBytesMax = 1 << 20;
 
+    /// <summary>The compactions whose history is retained at once. One more drops that of the oldest.</summary>
+    public const int RetainedMax = 64;
+
+    /// <summary>What a node retains for: the wait of a quiet watch's query, a change of the learner, and ample time to catch up.</summary>
+    public const int UsualRetainedMilliseconds = 20_000;
+
+    /// <summary>How long watches that have begun can still read what a compaction has removed, while memory lasts (rule X3).</summary>
+    public int RetainedMilliseconds { get; init; }
+
     /// <summary>The limits of a process that does not know its memory.</summary>
     public static ViewLimits Default { get; } = new(ViewBytes: 256L << 20, StoreBytes: 0);
 }

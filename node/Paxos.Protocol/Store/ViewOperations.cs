@@ -29,6 +29,12 @@ public sealed record BoundedReadOperation(Operation Read, int BytesMax, int Slic
 /// <param name="SliceBytes">The size of every slice but the last.</param>
 public sealed record OpenViewOperation(IReadOnlyList<Scan> Scans, int SliceBytes) : ViewOperation;
 
+/// <summary>
+/// Reads changes for a watch that had begun before they were compacted, from the history that a learner retains for
+/// <see cref="ViewLimits.RetainedMilliseconds"/>. Learners before 0.6.0 answer it as malformed.
+/// </summary>
+public sealed record RetainedChangesOperation(ChangesOperation Changes) : ViewOperation;
+
 /// <summary>A step in an open view. Its caller was checked when the view was opened.</summary>
 public abstract record ViewStep(ulong View) : ViewOperation;
 

@@ -27,16 +27,16 @@ internal static class PlantedBugs
         ("PreviousValueIsLost", [Rule.PreviousValue]),
     ];
 
-    // A piece of text that a file of the node has once, and what takes its place; $ stands for the piece.
+    // A piece of text that a file of a project has once, and what takes its place; $ stands for the piece.
     private static readonly (string File, string Piece, string Planted)[] Changes =
     [
-        ("KvFastPath.cs", "handler(request, ", "Planted.ServeAsync(handler, request, "),
-        ("ChangeFeed.cs", "position = result.Next", """$ + (Planted.Strikes("FeedSkipsRevision") ? 1 : 0)"""),
-        ("ChangeFeed.cs", "position = result.Next", """$ - (Planted.Strikes("FeedRepeatsRevision") ? 1 : 0)"""),
-        ("ChangeFeed.cs", "watcher.Position < position", """$ && !Planted.Is("WatchJoinsAhead")"""),
-        ("ChangeFeed.cs", "events.FindAll(watcher.Matches)", "Planted.Cut($)"),
-        ("ChangeFeed.cs", "(id, position - 1", """$ + (Planted.Is("ProgressIsAhead") ? 1 : 0)"""),
-        ("ChangeFeed.cs", "watcher.Options.HasPrevious", """($ && !Planted.Strikes("PreviousValueIsLost"))"""),
+        ("Paxos.Node/KvFastPath.cs", "handler(request, ", "PlantedCalls.ServeAsync(handler, request, "),
+        ("Paxos.Protocol/SharedFeed.cs", "servesAll ? result.Next", """$ + (Planted.Strikes("FeedSkipsRevision") ? 1 : 0)"""),
+        ("Paxos.Protocol/SharedFeed.cs", "servesAll ? result.Next", """$ - (Planted.Strikes("FeedRepeatsRevision") ? 1 : 0)"""),
+        ("Paxos.Protocol/SessionCommands.cs", "watch.Position <= revision", """$ && !Planted.Is("WatchJoinsAhead")"""),
+        ("Paxos.Protocol/EventBatch.cs", "new(selected", "new(Planted.Cut(selected)"),
+        ("Paxos.Protocol/ProgressReporter.cs", "NoWatch, revision", """$ + (Planted.Is("ProgressIsAhead") ? 1 : 0)"""),
+        ("Paxos.Protocol/EventBatch.cs", "options.HasFlag(EventOptions.Previous)", """($ && !Planted.Strikes("PreviousValueIsLost"))"""),
     ];
 
     /// <returns>The program's exit code.</returns>
@@ -67,17 +67,18 @@ internal static class PlantedBugs
     private static async Task<string> BuildAsync(string root)
     {
         var (node, folder) = (Path.Combine(root, "node", "Paxos.Node"), Path.Combine(root, "artifacts", "planted"));
-        var sources = Directory.CreateDirectory(Path.Combine(folder, "sources")).FullName;
         foreach (var file in Changes.GroupBy(change => change.File))
         {
+            var (project, name) = (Path.GetDirectoryName(file.Key)!, Path.GetFileName(file.Key));
+            var original = Directory.GetFiles(Path.Combine(root, "node", project), name, SearchOption.AllDirectories).Single();
             var text = file.Aggregate(
-                await File.ReadAllTextAsync(Directory.GetFiles(node, file.Key, SearchOption.AllDirectories).Single()),
+                await File.ReadAllTextAsync(original),
                 (text, change) => text.Split(change.Piece) is [var before, var after]
                     ? before + change.Planted.Replace("$", change.Piece, StringComparison.Ordinal) + after
                     : throw new InvalidOperationException($"{file.Key} must have '{change.Piece}' once. Correct it in PlantedBugs.cs."));
 
             // A file that keeps its time is not compiled again.
-            var copy = Path.Combine(sources, file.Key);
+            var copy = Path.Combine(Directory.CreateDirectory(Path.Combine(folder, "sources", project)).FullName, name);
             if (!File.Exists(copy) || await File.ReadAllTextAsync(copy) != text)
             {
                 await File.WriteAllTextAsync(copy, text);
@@ -89,7 +90,7 @@ internal static class PlantedBugs
             Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
             ["build", node, "--configuration", "Release", "--nologo", "-v", "quiet", "-nodeReuse:false", $"-p:PlantedFolder={folder}",
                 $"-p:CustomAfterDirectoryBuildProps={root}/tests/Paxos.Chaos/Planted/Node/Planted.props"]);
-        return Path.Combine(folder, "bin", "paxos-node");
+        return Path.Combine(folder, "bin", "Paxos.Node", "paxos-node");
     }
 
     // A bug strikes by chance, and may break another rule first, so one load follows another until one of its own rules is broken.

@@ -8,7 +8,7 @@ public sealed class GrowingWriterTests
 {
     [Theory]
     [InlineData(100, 10, 1, 4 << 10)]
-    [InlineData(16 << 10, 5, 4, GrowingWriter.LargeBytes)]
+    [InlineData(16 << 10, 5, 5, GrowingWriter.LargeBytes)]
     public async Task Frames_fill_few_buffers_and_only_many_bytes_get_large_ones(int frameBytes, int frames, int buffers, int largestMax)
     {
         var pipe = new Pipe(new PipeOptions(pauseWriterThreshold: 0));

@@ -101,18 +101,17 @@ public sealed class ActivityTests
     }
 
     [Fact]
-    public async Task A_watch_lags_from_a_second_on_until_it_has_caught_up()
+    public void A_watch_lags_from_a_second_on_until_it_has_caught_up()
     {
-        var (clock, catchingUp) = (new FakeTimeProvider(), new TaskCompletionSource());
+        var clock = new FakeTimeProvider();
         var meter = new TrafficMeter(clock);
-        var following = meter.FollowAsync(new("ann", null, Bytes("app/")), catchingUp.Task);
+        meter.SetLagging(this, new("ann", null, Bytes("app/")));
         Assert.Empty(meter.ReadTop().Lagging);
 
         clock.Advance(TimeSpan.FromSeconds(3));
 
         Assert.True(meter.ReadTop().Lagging is [{ User: "ann", Seconds: 3 }]);
-        catchingUp.SetResult();
-        await following;
+        meter.SetLagging(this, source: null);
         Assert.Empty(meter.ReadTop().Lagging);
     }
 }

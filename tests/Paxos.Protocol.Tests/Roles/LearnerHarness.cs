@@ -1,5 +1,6 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 using static Paxos.Testing.Roles.RoleFixture;
@@ -14,8 +15,13 @@ internal sealed class LearnerHarness
     private long now = 1;
 
     public LearnerHarness(params NodeId[] others)
+        : this(Context("learner1", Role.Learner, 1, others))
     {
-        Node = new Learner(Context("learner1", Role.Learner, 1, others), new Prng(3), carriesGossip: false);
+    }
+
+    public LearnerHarness(NodeContext context)
+    {
+        Node = new Learner(context, new Prng(3), carriesGossip: false);
         Adopt(Node);
         Run(0, new OpenSession(ClientIncarnation << 16));
         Node.TakeEffects();

@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Tests.Roles;
 [Trait("Rule", "M4")]
 public sealed class WaitingWatchesTests
 {
-    private readonly LearnerHarness learner = new();
+    private LearnerHarness learner = new();
 
     [Fact]
     public void Watch_waits_until_its_keys_change()
@@ -25,6 +25,21 @@ public sealed class WaitingWatchesTests
 
         Assert.Equal(["1: changes 4 next=5.0: a=2@4(4,1)", "2: changes 4 next=5.0: c=1@3(3,1)"], Responses());
         Assert.Equal(0, learner.Node.WatchCount);
+    }
+
+    [Fact]
+    [Trait("Rule", "X3")]
+    public void Quiet_watch_is_told_its_position_after_a_compaction()
+    {
+        var options = new ProtocolOptions { Views = ViewLimits.Default with { RetainedMilliseconds = 1_000 } };
+        learner = new(Context("learner1", Role.Learner) with { Options = options });
+        Watch(1, "a", "", from: 2);
+
+        learner.Do(1, Put("x", "1"), Put("x", "2"));
+        Assert.Empty(Responses());
+        learner.Do(2, new CompactOperation(3));
+
+        Assert.StartsWith("1: changes 3 next=4.0", Assert.Single(Responses()), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -42,6 +42,7 @@ internal static class SeedRun
             RunKind.Slow => new SlowRun(seed, options, trace),
             RunKind.Leases => new LeaseRun(seed, options, trace),
             RunKind.Archive => new Archiving.ArchiveRun(seed, options, trace),
+            RunKind.Watches => new Watching.WatchRun(seed, options, trace),
             RunKind.Flow => new Flow.FlowRun(seed, trace),
             _ => new FaultRun(seed, options, trace),
         };

@@ -10,6 +10,7 @@ internal static class ClientPortHttp
     public static IServiceCollection AddClientPortHttp(this IServiceCollection services)
     {
         services.AddSingleton<ClientConnections>();
+        services.AddSingleton<CallerLimits>();
         services.AddSingleton<HttpVersionRouter>();
         services.AddSingleton<IConnectionListenerFactory>(provider => provider.GetRequiredService<HttpVersionRouter>());
         return NodeServer.Register(services);

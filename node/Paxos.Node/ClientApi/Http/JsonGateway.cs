@@ -132,6 +132,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         var meter = routes.ServiceProvider.GetRequiredService<NodeMeters>().ForCall(method);
         var guard = routes.ServiceProvider.GetRequiredService<CallGuard>();
         var admission = routes.ServiceProvider.GetRequiredService<RequestAdmission>();
+        var streams = routes.ServiceProvider.GetRequiredService<StreamAdmission>();
         var slowCalls = routes.ServiceProvider.GetRequiredService<SlowCallLog>();
 
         // A body that is too large is still read, up to a point, so that the caller gets an error and not only a broken connection. A
@@ -142,6 +143,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
             using var traced = slowCalls.Begin(http, method);
             TakeMetadata(http.Request.Headers);
             await guard.CheckAsync(http, method);
+            using var charge = streams.Admit(http, method);
             if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
             {
                 size.MaxRequestBodySize = readBytesMax;
@@ -178,6 +180,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         {
             await call(new HttpCallContext(http, DateTime.MaxValue));
             code = StatusCode.OK;
+            await ChunkedBody.EndAsync(http, last: string.Empty);
         }
         catch (RpcException failure)
         {
@@ -188,7 +191,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
                 GrpcHeaders.CopyTrailers(failure, http.Response.Headers);
             }
 
-            await http.Response.WriteAsync(formatError(failure.Status), http.RequestAborted);
+            await ChunkedBody.EndAsync(http, formatError(failure.Status));
         }
         catch (OperationCanceledException) when (http.RequestAborted.IsCancellationRequested)
         {

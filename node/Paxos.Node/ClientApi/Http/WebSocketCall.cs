@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.IO.Pipelines;
 using System.Net.WebSockets;
 using Microsoft.AspNetCore.Http.Features;
@@ -19,7 +18,6 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Pipe requests = new();
-    private readonly Pipe responses = new();
 
     public PipeReader Reader => requests.Reader;
 
@@ -55,16 +53,15 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
         var own = new WebSocketCall(http, socket, ending.Token);
         var receiving = UntilBrokenAsync(own.ReceiveAsync(hasOneRequest), ending);
-        var sending = UntilBrokenAsync(own.SendAsync(), ending);
+        var body = new WebSocketBody(socket, ending);
         try
         {
-            await call(own.CreateContext());
+            await call(own.CreateContext(body));
         }
         finally
         {
-            await own.responses.Writer.CompleteAsync();
             ending.CancelAfter(CallerPace.Patience);
-            await sending;
+            await UntilBrokenAsync(body.CloseAsync(), ending);
             await receiving;
         }
     }
@@ -77,25 +74,25 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
             await direction;
             ending.CancelAfter(CloseTimeout);
         }
-        catch (Exception failure) when (failure is WebSocketException or OperationCanceledException or IOException)
+        catch (Exception failure) when (WebSocketBody.IsBroken(failure))
         {
             await ending.CancelAsync();
         }
     }
 
-    private DefaultHttpContext CreateContext()
+    private DefaultHttpContext CreateContext(WebSocketBody body)
     {
         var features = new FeatureCollection(http.Features);
         features.Set<IRequestBodyPipeFeature>(this);
         features.Set<IHttpRequestLifetimeFeature>(this);
         features.Set<IHttpResponseFeature>(new HttpResponseFeature());
-        features.Set<IHttpResponseBodyFeature>(new StreamResponseBodyFeature(responses.Writer.AsStream(leaveOpen: true)));
+        features.Set<IHttpResponseBodyFeature>(body);
         return new DefaultHttpContext(features);
     }
 
     private async Task ReceiveAsync(bool hasOneRequest)
     {
-        var buffer = new byte[4 << 10];
+        var buffer = new byte[1 << 10];
         var isWanted = true;
         while (await socket.ReceiveAsync(buffer.AsMemory(), ended) is { MessageType: not WebSocketMessageType.Close } part)
         {
@@ -106,39 +103,5 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
                 await (isWanted ? ValueTask.CompletedTask : requests.Writer.CompleteAsync());
             }
         }
-    }
-
-    private async Task SendAsync()
-    {
-        var isInMessage = false;
-        try
-        {
-            for (var isLast = false; !isLast;)
-            {
-                var read = await responses.Reader.ReadAsync(ended);
-                var left = read.Buffer;
-                while (!left.IsEmpty)
-                {
-                    var line = left.Slice(0, left.PositionOf((byte)'\n') ?? left.End);
-                    isInMessage = line.Length == left.Length;
-                    await socket.SendAsync(line.ToArray(), WebSocketMessageType.Text, endOfMessage: !isInMessage, ended);
-                    left = left.Slice(isInMessage ? line.Length : line.Length + 1);
-                }
-
-                responses.Reader.AdvanceTo(read.Buffer.End);
-                isLast = read.IsCompleted;
-            }
-        }
-        finally
-        {
-            await responses.Reader.CompleteAsync();
-        }
-
-        if (isInMessage)
-        {
-            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, WebSocketMessageType.Text, endOfMessage: true, ended);
-        }
-
-        await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, ended);
     }
 }

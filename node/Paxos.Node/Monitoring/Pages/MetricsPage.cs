@@ -289,6 +289,13 @@ internal static class MetricsPage
             .Sample(memory.LimitBytes, ("source", memory.Source.ToString()));
         text.Gauge("paxos_memory_heap_limit_bytes", "The part of it for the collected heap.", memory.HeapLimitBytes);
         text.Gauge("paxos_memory_heap_bytes", "What the heap held after the last full collection.", memory.HeapBytes);
+        if (memory.Callers is { } callers)
+        {
+            text.Gauge("paxos_memory_caller_bytes", "What applications' connections, streams and watches are charged.", callers.Bytes);
+            text.Gauge("paxos_memory_caller_limit_bytes", "What they may take beside the present store.", callers.LimitBytes);
+            text.Counter("paxos_memory_caller_refusals_total", "Connections, streams and watches that did not fit.", callers.Refusals);
+        }
+
         if (status.Learner is not null)
         {
             text.Gauge("paxos_learner_store_room_bytes", "How large a store its memory holds.", memory.StoreRoomBytes);

@@ -30,6 +30,7 @@ internal static class ViewFields
         SurveyOperation it => writer.Byte(6).Byte((byte)it.Kind).Bytes(it.Prefix.Span).Varint((ulong)it.Limit).Bytes(it.From.Span)
             .Varint((ulong)it.Depth).Bytes(it.Text.Span),
         VersionsOperation it => writer.Byte(7).Bytes(it.Key.Span).Boolean(it.IsCut).SignedVarint(it.After).SignedVarint(it.Before),
+        RetainedChangesOperation it => OperationCodec.Encode(it.Changes, writer.Byte(8)),
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
 
@@ -54,8 +55,11 @@ internal static class ViewFields
                 return survey with { From = reader.Bytes(), Depth = reader.Number(), Text = reader.Bytes() };
             case 7:
                 return new VersionsOperation(reader.Bytes(), reader.Boolean(), reader.SignedVarint(), reader.SignedVarint());
+            case 8:
+                return new RetainedChangesOperation(
+                    readInner(ref reader) as ChangesOperation ?? throw new EncodingException("Only changes are retained."));
             case var kind:
-                throw new EncodingException($"The kind of a view's operation must be 1 to 7. It is {kind}.");
+                throw new EncodingException($"The kind of a view's operation must be 1 to 8. It is {kind}.");
         }
     }
 

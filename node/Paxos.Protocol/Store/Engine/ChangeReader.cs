@@ -8,11 +8,21 @@ namespace Paxos.Protocol.Store.Engine;
 /// fit into one result is returned in parts.
 /// </summary>
 /// <param name="until">The last revision that is read. It keeps a watch that has waited for some values from needing newer ones.</param>
-internal sealed class ChangeReader(KeySpace keys, ChangesOperation request, long until)
+internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request, long until)
 {
     private readonly ChangeFilter filter = new(keys.Keys, keys.CompactRevision, request);
     private readonly List<Change> changes = [];
     private long bytes;
+
+    public ChangeReader(KeySpace keys, ChangesOperation request, long until)
+        : this(new ChangeHistory(keys.Keys, keys.Changes, keys.CompactRevision, keys.Revision), request, until)
+    {
+    }
+
+    public ChangeReader(StoreView view, ChangesOperation request)
+        : this(new ChangeHistory(view.Keys, view.Changes, view.CompactRevision, view.Revision), request, long.MaxValue)
+    {
+    }
 
     /// <summary>The size of a result, unless its first change is larger.</summary>
     public int BytesMax { get; init; } = StoreLimits.ChangesBytesMax;
@@ -86,6 +96,9 @@ internal sealed class ChangeReader(KeySpace keys, ChangesOperation request, long
         return true;
     }
 }
+
+/// <summary>What changes are read from: the present keys, or those of a view.</summary>
+internal readonly record struct ChangeHistory(KeyTree Keys, ChangeLog Changes, long CompactRevision, long Revision);
 
 /// <summary>Which changes a watch gets, and with which previous keys.</summary>
 internal readonly struct ChangeFilter(KeyTree keys, long compactRevision, ChangesOperation request)

@@ -61,6 +61,9 @@ public sealed partial class KeyValueStore
     /// <summary>Takes the state after a write whose answer was cut. The rest can be read from it, whatever is compacted next.</summary>
     internal Action<StoreView>? OnAnswerCut { get; set; }
 
+    /// <summary>Takes the state before a compaction, for the watches that have yet to read it.</summary>
+    internal Action<StoreView>? OnCompacting { get; set; }
+
     /// <summary>Whether memory of compacted revisions is still to be freed.</summary>
     public bool IsSweeping => keys.Sweep is not null;
 
@@ -300,6 +303,7 @@ public sealed partial class KeyValueStore
             return StoreFailures.Future(revision, Revision);
         }
 
+        OnCompacting?.Invoke(Snapshot());
         keys.Compact(revision);
         return new CompactedResult(Revision);
     }

@@ -30,6 +30,7 @@ public static class OperationRules
         AdvanceOperation advance => CheckAdvance(advance.Revision),
         SetQuotaOperation change => QuotaTable.Check(change.Quota),
         SurveyOperation survey => CheckSurvey(survey),
+        RetainedChangesOperation retained => Check(retained.Changes, limits),
         VersionsOperation versions => CheckNotEmpty(versions.Key) ?? CheckLength("key", versions.Key, SurveyOperation.NameBytesMax),
         LoadBackupOperation part => BackupLoader.IsWellFormed(part)
             ? CheckAdvance(part.Revision) ?? BackupLoader.Check(part.Access)

@@ -8,6 +8,9 @@ namespace Paxos.Protocol.Store.Views;
 internal sealed record HeldView(ulong Id, NodeId Client, StoreView View, ViewReader? Reader)
 {
     public Instant UsedAt { get; set; }
+
+    /// <summary>Whether it is the state before a compaction, which is held for all watches.</summary>
+    public bool IsRetained { get; init; }
 }
 
 /// <summary>
@@ -50,6 +53,7 @@ internal sealed class HeldViews(ViewLimits limits)
             RemoveAll(_ => true);
             store = current;
             store.OnAnswerCut = view => Add(new HeldView(Id: 0, default, view, Reader: null) { UsedAt = now });
+            store.OnCompacting = limits.RetainedMilliseconds > 0 ? Retain : null;
         }
     }
 
@@ -74,6 +78,9 @@ internal sealed class HeldViews(ViewLimits limits)
     public StoreView? FindCovering(IReadOnlyList<Scan> scans) =>
         views.Select(held => held.View).LastOrDefault(view => scans.All(scan => view.CheckRevision(scan.Revision) is null));
 
+    /// <summary>The oldest retained state with the changes from a revision on, which has the most previous keys.</summary>
+    public StoreView? FindRetained(long revision) => views.Find(held => held.IsRetained && held.View.CheckRevision(revision) is null)?.View;
+
     public void Remove(HeldView held)
     {
         views.RemoveAt(views.FindIndex(other => ReferenceEquals(other, held)));
@@ -90,9 +97,12 @@ internal sealed class HeldViews(ViewLimits limits)
         }
 
         checkedAt = now;
-        RemoveAll(held => now.Since(held.UsedAt) >= ViewLimits.IdleMilliseconds);
+        RemoveAll(held => now.Since(held.UsedAt) >= (held.IsRetained ? limits.RetainedMilliseconds : ViewLimits.IdleMilliseconds));
         var (bytes, counted) = (Math.Max(0, sortBytes - SortSlack), new HashSet<VersionPage>());
-        var costly = views.Select(held => held.View).Distinct().OrderByDescending(view => view.Mark.Number)
+
+        // Calls under way come before retained history, which perhaps nobody will read.
+        var costly = views.OrderBy(held => held.IsRetained).ThenByDescending(held => held.View.Mark.Number)
+            .Select(held => held.View).Distinct()
             .SkipWhile(view => (bytes += store!.MeasureKeptAlive(view, counted)) <= Room).ToHashSet();
         RemoveAll(held => costly.Contains(held.View));
     }
@@ -106,6 +116,16 @@ internal sealed class HeldViews(ViewLimits limits)
 
     /// <summary>Closes all views of a state that cannot be read, so that no call goes on in another of them.</summary>
     public void CloseAllOf(StoreView view) => RemoveAll(held => ReferenceEquals(held.View, view));
+
+    private void Retain(StoreView view)
+    {
+        if (views.Count(held => held.IsRetained) == ViewLimits.RetainedMax)
+        {
+            Remove(views.Find(held => held.IsRetained)!);
+        }
+
+        Add(new HeldView(Id: 0, default, view, Reader: null) { UsedAt = now, IsRetained = true });
+    }
 
     private void RemoveAll(Predicate<HeldView> match) => views.FindAll(match).ForEach(Remove);
 }

@@ -48,6 +48,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         {
             BoundedReadOperation read => OpenRead(store, query, read, now),
             OpenViewOperation open => OpenScans(store, query, caller, open, now),
+            RetainedChangesOperation retained => ReadRetained(store, query, caller, retained.Changes),
             ViewStep step => Step(query, step, now),
             SurveyOperation or VersionsOperation => Browse(store, query, caller, operation),
             _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
@@ -121,6 +122,24 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     private static OperationResult Cut(OperationResult result) => result is TransactionResult all
         ? all with { Results = [.. all.Results.Select(Cut)], IsTruncated = true }
         : (RangeResult)result with { More = true, Count = 0 };
+
+    private (OperationResult?, ViewWork?) ReadRetained(KeyValueStore store, ViewQuery query, Caller? caller, ChangesOperation changes)
+    {
+        if ((OperationRules.Check(changes) ?? store.FindRefusal(caller, changes)) is { } refusal)
+        {
+            return (refusal, null);
+        }
+
+        // The query may have moved to a learner that has not compacted yet.
+        if ((changes.From >= store.CompactRevision ? store.Snapshot() : views.FindRetained(changes.From)) is not { } view)
+        {
+            return (StoreFailures.Compacted(changes.From, store.CompactRevision), null);
+        }
+
+        var (revision, version) = (store.Revision, store.AccessVersion);
+        return (null, ViewWork.Of(
+            query, () => (ChangesResult)new ChangeReader(view, changes).Read() with { Revision = revision, AccessVersion = version }));
+    }
 
     private (OperationResult?, ViewWork?) OpenRead(KeyValueStore store, ViewQuery query, BoundedReadOperation read, Instant now)
     {

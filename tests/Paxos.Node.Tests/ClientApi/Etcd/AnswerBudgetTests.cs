@@ -61,7 +61,7 @@ public sealed class AnswerBudgetTests
 
         var failure = await Assert.ThrowsAsync<RpcException>(async () =>
             await (range?.ResponseStream.ReadAllAsync().CountAsync() ?? save!.ResponseStream.ReadAllAsync().CountAsync()));
-        Assert.Equal(StatusCode.ResourceExhausted, failure.StatusCode);
+        Assert.Equal(StatusCode.Unavailable, failure.StatusCode);
     }
 
     [Fact]
@@ -82,6 +82,26 @@ public sealed class AnswerBudgetTests
     }
 
     [Fact]
+    public async Task Watchers_that_hold_all_memory_and_do_not_read_are_reset_so_that_they_resume()
+    {
+        await using var port = await StartAsync(WithFakeClock);
+        using var idle = Connect(port);
+        using var stalled = new Watch.WatchClient(idle).Watch();
+        await stalled.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = Bytes("stalled") } });
+        await stalled.ResponseStream.MoveNext();
+        await using var reader = port.Watch();
+        await reader.CreateAsync("k");
+
+        await port.PutAsync("stalled", new string('v', 1_200_000));
+        await port.PutAsync("k", new string('v', 100_000));
+        var events = reader.EventsAsync(1);
+        await AdvanceUntilAsync("the reader has its event", () => events.IsCompleted);
+
+        Assert.Equal(["3 k"], await events);
+        Assert.Equal(StatusCode.Unavailable, (await Assert.ThrowsAsync<RpcException>(stalled.ResponseStream.MoveNext)).StatusCode);
+    }
+
+    [Fact]
     public async Task Watches_that_do_not_read_share_one_bound_and_give_way_to_those_that_do()
     {
         await using var port = await StartAsync(WithFakeClock);
@@ -93,12 +113,12 @@ public sealed class AnswerBudgetTests
             await call.ResponseStream.MoveNext();
         }
 
-        var budget = port.Services.GetRequiredService<WatchRegistry>().Budget;
+        var watches = port.Services.GetRequiredService<WatchRegistry>();
         var most = 0L;
         for (var number = 0; number < 30; number++)
         {
             await port.PutAsync("k", new string('v', 100_000));
-            most = Math.Max(most, budget.Used);
+            most = Math.Max(most, watches.HeldBytes);
         }
 
         await using var reader = port.Watch();
@@ -109,7 +129,7 @@ public sealed class AnswerBudgetTests
         Assert.Equal(30, (await events).Count);
         Assert.InRange(most, 100_000, 4 * Shares.WatchBytes);
         stalled.ForEach(call => call.Dispose());
-        await Wait.UntilAsync("the watches hold no bytes", () => budget.Used == 0);
+        await Wait.UntilAsync("the watches hold no bytes", () => watches.HeldBytes == 0);
     }
 
     [Fact]
@@ -135,6 +155,7 @@ public sealed class AnswerBudgetTests
         port.Address, new GrpcChannelOptions { HttpHandler = new SocketsHttpHandler(), DisposeHttpClient = true });
 
     private void WithFakeClock(IServiceCollection services) => services.AddSingleton(Shares)
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<WatchRegistry>(provider, clock))
         .AddSingleton(provider => ActivatorUtilities.CreateInstance<SlowCallers>(provider, clock));
 
     // The node sets its timers when a real connection has filled up, so the clock moves in steps, small enough for a caller that reads.

@@ -1,6 +1,5 @@
 using Google.Protobuf;
 using Paxos.Node.ClientApi.Etcd;
-using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol;
 using Paxos.Protocol.Store;
@@ -98,7 +97,7 @@ public sealed class ViewEncodingTests
             :
             [
                 .. ((ChangesResult)result).Changes.Where(change => change.Current.ModRevision == scan.Revision)
-                    .Select(change => new WatchResponse { Events = { WatchResponses.ToEvent(change) } }.ToByteArray()),
+                    .Select(change => new WatchResponse { Events = { WatchEncodingTests.ToEvent(change) } }.ToByteArray()),
             ];
         var (more, count) = result is RangeResult keys ? (keys.More, keys.Count) : default;
         return (entries, new(entries.Sum(entry => entry.Length), more, count));

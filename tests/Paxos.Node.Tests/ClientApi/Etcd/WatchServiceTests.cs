@@ -267,7 +267,7 @@ public sealed class WatchServiceTests
         await port.UntilNobodyWatchesAsync("k");
 
         // The store was not blocked by the responses that the caller did not read.
-        Assert.InRange(port.Role.Revision, 2, WatchOutbox.ResponsesMax);
+        Assert.InRange(port.Role.Revision, 2, 1_000);
     }
 
     [Fact]

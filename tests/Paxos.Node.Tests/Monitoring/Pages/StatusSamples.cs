@@ -56,7 +56,10 @@ internal static class StatusSamples
         ReportedAt = Start.AddHours(5),
         UptimeMilliseconds = 5 * 3_600_000,
         ResidentBytes = 93_400_000,
-        Memory = new MemoryStatus(1L << 30, MemorySource.Container, 912 << 20, 41_000_000, 350 << 20),
+        Memory = new MemoryStatus(1L << 30, MemorySource.Container, 912 << 20, 41_000_000, 350 << 20)
+        {
+            Callers = new CallerMemory(3 << 20, 600 << 20, 2),
+        },
         Members = Members,
         Proposer = new ProposerStatus
         {

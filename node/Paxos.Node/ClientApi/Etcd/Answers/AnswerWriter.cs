@@ -25,12 +25,15 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
     /// <summary>The element that stands for the keys of a scan in a response.</summary>
     public static KeyValue KeyMarker { get; } = EtcdResponses.ToKeyValue(AnswerLayout.Marker);
 
-    /// <summary>The same for events.</summary>
-    public static Event EventMarker { get; } = new() { Kv = KeyMarker };
-
     /// <summary>Whether a call is answered in gRPC, and not in JSON.</summary>
     public static bool IsGrpc(HttpContext http) =>
         http.Response.ContentType?.StartsWith(GrpcHeaders.ContentType, StringComparison.Ordinal) != false;
+
+    /// <summary>The length for the prefix of a message.</summary>
+    /// <exception cref="RpcException">gRPC has no such message.</exception>
+    public static uint CheckLength(long length) => length <= uint.MaxValue ? (uint)length : throw new RpcException(new Status(
+        StatusCode.ResourceExhausted,
+        $"etcdserver: gRPC takes at most {uint.MaxValue} bytes. This answer has {length}: give a limit, or use RangeStream"));
 
     /// <summary>Ends a unary call whose response is written.</summary>
     /// <returns>Null, which the node's own handlers understand.</returns>
@@ -73,15 +76,6 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
         await FlushAsync();
     }
 
-    /// <summary>The same for one response of a watch.</summary>
-    public async Task WriteEventsAsync(WatchResponse response, AnswerFlow flow, long length)
-    {
-        await WriteAsync(IsGrpc(http) ? default : """{"result":"""u8.ToArray());
-        await WriteAsync(response, EventMarker, flow, [length]);
-        await WriteAsync(IsGrpc(http) ? default : "}\n"u8.ToArray());
-        await FlushAsync();
-    }
-
     /// <summary>Writes the keys of a flow as chunks of <c>RangeStream</c>: one for the keys that begin in each slice.</summary>
     /// <param name="last">What the last chunk has beside its keys.</param>
     public async Task WriteChunksAsync(AnswerFlow flow, RangeResponse last)
@@ -115,20 +109,14 @@ internal sealed class AnswerWriter(ServerCallContext context, SlowCallers caller
 
     private async Task BeginMessageAsync(long length)
     {
-        if (length > uint.MaxValue)
-        {
-            throw new RpcException(new Status(
-                StatusCode.ResourceExhausted,
-                $"etcdserver: gRPC takes at most {uint.MaxValue} bytes. This answer has {length}: give a limit, or use RangeStream"));
-        }
-
+        var announced = CheckLength(length);
         if (!http.Response.HasStarted)
         {
             http.Response.ContentType = GrpcHeaders.ContentType;
             await http.Response.StartAsync();
         }
 
-        GrpcHeaders.WritePrefix(http.Response.BodyWriter, (uint)length);
+        GrpcHeaders.WritePrefix(http.Response.BodyWriter, announced);
         unflushed += GrpcHeaders.PrefixBytes;
     }
 

@@ -32,8 +32,10 @@ internal sealed class CallerPace(HttpContext http, SlowCallers callers)
             left -= callers.Clock.GetElapsedTime(start);
             if (!write.IsCompleted)
             {
-                throw await callers.EndAsync(
-                    http, write, $"its caller fell {Patience.TotalSeconds} s behind a pace of {BytesPerSecondMin >> 10} KiB a second");
+                var failure = callers.End(
+                    http, $"its caller fell {Patience.TotalSeconds} s behind a pace of {BytesPerSecondMin >> 10} KiB a second");
+                await write.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                throw failure;
             }
         }
 
@@ -45,32 +47,40 @@ internal sealed class CallerPace(HttpContext http, SlowCallers callers)
 /// <summary>Ends the calls of callers that do not read. May be used from any thread.</summary>
 internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle throttle, ILogger<SlowCallers> logger)
 {
-    // HTTP/2's ENHANCE_YOUR_CALM, which gRPC's clients report as RESOURCE_EXHAUSTED.
+    // HTTP/2's REFUSED_STREAM and ENHANCE_YOUR_CALM, which gRPC's clients report as UNAVAILABLE and RESOURCE_EXHAUSTED.
+    private const int RefusedStream = 0x7;
     private const int ExcessiveLoad = 0xB;
 
     public TimeProvider Clock => timeProvider;
 
+    /// <summary>Breaks a call off in the middle of a response. Clients repeat a read or resume a watch after it, but no write.</summary>
+    public static void Reset(HttpContext http)
+    {
+        if (http.Features.Get<IHttpResetFeature>() is { } stream)
+        {
+            stream.Reset(OnlyReads(http) ? RefusedStream : ExcessiveLoad);
+        }
+        else
+        {
+            http.Abort();
+        }
+    }
+
     /// <summary>Resets a call: a status would wait behind the bytes that the caller does not take. So the log has the reason.</summary>
-    /// <param name="write">The write that waits for the caller.</param>
-    public async Task<RpcException> EndAsync(HttpContext http, Task write, string reason)
+    public RpcException End(HttpContext http, string reason)
     {
         if (throttle.TryEnter(nameof(SlowCallers), out var suppressed))
         {
             LogEnded(http.Request.Path, http.Connection.RemoteIpAddress?.ToString() ?? "a socket", reason, suppressed);
         }
 
-        if (http.Features.Get<IHttpResetFeature>() is { } stream)
-        {
-            stream.Reset(ExcessiveLoad);
-        }
-        else
-        {
-            http.Abort();
-        }
-
-        await write.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return new RpcException(new Status(StatusCode.ResourceExhausted, $"etcdserver: the call was ended, because {reason}"));
+        Reset(http);
+        var code = OnlyReads(http) ? StatusCode.Unavailable : StatusCode.ResourceExhausted;
+        return new RpcException(new Status(code, $"etcdserver: the call was ended, because {reason}"));
     }
+
+    private static bool OnlyReads(HttpContext http) =>
+        Path.GetFileName(http.Request.Path.Value)?.ToUpperInvariant() is "WATCH" or "RANGE" or "RANGESTREAM" or "SNAPSHOT";
 
     [LoggerMessage(
         3230, LogLevel.Warning, "A call of {Path} from {Caller} was ended, because {Reason} ({Suppressed} more since the last line).")]

@@ -76,29 +76,28 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Le
         var (revision, first) = await queue.FirstAsync(name, cancellationToken);
         if (first is null)
         {
-            await foreach (var change in queue.WatchAsync(WaiterQueue.RangeOf(name), revision + 1, cancellationToken))
-            {
-                if (change.Type == Event.Types.EventType.Put)
-                {
-                    break;
-                }
-            }
-
+            await queue.WatchAsync(WaiterQueue.RangeOf(name), revision + 1, cancellationToken)
+                .AnyAsync(key => !key.IsTombstone, cancellationToken);
             return;
         }
 
         await responseStream.WriteAsync(ToWire(first, revision), cancellationToken);
-        var key = new WatchRange(UnsafeByteOperations.UnsafeWrap(first.Key), ByteString.Empty);
-        await foreach (var change in queue.WatchAsync(key, revision + 1, cancellationToken))
+        var unfinished = Task.CompletedTask;
+        var changes = queue.WatchAsync(new KeyRange(first.Key, default), revision + 1, cancellationToken);
+        await foreach (var key in changes.TakeWhile(key => !key.IsTombstone))
         {
-            if (change.Type == Event.Types.EventType.Delete)
+            var write = responseStream.WriteAsync(ToWire(key, key.ModRevision), cancellationToken);
+            if (await Task.WhenAny(write, queue.Evicted) != write)
             {
-                return;
+                // The caller does not read. It gives up the values that wait for it, and goes on with the present one.
+                unfinished = write;
+                break;
             }
 
-            var response = new LeaderResponse { Header = store.HeaderAt(change.Kv.ModRevision), Kv = change.Kv };
-            await responseStream.WriteAsync(response, cancellationToken);
+            await write;
         }
+
+        await unfinished;
     }
 
     // A caller whose lease has ended must get an error, because another caller may have led since.

@@ -5,7 +5,6 @@ using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Connections;
-using Paxos.Node.Loop;
 using Paxos.Node.Memory;
 using Paxos.Node.Metering;
 using Paxos.Node.Settings;
@@ -29,13 +28,8 @@ internal static class EtcdApi
         // As in etcd, three elections may pass before calls that require a leader are refused.
         var leaderTimeout = TimeSpan.FromMilliseconds(3L * options.Protocol.ElectionMaximumMilliseconds);
         services.AddSingleton(provider => new LeaderRequirement(leaderTimeout, provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton(provider => new WatchRegistry(
-            provider.GetRequiredService<EtcdStore>(),
-            provider.GetRequiredService<LeaderRequirement>(),
-            new ByteBudget(provider.GetRequiredService<MemoryShares>().WatchBytes),
-            provider.GetRequiredService<NodeFailure>().EndForBug,
-            provider.GetRequiredService<TimeProvider>(),
-            options.WatchProgressNotifyInterval));
+        services.AddSingleton<WatchRegistry>();
+        services.AddSingleton<StreamAdmission>().AddHostedService(provider => provider.GetRequiredService<StreamAdmission>());
         services.AddSingleton(provider => new RequestBudget(
             provider.GetRequiredService<MemoryShares>().RequestBytes, provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<RequestAdmission>();
@@ -63,6 +57,7 @@ internal static class EtcdApi
     {
         var services = endpoints.Services;
         endpoints.Use(services.GetRequiredService<CallGuard>().InvokeAsync);
+        endpoints.Use(services.GetRequiredService<StreamAdmission>().InvokeAsync);
         endpoints.Use(services.GetRequiredService<RequestAdmission>().InvokeAsync);
         var metering = new CallMetering(services.GetRequiredService<NodeMeters>());
         endpoints.MapGrpcService<KvService>().WithMetadata(clientPorts).Add(metering.Wrap);

@@ -6,8 +6,8 @@ using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Watching;
 using Entry = Paxos.Protocol.Store.KeyValue;
-using Event = Paxos.Node.Protos.Etcd.Event;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
@@ -24,13 +24,15 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     // How long a failure may be delayed so that the caller's key is deleted first. If the store does not answer, the lease deletes it.
     private static readonly TimeSpan LeaveTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>The <see cref="WatchStream.Evicted"/> of the last watch, for a call that waits for its caller between changes.</summary>
+    public Task Evicted { get; private set; } = Task.CompletedTask;
+
     /// <summary>The key of a lease in the queue <paramref name="name"/>.</summary>
     public static ByteString KeyOf(ByteString name, long lease) =>
         ByteString.CopyFrom([.. name.Span, .. Encoding.ASCII.GetBytes($"/{lease:x}")]);
 
     /// <summary>All keys of the queue <paramref name="name"/>.</summary>
-    public static WatchRange RangeOf(ByteString name) =>
-        new(ByteString.CopyFrom([.. name.Span, (byte)'/']), ByteString.CopyFrom([.. name.Span, '/' + 1]));
+    public static KeyRange RangeOf(ByteString name) => KeyRange.OfPrefix((byte[])[.. name.Span, (byte)'/']);
 
     /// <summary>The caller's lease, or a new one where that is 0.</summary>
     public async Task<long> GetOrGrantLeaseAsync(long lease, CancellationToken cancellationToken) => lease != 0
@@ -87,37 +89,29 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         FindAsync(name, isNewest: false, createdUntil: 0, cancellationToken);
 
     /// <summary>
-    /// The changes of keys. The sequence ends if the next ones are compacted, forbidden or very many; the caller must then read the keys
-    /// again.
+    /// The keys after each of their changes. The sequence ends if the next ones are compacted, forbidden or very many; the caller must
+    /// then read the keys again.
     /// </summary>
-    public async IAsyncEnumerable<Event> WatchAsync(
-        WatchRange range, long from, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<Entry> WatchAsync(KeyRange keys, long from, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        using var outbox = new WatchOutbox(watches.Budget, cancellationToken);
-        var confirmedAt = WatchRights.VersionOf(await watches.Rights.AskAtStartAsync(credentials, range, cancellationToken));
-        var watcher = watches.Begin(id: 0, new WatchOptions(credentials, range, from), outbox, from - 1, confirmedAt);
-        try
+        using var stream = new WatchStream(watches, credentials, cancellationToken);
+        Evicted = stream.Evicted;
+        await stream.SubmitAsync(new CreateWatch(keys, from, new WatchOwner(credentials)));
+        while (await stream.TakeAsync() is { Count: > 0 } replies)
         {
-            while (true)
+            foreach (var change in replies.SelectMany(reply => reply.Batches).SelectMany(batch => batch.Changes))
             {
-                var item = await outbox.TakeAsync() ?? throw new OperationCanceledException(cancellationToken);
-                outbox.OnSent(item);
-                item.Large?.WasSent.SetResult(false);
-                if (item.Response.Canceled || item.Large is not null)
-                {
-                    yield break;
-                }
+                yield return change.Current;
+                stream.OnBytesTaken();
+            }
 
-                foreach (var change in item.Join().Events)
-                {
-                    yield return change;
-                }
+            if (replies[^1].Kind is not (WatchReplyKind.Created or WatchReplyKind.Events))
+            {
+                yield break;
             }
         }
-        finally
-        {
-            watches.End(watcher);
-        }
+
+        throw new OperationCanceledException(cancellationToken);
     }
 
     private static Comparison HasCreateRevision(ByteString key, long revision) =>
@@ -146,14 +140,8 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
                 return;
             }
 
-            var key = new WatchRange(UnsafeByteOperations.UnsafeWrap(previous.Key), ByteString.Empty);
-            await foreach (var change in WatchAsync(key, revision + 1, cancellationToken))
-            {
-                if (change.Type == Event.Types.EventType.Delete)
-                {
-                    break;
-                }
-            }
+            await WatchAsync(new KeyRange(previous.Key, default), revision + 1, cancellationToken)
+                .AnyAsync(key => key.IsTombstone, cancellationToken);
         }
     }
 
@@ -173,7 +161,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         ByteString name, bool isNewest, long createdUntil, CancellationToken cancellationToken)
     {
         var range = RangeOf(name);
-        var operation = new RangeOperation(range.Key.Memory, range.End.Memory, Limit: 1, Revision: 0, MinModRevision: 0)
+        var operation = new RangeOperation(range.From, range.RangeEnd, Limit: 1, Revision: 0, MinModRevision: 0)
         {
             MaxCreateRevision = createdUntil,
             SortBy = KeyField.CreateRevision,

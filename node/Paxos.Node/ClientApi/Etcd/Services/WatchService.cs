@@ -1,36 +1,56 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Watching;
+using Paxos.Node.Connections;
+using Paxos.Node.Memory;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Users;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's service Watch.</summary>
-internal sealed class WatchService(WatchRegistry watches, LeaderRequirement leaders, ViewOpener views, SlowCallers callers)
-    : Watch.WatchBase
+internal sealed class WatchService(
+    WatchRegistry watches,
+    EtcdStore store,
+    LeaderRequirement leaders,
+    ViewOpener views,
+    SlowCallers slowCallers,
+    CallerLimits limits,
+    MemoryShares shares) : Watch.WatchBase
 {
+    private readonly ByteBudget largePieces = new(shares.WatchBytes / 2);
+
+    // Responses are written to the web server's pipe, because gRPC's own writer wants a whole message in memory.
     public override Task Watch(
         IAsyncStreamReader<WatchRequest> requestStream, IServerStreamWriter<WatchResponse> responseStream, ServerCallContext context) =>
         leaders.RunAsync(context, async ended =>
         {
+            var http = context.GetHttpContext();
+            var credentials = Credentials.Of(http);
             using var ending = CancellationTokenSource.CreateLinkedTokenSource(ended);
-            using var outbox = new WatchOutbox(watches.Budget, ending.Token);
-            var stream = new WatchStream(watches, outbox, Credentials.Of(context));
-            var sending = new WatchSender(outbox, responseStream, context, views, callers).SendAsync();
+            using var stream = new WatchStream(watches, credentials, ending.Token);
+            using var writer = new PieceWriter(http.Response.BodyWriter, stream, largePieces, ending.Token);
+            var sending = new WatchSender(stream, writer, context, store, views).SendAsync(ending.Token);
+            var receiving = new WatchReceiver(stream, credentials, limits, http.Features.Get<CallerAccount>())
+                .ReceiveAsync(requestStream, ending.Token);
             try
             {
                 // The caller gets changes also after its last request. A failure of either direction ends the stream.
-                await await Task.WhenAny(stream.HandleAsync(requestStream), sending);
-                await sending;
+                await await Task.WhenAny(receiving, sending, stream.Evicted);
+                await await Task.WhenAny(sending, stream.Evicted);
+                if (stream.Evicted.IsCompleted)
+                {
+                    throw slowCallers.End(
+                        http, $"its caller took no events for {WatchLimits.StallSeconds} s while the memory for watches was used up");
+                }
             }
             finally
             {
                 // The web server gives the call's pipes to another call afterwards, so nothing may use them any more.
-                stream.Close();
                 await ending.CancelAsync();
-                await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                await stream.Reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.WhenAll(sending, receiving).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         });
 }

@@ -1,5 +1,5 @@
 using Paxos.Node.Connections;
-using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
@@ -9,34 +9,27 @@ internal static class WatchFragments
     /// <summary>Bytes of a part, unless it is a single event. As in etcd, this is the limit for requests.</summary>
     public const int BytesMax = NodePorts.RequestBytesMax;
 
-    /// <summary>The parts in order; all but the last are marked as fragments.</summary>
-    public static IEnumerable<WatchResponse> Split(WatchResponse response)
-    {
-        if (response.CalculateSize() < BytesMax || response.Events.Count < 2)
-        {
-            yield return response;
-            yield break;
-        }
+    // More than the fields of a response beside its events.
+    private const int HeadBytes = 128;
 
-        var part = Begin(response);
-        var bytes = 0;
-        foreach (var change in response.Events)
+    /// <summary>The events of each part, in order.</summary>
+    public static List<List<Change>> Split(IEnumerable<Change> changes)
+    {
+        List<List<Change>> parts = [[]];
+        var bytes = HeadBytes;
+        foreach (var change in changes)
         {
-            var size = change.CalculateSize();
-            if (part.Events.Count > 0 && bytes + size >= BytesMax)
+            var size = ProtobufEvents.SizeOf(change);
+            if (parts[^1].Count > 0 && bytes + size >= BytesMax)
             {
-                part.Fragment = true;
-                yield return part;
-                part = Begin(response);
-                bytes = 0;
+                parts.Add([]);
+                bytes = HeadBytes;
             }
 
-            part.Events.Add(change);
+            parts[^1].Add(change);
             bytes += size;
         }
 
-        yield return part;
+        return parts;
     }
-
-    private static WatchResponse Begin(WatchResponse whole) => new() { Header = whole.Header, WatchId = whole.WatchId };
 }

@@ -1,123 +1,151 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.Connections;
+using Paxos.Node.Loop;
+using Paxos.Node.Memory;
+using Paxos.Node.Settings;
 using Paxos.Node.Traffic;
 using Paxos.Node.Users;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>All watches of this node. May be used from any thread.</summary>
-internal sealed class WatchRegistry
-{
-    // Longer than an election: a watch that begins during one shall not get changes that were answered before it.
-    private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(2);
+/// <summary>The <see cref="CreateWatch.Caller"/> of a watch, with what its connection was charged for it.</summary>
+internal sealed record WatchOwner(Credentials Credentials, CallerAccount? Account = null, long Bytes = 0);
 
+/// <summary>Gives the node's <see cref="WatchHub"/> a lock, a clock and the store. May be used from any thread.</summary>
+internal sealed class WatchRegistry : IWatchHost, IDisposable
+{
+    private readonly Lock gate = new();
+    private readonly WatchHub hub;
     private readonly EtcdStore store;
     private readonly LeaderRequirement leaders;
-    private readonly ChangeFeed feed;
-    private readonly HistoryFeed history;
+    private readonly ViewOpener views;
+    private readonly CallerLimits callers;
+    private readonly NodeFailure failure;
     private readonly TimeProvider timeProvider;
-    private readonly TimeSpan reportInterval;
+    private readonly ITimer timer;
+    private readonly long startedAt;
+    private Instant? timerAt;
+
+    // What the present step has caused. It is done outside the lock, which the senders that it wakes need at once.
+    private List<WatchQuery>? queries;
+    private List<(WatchStream Stream, SessionSignal Signal)>? signals;
 
     public WatchRegistry(
         EtcdStore store,
         LeaderRequirement leaders,
-        ByteBudget budget,
-        Action<Exception> onBug,
-        TimeProvider timeProvider,
-        TimeSpan reportInterval)
+        ViewOpener views,
+        CallerLimits callers,
+        NodeFailure failure,
+        MemoryShares shares,
+        NodeOptions options,
+        TimeProvider timeProvider)
     {
-        Budget = budget;
         this.store = store;
         this.leaders = leaders;
+        this.views = views;
+        this.callers = callers;
+        this.failure = failure;
         this.timeProvider = timeProvider;
-        this.reportInterval = reportInterval;
-        Responses = new WatchResponses(store);
-        Rights = new WatchRights(store, Responses);
-        feed = new ChangeFeed(new RevisionReader(store), Rights, Responses, onBug, timeProvider) { OnBehind = ServeHistory };
-        history = new HistoryFeed(store, budget, feed, Rights, Responses, onBug, timeProvider);
+        var limits = new WatchLimits(shares.WatchBytes, (long)options.WatchProgressNotifyInterval.TotalMilliseconds);
+        hub = new WatchHub(this, limits, new Prng((ulong)Random.Shared.NextInt64()));
+        startedAt = timeProvider.GetTimestamp();
+        timer = timeProvider.CreateTimer(_ => Tick(), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>The memory of the responses that wait in all streams.</summary>
-    public ByteBudget Budget { get; }
+    /// <inheritdoc cref="WatchHub.HeldBytes"/>
+    public long HeldBytes => hub.HeldBytes;
 
-    public WatchResponses Responses { get; }
+    bool IWatchHost.KnowsUsers => store.KnowsUsers;
 
-    public WatchRights Rights { get; }
+    long IWatchHost.MillisecondsWithoutLeader => (long)Math.Ceiling(leaders.WithoutLeader.TotalMilliseconds);
 
-    /// <summary>Begins a watch.</summary>
-    /// <param name="outbox">The outbox of its stream.</param>
-    /// <param name="revision">The store's revision after the request arrived.</param>
-    public Watcher Begin(long id, WatchOptions options, WatchOutbox outbox, long revision, long confirmedAt)
+    bool IWatchHost.IsStreamingMemoryShort => views.IsMemoryShort;
+
+    /// <summary>Runs one step of the hub.</summary>
+    public TResult Run<TState, TResult>(TState state, Func<WatchHub, TState, Instant, TResult> step)
     {
-        var isPast = options.StartRevision > 0 && options.StartRevision <= revision;
-        var watcher = new Watcher(id, options, outbox, isPast ? options.StartRevision : revision + 1) { ConfirmedAt = confirmedAt };
-        if (isPast || !feed.TryJoin(watcher))
+        TResult result;
+        (List<WatchQuery>? Queries, List<(WatchStream Stream, SessionSignal Signal)>? Signals) caused;
+        lock (gate)
         {
-            ServeHistory(watcher);
-        }
-
-        return watcher;
-    }
-
-    /// <summary>Ends a watch without a response.</summary>
-    public void End(Watcher watcher)
-    {
-        watcher.IsClosed = true;
-        feed.Leave(watcher);
-    }
-
-    /// <summary>As <see cref="ChangeFeed.SendProgressAsync"/>, but sends nothing if the store does not answer.</summary>
-    public async Task SendProgressAsync(IReadOnlyCollection<Watcher> about, long id, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await feed.SendProgressAsync(about, id, cancellationToken);
-        }
-        catch (RpcException)
-        {
-            // etcd does not guarantee a report either; a caller that needs one requests it again.
-        }
-    }
-
-    /// <summary>
-    /// The store's statistics. If no leader confirms them for longer than an election takes, they are those of a learner: as in etcd, a
-    /// watch at a node that is cut off begins with the state of that node. Waits until there is an answer.
-    /// </summary>
-    public async Task<StatisticsResult> ReadStatisticsAsync(CancellationToken cancellationToken)
-    {
-        var (start, hasWaitedLong) = (timeProvider.GetTimestamp(), false);
-        while (true)
-        {
-            var expectsLeader = timeProvider.GetElapsedTime(start) < LeaderTimeout && leaders.WithoutLeader < LeaderTimeout;
-
-            // A leader that is known and has not confirmed yet may only be far away, so it gets the time of any other read, once.
-            var waitsLong = !expectsLeader && !hasWaitedLong && leaders.WithoutLeader == TimeSpan.Zero;
-            hasWaitedLong |= waitsLong;
-            var kind = expectsLeader || waitsLong ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
-            var timeout = waitsLong ? StoreGateway.DeadlineMaximum : LeaderTimeout;
+            var now = new Instant((long)timeProvider.GetElapsedTime(startedAt).TotalMilliseconds);
             try
             {
-                var result = await store.TryRunAsync(Credentials.Node, new StatisticsOperation(), kind, timeout, cancellationToken);
-                if (result is StatisticsResult statistics)
-                {
-                    return statistics;
-                }
+                result = step(hub, state, now);
             }
-            catch (RpcException)
+            catch (Exception bug)
             {
-                // There is no leader or no learner; the next attempt follows.
+                // Otherwise watches would be silent for ever.
+                failure.EndForBug(bug);
+                throw;
             }
 
-            await Task.Delay(ChangeFeed.RetryDelay, timeProvider, cancellationToken);
+            SetTimer(now);
+            caused = (queries, signals);
+            queries = null;
+            signals = null;
+        }
+
+        caused.Signals?.ForEach(static each => each.Stream.OnSignal(each.Signal));
+        caused.Queries?.ForEach(query => _ = AskAsync(query));
+        return result;
+    }
+
+    /// <summary>The same for a step without a result.</summary>
+    public void Run(Action<WatchHub, Instant> step) => Run(step, static (hub, step, now) =>
+    {
+        step(hub, now);
+        return true;
+    });
+
+    public void Dispose() => timer.Dispose();
+
+    void IWatchHost.Send(WatchQuery query) => (queries ??= []).Add(query);
+
+    void IWatchHost.Signal(WatchSession session, SessionSignal signal) => (signals ??= []).Add(((WatchStream)session.Owner, signal));
+
+    void IWatchHost.OnLagging(CreateWatch watch, bool isLagging) => store.Traffic.SetLagging(
+        watch, isLagging ? RequestSource.Of(((WatchOwner)watch.Caller).Credentials, watch.Keys.From) : null);
+
+    void IWatchHost.OnEnded(CreateWatch watch)
+    {
+        var owner = (WatchOwner)watch.Caller;
+        callers.Release(owner.Account, owner.Bytes);
+    }
+
+    private void Tick() => Run((hub, now) =>
+    {
+        timerAt = null;
+        hub.Tick(now);
+    });
+
+    private void SetTimer(Instant now)
+    {
+        if (hub.NextTick is { } next && (timerAt is not { } set || !next.HasReached(set)))
+        {
+            timerAt = next;
+            timer.Change(TimeSpan.FromMilliseconds(Math.Clamp(next.Since(now), 1, int.MaxValue)), Timeout.InfiniteTimeSpan);
         }
     }
 
-    /// <summary>Waits until reports are due, with a random part so that streams that began together do not report together.</summary>
-    public Task WaitForReportAsync(CancellationToken cancellationToken) =>
-        Task.Delay(reportInterval * (1 + (Random.Shared.NextDouble() / 10)), timeProvider, cancellationToken);
+    private async Task AskAsync(WatchQuery query)
+    {
+        var credentials = (query.Caller as WatchOwner)?.Credentials ?? Credentials.Node;
+        var timeout = TimeSpan.FromMilliseconds(query.TimeoutMilliseconds);
+        var asking = store.TryRunAsync(credentials, query.Operation, query.Kind, timeout, CancellationToken.None);
 
-    private void ServeHistory(Watcher watcher) => _ = store.Traffic.FollowAsync(
-        RequestSource.Of(watcher.Options.Credentials, watcher.Options.Range.Key.Memory), history.ServeAsync(watcher));
+        // A learner in this process may answer at once, and each answer causes the next query: without yielding, the stack would grow.
+        await ((Task)asking).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        if (asking.Exception?.InnerException is { } bug and not (RpcException or ObjectDisposedException))
+        {
+            failure.EndForBug(bug);
+        }
+
+        var result = asking.IsCompletedSuccessfully ? await asking : null;
+        Run((hub, now) => hub.OnResult(query, result, now));
+    }
 }

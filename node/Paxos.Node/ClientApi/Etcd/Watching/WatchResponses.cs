@@ -1,78 +1,40 @@
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Users;
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>Creates the responses to watches, in etcd's form.</summary>
-internal sealed class WatchResponses(EtcdStore store)
+/// <summary>The replies to watches in etcd's form.</summary>
+internal static class WatchResponses
 {
-    /// <summary>The watch id in a response that does not belong to one watch.</summary>
-    public const long NoWatch = -1;
-
-    /// <summary>A change as an event. A deletion has only the key and its revision.</summary>
-    public static Event ToEvent(Change change) => new()
+    /// <summary>The status that ends the stream in the place of a reply; null if the reply is sent.</summary>
+    public static Status? FindFailure(WatchReply reply) => reply switch
     {
-        Type = change.Current.IsTombstone ? Event.Types.EventType.Delete : Event.Types.EventType.Put,
-        Kv = EtcdResponses.ToKeyValue(change.Current),
-        PrevKv = change.Previous is { } previous ? EtcdResponses.ToKeyValue(previous) : null,
+        { Kind: WatchReplyKind.Unavailable } => EtcdStatus.Timeout,
+
+        // It began while nobody had to log in. Go's client gives up a cancelled watch, but resumes a broken stream after a login.
+        { Kind: WatchReplyKind.Denied, Refusal.Error: StoreError.NoCaller or StoreError.InvalidToken } => EtcdStatus.LoginNeeded,
+        _ => null,
     };
 
-    /// <summary>A status as Go prints it, which is how etcd's clients recognise a refused caller in a watch.</summary>
-    public static string ToReason(Status status) => $"rpc error: code = {status.StatusCode} desc = {status.Detail}";
-
-    public WatchResponse Created(long id, long revision) => new()
+    /// <summary>The response without its events.</summary>
+    public static WatchResponse ToHead(WatchReply reply, EtcdStore store)
     {
-        Header = store.HeaderAt(revision),
-        WatchId = id,
-        Created = true,
-    };
+        var isCompacted = reply.Kind == WatchReplyKind.Compacted;
+        return new WatchResponse
+        {
+            Header = store.HeaderAt(isCompacted ? 0 : reply.Revision),
+            WatchId = reply.WatchId,
+            Created = reply.Kind is WatchReplyKind.Created or WatchReplyKind.Rejected,
+            Canceled = isCompacted || reply.Kind is WatchReplyKind.Rejected or WatchReplyKind.Cancelled or WatchReplyKind.Denied,
+            CompactRevision = isCompacted ? reply.Revision : 0,
 
-    /// <summary>The watch was not created.</summary>
-    public WatchResponse Rejected(string reason, long revision) => new()
-    {
-        Header = store.HeaderAt(revision),
-        WatchId = NoWatch,
-        Created = true,
-        Canceled = true,
-        CancelReason = reason,
-    };
-
-    /// <summary>The watch has ended as requested.</summary>
-    public WatchResponse Cancelled(long id, long revision) => new()
-    {
-        Header = store.HeaderAt(revision),
-        WatchId = id,
-        Canceled = true,
-    };
-
-    /// <summary>The watch has ended because its next changes are compacted. As in etcd, the revision shows the reason.</summary>
-    public WatchResponse Compacted(long id, long compactRevision) => new()
-    {
-        Header = store.HeaderAt(revision: 0),
-        WatchId = id,
-        Canceled = true,
-        CompactRevision = compactRevision,
-    };
-
-    /// <summary>The watch has ended because its caller may no longer read its keys.</summary>
-    public WatchResponse Refused(long id, Status refusal) => new()
-    {
-        Header = store.HeaderAt(revision: 0),
-        WatchId = id,
-        Canceled = true,
-        CancelReason = ToReason(refusal),
-    };
-
-    /// <summary>All changes up to a revision were sent.</summary>
-    public WatchResponse Progress(long id, long revision) => new()
-    {
-        Header = store.HeaderAt(revision),
-        WatchId = id,
-    };
-
-    /// <summary>The events of whole revisions.</summary>
-    /// <param name="revision">Up to here all events are sent, so that a caller may go on after it.</param>
-    public WatchResponse Changed(long id, IReadOnlyList<Event> events, long revision) =>
-        new() { Header = store.HeaderAt(revision), WatchId = id, Events = { events } };
+            // A status as Go prints it, which is how etcd's clients recognise a refused caller in a watch.
+            CancelReason = CallerStatus.Find(reply.Refusal) is { } status
+                ? $"rpc error: code = {status.StatusCode} desc = {status.Detail}"
+                : reply.Reason,
+        };
+    }
 }

@@ -1,139 +1,160 @@
-using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Answers;
-using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>Sends what waits in the outbox of one stream to its caller.</summary>
-internal sealed class WatchSender(
-    WatchOutbox outbox, IServerStreamWriter<WatchResponse> target, ServerCallContext context, ViewOpener views, SlowCallers callers)
+/// <summary>Sends the replies of one stream to its caller.</summary>
+internal sealed class WatchSender(WatchStream stream, PieceWriter writer, ServerCallContext context, EtcdStore store, ViewOpener views)
 {
-    /// <summary>How long a caller may take nothing while the memory of watches is short.</summary>
-    public static readonly TimeSpan StallTime = TimeSpan.FromSeconds(10);
-
-    // As much as the web server takes before it lets a writer wait.
-    private const int FlushBytes = 64 << 10;
-
-    private readonly HttpContext http = context.GetHttpContext();
-    private readonly List<OutboxItem> unflushed = [];
-    private long unflushedBytes;
+    private readonly WatchFraming framing = new(context.GetHttpContext(), writer);
 
     /// <summary>Sends until the stream ends. Responses that wait together leave together.</summary>
-    public async Task SendAsync()
+    public async Task SendAsync(CancellationToken ended)
     {
-        var isGrpc = AnswerWriter.IsGrpc(http);
-        while (await outbox.TakeAsync() is { } item)
+        try
         {
-            var size = item.Response.CalculateSize() + item.SharedSize;
-            if (!isGrpc || item is not { Failure: null, Large: null } || (item.MaySplit && size >= WatchFragments.BytesMax))
+            while (await stream.TakeAsync() is { Count: > 0 } replies)
             {
-                await FlushAsync();
-                await SendAloneAsync(item);
-                continue;
-            }
+                for (var index = 0; index < replies.Count; index++)
+                {
+                    await SendAsync(replies[index], ended);
+                }
 
-            await (http.Response.HasStarted ? Task.CompletedTask : http.Response.StartAsync());
-            Write(item, size);
-            if (unflushedBytes >= FlushBytes || outbox.IsEmpty)
-            {
-                await FlushAsync();
+                await writer.FlushAsync();
             }
         }
-    }
-
-    // gRPC's own writer would encode the shared events again.
-    private void Write(OutboxItem item, int size)
-    {
-        var body = http.Response.BodyWriter;
-        GrpcHeaders.WritePrefix(body, (uint)size);
-        item.Response.WriteTo(body);
-        foreach (var events in item.Shared)
+        catch when (framing.IsInResponse)
         {
-            events.WriteTo(body);
-        }
-
-        unflushed.Add(item);
-        unflushedBytes += size;
-    }
-
-    private async ValueTask FlushAsync()
-    {
-        if (unflushed.Count > 0)
-        {
-            await WaitAsync(http.Response.BodyWriter.FlushAsync(outbox.Ended).AsTask());
-            unflushed.ForEach(outbox.OnSent);
-            unflushed.Clear();
-            unflushedBytes = 0;
+            SlowCallers.Reset(context.GetHttpContext());
+            throw;
         }
     }
 
-    private async Task SendAloneAsync(OutboxItem item)
+    private async ValueTask SendAsync(WatchReply reply, CancellationToken ended)
     {
-        if (item.Failure is { } failure)
+        if (WatchResponses.FindFailure(reply) is { } failure)
         {
+            await writer.FlushAsync();
             throw new RpcException(failure);
         }
 
-        if (item.Large is { } large)
+        var head = WatchResponses.ToHead(reply, store);
+        var length = 0L;
+        for (var index = 0; index < reply.Batches.Count; index++)
         {
-            large.WasSent.SetResult(await TrySendAsync(item, large));
+            length += EncodedEvents.Of(reply.Batches[index], framing.IsJson).Length + (index > 0 ? framing.SeparatorBytes : 0);
+        }
+
+        if (reply.Kind == WatchReplyKind.LargeRevision)
+        {
+            reply.HasFailed = !await TryStreamAsync(reply, head, ended);
+        }
+        else if (length >= WatchFragments.BytesMax && reply.Request.AllowsFragments)
+        {
+            await SendFragmentsAsync(reply, head);
         }
         else
         {
-            foreach (var response in item.MaySplit ? WatchFragments.Split(item.Join()) : [item.Join()])
+            await framing.BeginAsync(head, length);
+            for (var index = 0; index < reply.Batches.Count; index++)
             {
-                await WaitAsync(target.WriteAsync(response, outbox.Ended));
+                await framing.WriteAsync(EncodedEvents.Of(reply.Batches[index], framing.IsJson));
             }
-        }
 
-        outbox.OnSent(item);
+            await framing.EndAsync();
+        }
     }
 
-    // A caller that does not read loses nothing and may stay, unless others lack the memory that it holds.
-    private async ValueTask WaitAsync(Task write)
+    private async Task SendFragmentsAsync(WatchReply reply, WatchResponse head)
     {
-        while (!write.IsCompleted)
+        var parts = WatchFragments.Split(reply.Batches.SelectMany(batch => batch.Changes));
+        foreach (var part in parts)
         {
-            await write.WaitAsync(StallTime, callers.Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (!write.IsCompleted && outbox.IsMemoryShort)
-            {
-                var reason = $"its caller took no events for {StallTime.TotalSeconds} s while the memory for watches was used up";
-                throw await callers.EndAsync(http, write, reason);
-            }
+            head.Fragment = part != parts[^1];
+            await SendEachAsync(head, part.ToAsyncEnumerable);
+        }
+    }
+
+    // These events are not shared, so each is encoded only when it is sent. The response's length takes a pass of its own.
+    private async Task SendEachAsync(WatchResponse head, Func<IAsyncEnumerable<Change>> read)
+    {
+        long length = -framing.SeparatorBytes;
+        await foreach (var change in read())
+        {
+            length += framing.SeparatorBytes + EncodedEvents.Of([change], framing.IsJson).Length;
+            stream.OnBytesTaken();
         }
 
-        await write;
+        await framing.BeginAsync(head, length);
+        await foreach (var change in read())
+        {
+            await framing.WriteAsync(EncodedEvents.Of([change], framing.IsJson));
+        }
+
+        await framing.EndAsync();
     }
 
     /// <returns>False if nothing was sent, because the revision cannot be read now. The watch finds out why with its next read.</returns>
-    private async Task<bool> TrySendAsync(OutboxItem item, LargeRevision large)
+    private async Task<bool> TryStreamAsync(WatchReply reply, WatchResponse head, CancellationToken ended)
     {
-        AnswerFlow flow;
+        var credentials = ((WatchOwner)reply.Request.Caller).Credentials;
+        var hasBegun = false;
         try
         {
-            Scan[] scans = [new(large.Events, Scan.EventsField)];
-            flow = await views.OpenAsync(context, large.Credentials, scans, opened: null, outbox.Ended);
+            using var flow = await views.OpenAsync(context, credentials, [new(reply.Source, Scan.EventsField)], opened: null, ended);
+            hasBegun = true;
+            for (var left = flow.Sizes[0].Bytes; left > 0;)
+            {
+                var length = reply.Request.AllowsFragments ? await flow.PeekEntriesAsync() : left;
+                left -= length;
+                head.Fragment = left > 0;
+                await (framing.IsJson ? ConvertAsync(head, flow, length) : CopyAsync(head, flow, length));
+            }
         }
-        catch (RpcException)
+        catch (RpcException) when (!hasBegun)
         {
             return false;
         }
-
-        using (flow)
+        catch (RpcException lost) when (lost.StatusCode == StatusCode.OutOfRange)
         {
-            var writer = new AnswerWriter(context, callers, outbox.Ended);
-            for (var left = flow.Sizes[0].Bytes; left > 0;)
-            {
-                var length = item.MaySplit ? await flow.PeekEntriesAsync() : left;
-                left -= length;
-                item.Response.Fragment = left > 0;
-                await writer.WriteEventsAsync(item.Response, flow, length);
-            }
+            // The stream's other watches must resume. This one then learns that it is compacted.
+            throw new RpcException(new Status(StatusCode.Unavailable, "etcdserver: a revision was compacted while it was being sent"));
         }
 
         return true;
+    }
+
+    private async Task CopyAsync(WatchResponse head, AnswerFlow flow, long length)
+    {
+        await framing.BeginAsync(head, length);
+        while (length > 0)
+        {
+            var piece = await flow.ReadAsync(length);
+            length -= piece.Length;
+            await writer.WriteAsync(new(piece));
+        }
+
+        await framing.EndAsync();
+    }
+
+    private async Task ConvertAsync(WatchResponse head, AnswerFlow flow, long length)
+    {
+        if (length < flow.Sizes[0].Bytes)
+        {
+            var fragment = await Read().ToListAsync();
+            await SendEachAsync(head, fragment.ToAsyncEnumerable);
+            return;
+        }
+
+        await SendEachAsync(head, () =>
+        {
+            flow.Rewind();
+            return Read();
+        });
+
+        IAsyncEnumerable<Change> Read() => flow.ReadEntriesAsync(length).Select(entry => ProtobufEvents.Parse(entry.Span));
     }
 }

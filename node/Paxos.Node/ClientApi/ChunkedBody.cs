@@ -1,0 +1,39 @@
+using System.Text;
+
+namespace Paxos.Node.ClientApi;
+
+/// <summary>
+/// A response of HTTP/1.1 whose chunks the node frames itself. Some clients parse each chunk of a watch as one document, and the web
+/// server would make a chunk of each piece in which a large one is sent.
+/// </summary>
+internal sealed class ChunkedBody
+{
+    private static readonly ChunkedBody Marker = new();
+
+    public static ReadOnlyMemory<byte> ChunkEnd { get; } = "\r\n"u8.ToArray();
+
+    /// <summary>Takes the framing over, before the response starts. <see cref="EndAsync"/> must follow.</summary>
+    /// <returns>False if the response has no chunks, as on a WebSocket.</returns>
+    public static bool TryBegin(HttpContext http)
+    {
+        if (!HttpProtocol.IsHttp11(http.Request.Protocol) || !HttpMethods.IsPost(http.Request.Method))
+        {
+            return false;
+        }
+
+        http.Response.Headers.TransferEncoding = "chunked";
+        http.Features.Set(Marker);
+        return true;
+    }
+
+    public static byte[] FormatChunkStart(long length) => Encoding.ASCII.GetBytes($"{length:x}\r\n");
+
+    /// <summary>Ends any response with a last text, which may be empty.</summary>
+    public static Task EndAsync(HttpContext http, string last)
+    {
+        var text = http.Features.Get<ChunkedBody>() is null ? last
+            : last.Length > 0 ? $"{Encoding.UTF8.GetByteCount(last):x}\r\n{last}\r\n0\r\n\r\n"
+            : "0\r\n\r\n";
+        return text.Length > 0 ? http.Response.WriteAsync(text, http.RequestAborted) : Task.CompletedTask;
+    }
+}

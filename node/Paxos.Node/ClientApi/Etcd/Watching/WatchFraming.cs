@@ -1,0 +1,79 @@
+using System.Text;
+using Google.Protobuf;
+using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.Protos.Etcd;
+
+namespace Paxos.Node.ClientApi.Etcd.Watching;
+
+/// <summary>What stands around the events of each response: a message of gRPC, or a line of JSON in a chunk of its own.</summary>
+internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
+{
+    private static readonly Segment Comma = new(","u8.ToArray());
+    private static readonly ReadOnlyMemory<byte> EndOfEvents = "]}}\n"u8.ToArray();
+
+    private bool hasEvents;
+    private bool isChunked;
+
+    public bool IsJson { get; } = !AnswerWriter.IsGrpc(http);
+
+    /// <summary>Whether a response is written in part, so that no status can follow.</summary>
+    public bool IsInResponse { get; private set; }
+
+    /// <summary>The bytes between two parts of a response's events.</summary>
+    public int SeparatorBytes => IsJson ? Comma.Length : 0;
+
+    /// <param name="head">The response without events.</param>
+    /// <param name="eventBytes">The length of all that follows before <see cref="EndAsync"/>.</param>
+    public async ValueTask BeginAsync(WatchResponse head, long eventBytes)
+    {
+        if (!http.Response.HasStarted)
+        {
+            isChunked = IsJson && ChunkedBody.TryBegin(http);
+            await http.Response.StartAsync();
+        }
+
+        hasEvents = false;
+        if (!IsJson)
+        {
+            var headBytes = head.CalculateSize();
+            GrpcHeaders.WritePrefix(writer.Body, AnswerWriter.CheckLength(headBytes + eventBytes));
+            head.WriteTo(writer.Body);
+            writer.Count(GrpcHeaders.PrefixBytes + headBytes);
+            IsInResponse = true;
+            return;
+        }
+
+        IsInResponse = true;
+        var start = Encoding.UTF8.GetBytes($"{{\"result\":{JsonMessages.Format(head)[..^1]}{(eventBytes > 0 ? ",\"events\":[" : "")}");
+        var length = start.Length + eventBytes + EndOf(eventBytes > 0).Length;
+        await writer.WriteAsync(new(isChunked ? [.. ChunkedBody.FormatChunkStart(length), .. start] : start));
+    }
+
+    public async ValueTask WriteAsync(EncodedEvents events)
+    {
+        if (hasEvents && IsJson)
+        {
+            await writer.WriteAsync(Comma);
+        }
+
+        hasEvents = true;
+        foreach (var segment in events.Segments)
+        {
+            await writer.WriteAsync(segment);
+        }
+    }
+
+    public async ValueTask EndAsync()
+    {
+        await writer.WriteAsync(IsJson ? new(EndOf(hasEvents)) : default);
+        if (isChunked)
+        {
+            await writer.WriteAsync(new(ChunkedBody.ChunkEnd));
+        }
+
+        IsInResponse = false;
+    }
+
+    private static ReadOnlyMemory<byte> EndOf(bool hasEvents) => hasEvents ? EndOfEvents : EndOfEvents[1..];
+}

@@ -1,0 +1,60 @@
+using Grpc.Core;
+using Paxos.Node.Connections;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Users;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Watching;
+using Filter = Paxos.Node.Protos.Etcd.WatchCreateRequest.Types.FilterType;
+
+namespace Paxos.Node.ClientApi.Etcd.Watching;
+
+/// <summary>Turns the requests of one stream into commands, and charges its connection for each watch.</summary>
+internal sealed class WatchReceiver(WatchStream stream, Credentials credentials, CallerLimits limits, CallerAccount? account)
+{
+    private static readonly ReadOnlyMemory<byte> SmallestKey = new byte[1];
+
+    /// <summary>Reads until the caller has sent its last request, or the stream ends.</summary>
+    public async Task ReceiveAsync(IAsyncStreamReader<WatchRequest> requests, CancellationToken ended)
+    {
+        while (!ended.IsCancellationRequested && await requests.MoveNext(ended))
+        {
+            if (ToCommand(requests.Current) is { } command)
+            {
+                await stream.SubmitAsync(command);
+            }
+        }
+    }
+
+    // etcd ignores requests that it does not know.
+    private WatchCommand? ToCommand(WatchRequest request) => request.RequestUnionCase switch
+    {
+        WatchRequest.RequestUnionOneofCase.CreateRequest => ToCommand(request.CreateRequest),
+        WatchRequest.RequestUnionOneofCase.CancelRequest => new CancelWatch(request.CancelRequest.WatchId),
+        WatchRequest.RequestUnionOneofCase.ProgressRequest => new RequestProgress(),
+        _ => null,
+    };
+
+    private WatchCommand ToCommand(WatchCreateRequest request)
+    {
+        var bytes = CallerLimits.WatchBytes + request.Key.Length + request.RangeEnd.Length;
+        var refusal = request.StartRevision < 0 ? EtcdStatus.Compacted.Detail
+            : Math.Max(request.Key.Length, request.RangeEnd.Length) > StoreLimits.EntryBytesMax ? EtcdStatus.RequestTooLarge.Detail
+            : limits.Charge(account, bytes, "watches");
+        if (refusal is not null)
+        {
+            return new RejectWatch(refusal);
+        }
+
+        var keys = new KeyRange(request.Key.IsEmpty ? SmallestKey : request.Key.Memory, request.RangeEnd.Memory);
+        return new CreateWatch(keys, request.StartRevision, new WatchOwner(credentials.ForNewWatch(), account, bytes))
+        {
+            Id = request.WatchId,
+            Options = (request.PrevKv ? EventOptions.Previous : EventOptions.None)
+                | (request.Filters.Contains(Filter.Noput) ? EventOptions.NoPuts : EventOptions.None)
+                | (request.Filters.Contains(Filter.Nodelete) ? EventOptions.NoDeletions : EventOptions.None),
+            AllowsFragments = request.Fragment,
+            NotifiesProgress = request.ProgressNotify,
+        };
+    }
+}

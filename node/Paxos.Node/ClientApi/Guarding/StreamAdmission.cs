@@ -1,0 +1,71 @@
+using Grpc.AspNetCore.Server;
+using Grpc.Core;
+using Paxos.Node.Connections;
+using Paxos.Node.Monitoring;
+using Paxos.Protocol.FlowControl;
+
+namespace Paxos.Node.ClientApi.Guarding;
+
+/// <summary>Counts the calls that stay open for as long as their callers like, and lets their limit follow the store's size.</summary>
+internal sealed class StreamAdmission(CallerLimits limits, INodeStatusSource status, TimeProvider timeProvider) : BackgroundService
+{
+    /// <summary>Middleware for gRPC, after the routing.</summary>
+    public Task InvokeAsync(HttpContext http, RequestDelegate next) =>
+        http.GetEndpoint()?.Metadata.GetMetadata<GrpcMethodMetadata>()?.Method is { } method && StaysOpen(method)
+            ? ServeAsync(http, method, next)
+            : next(http);
+
+    /// <returns>To be disposed when the call ends; null for a short call.</returns>
+    /// <exception cref="RpcException">The call is refused, with the status after which etcd's clients try another node.</exception>
+    public IDisposable? Admit(HttpContext http, IMethod method)
+    {
+        if (!StaysOpen(method))
+        {
+            return null;
+        }
+
+        var account = http.Features.Get<CallerAccount>();
+        return limits.Charge(account, CallerLimits.StreamBytes, method.Type == MethodType.Unary ? "waiting calls" : "streams") is { } reason
+            ? throw new RpcException(new Status(StatusCode.Unavailable, reason))
+            : new Charge(limits, account);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), timeProvider);
+        await using var stop = stoppingToken.Register(timer.Dispose);
+        do
+        {
+            var learner = status.Current.Learner;
+            limits.FollowStore((learner?.StoreBytes ?? 0) - (learner?.Values is { } values ? values.Bytes - values.CachedBytes : 0));
+        }
+        while (await timer.WaitForNextTickAsync(CancellationToken.None));
+    }
+
+    private static bool StaysOpen(IMethod method) =>
+        method.Type == MethodType.DuplexStreaming || method.Name is "Lock" or "Campaign" or "Observe" or "Watch";
+
+    private async Task ServeAsync(HttpContext http, IMethod method, RequestDelegate next)
+    {
+        IDisposable? charge;
+        try
+        {
+            charge = Admit(http, method);
+        }
+        catch (RpcException refusal)
+        {
+            GrpcHeaders.WriteFailure(http.Response, refusal);
+            return;
+        }
+
+        using (charge)
+        {
+            await next(http);
+        }
+    }
+
+    private sealed class Charge(CallerLimits limits, CallerAccount? account) : IDisposable
+    {
+        public void Dispose() => limits.Release(account, CallerLimits.StreamBytes);
+    }
+}

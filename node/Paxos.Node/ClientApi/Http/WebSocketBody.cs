@@ -1,0 +1,91 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Net.WebSockets;
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Paxos.Node.ClientApi.Http;
+
+/// <summary>The body of a response on a WebSocket: each line is one message. It holds only what was written since the last flush.</summary>
+/// <param name="ending">Cancelled when the socket breaks, and ends what waits for it.</param>
+internal sealed class WebSocketBody(WebSocket socket, CancellationTokenSource ending) : PipeWriter, IHttpResponseBodyFeature
+{
+    private const int BufferBytesMin = 8 << 10;
+
+    private byte[] buffer = [];
+    private int length;
+    private bool isInMessage;
+
+    public Stream Stream => AsStream(leaveOpen: true);
+
+    public PipeWriter Writer => this;
+
+    public static bool IsBroken(Exception failure) => failure is WebSocketException or OperationCanceledException or IOException;
+
+    public override Memory<byte> GetMemory(int sizeHint = 0)
+    {
+        if (length + Math.Max(1, sizeHint) is var needed && needed > buffer.Length)
+        {
+            var larger = ArrayPool<byte>.Shared.Rent(Math.Max(needed, BufferBytesMin));
+            buffer.AsSpan(0, length).CopyTo(larger);
+            ArrayPool<byte>.Shared.Return(buffer);
+            buffer = larger;
+        }
+
+        return buffer.AsMemory(length);
+    }
+
+    public override Span<byte> GetSpan(int sizeHint = 0) => GetMemory(sizeHint).Span;
+
+    public override void Advance(int bytes) => length += bytes;
+
+    public override async ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
+    {
+        try
+        {
+            for (var left = buffer.AsMemory(0, length); !left.IsEmpty;)
+            {
+                var end = left.Span.IndexOf((byte)'\n');
+                isInMessage = end < 0;
+                await socket.SendAsync(isInMessage ? left : left[..end], WebSocketMessageType.Text, !isInMessage, cancellationToken);
+                left = isInMessage ? default : left[(end + 1)..];
+            }
+        }
+        catch (Exception failure) when (IsBroken(failure))
+        {
+            await ending.CancelAsync();
+        }
+
+        ArrayPool<byte>.Shared.Return(buffer);
+        buffer = [];
+        length = 0;
+        return new FlushResult(isCanceled: false, isCompleted: ending.IsCancellationRequested);
+    }
+
+    /// <summary>Ends the last message, and begins the closing handshake.</summary>
+    public async Task CloseAsync()
+    {
+        await FlushAsync(ending.Token);
+        if (isInMessage)
+        {
+            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, WebSocketMessageType.Text, endOfMessage: true, ending.Token);
+        }
+
+        await socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, ending.Token);
+    }
+
+    public Task StartAsync(CancellationToken cancellationToken = default) => Task.CompletedTask;
+
+    public void DisableBuffering()
+    {
+        // Every flush is sent.
+    }
+
+    Task IHttpResponseBodyFeature.CompleteAsync() => CloseAsync();
+
+    public override void CancelPendingFlush() => throw new NotSupportedException();
+
+    public override void Complete(Exception? exception = null) => throw new NotSupportedException();
+
+    public Task SendFileAsync(string path, long offset, long? count, CancellationToken cancellationToken = default) =>
+        throw new NotSupportedException();
+}

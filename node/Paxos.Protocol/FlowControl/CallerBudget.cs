@@ -1,0 +1,131 @@
+namespace Paxos.Protocol.FlowControl;
+
+/// <summary>
+/// The memory of all that callers keep open: connections, streams, watches and waiting locks. Each caller may hold a multiple of what it
+/// leaves free, so one alone gets most of the capacity and never all of it.
+/// </summary>
+public sealed class CallerBudget(long capacity)
+{
+    /// <summary>What a connection may add to its own cost when its address gets no more connections: a watch, a lease and a lock.</summary>
+    public const long ModestBytes = 128 << 10;
+
+    // Alone, a connection gets three quarters, and all connections of an address get fifteen sixteenths.
+    private const int ConnectionTimesFree = 3;
+    private const int AddressTimesFree = 15;
+    private const int ModestTimesFree = 63;
+
+    private readonly Dictionary<string, long> byAddress = [];
+
+    // Oldest first, without those that are being shed.
+    private readonly LinkedList<CallerAccount> open = [];
+    private long leavingBytes;
+
+    /// <summary>The limit of <see cref="UsedBytes"/>.</summary>
+    public long Capacity { get; private set; } = capacity;
+
+    /// <summary>What all callers hold.</summary>
+    public long UsedBytes { get; private set; }
+
+    /// <summary>Admits a connection; null if it does not fit.</summary>
+    /// <param name="owner">See <see cref="CallerAccount.Owner"/>.</param>
+    public CallerAccount? TryOpen(string address, long bytes, object owner)
+    {
+        if (!Fits(byAddress.GetValueOrDefault(address), bytes, AddressTimesFree))
+        {
+            return null;
+        }
+
+        var account = new CallerAccount(address, bytes, owner);
+        open.AddLast(account.Place);
+        Add(account, bytes);
+        return account;
+    }
+
+    /// <summary>Admits a stream or a watch of a connection.</summary>
+    public bool TryCharge(CallerAccount account, long bytes)
+    {
+        var ofAddress = byAddress.GetValueOrDefault(account.Address);
+        var fits = account.Bytes - account.OwnBytes + bytes <= ModestBytes
+            ? Fits(ofAddress, bytes, ModestTimesFree)
+            : Fits(ofAddress, bytes, AddressTimesFree) && Fits(account.Bytes, bytes, ConnectionTimesFree);
+        if (fits)
+        {
+            Add(account, bytes);
+        }
+
+        return fits;
+    }
+
+    /// <summary>Gives back what was charged, before or after the connection has closed.</summary>
+    public void Release(CallerAccount account, long bytes) => Add(account, -bytes);
+
+    /// <summary>Gives back the connection's own cost.</summary>
+    public void Close(CallerAccount account)
+    {
+        Leave(account);
+        Add(account, -account.OwnBytes);
+    }
+
+    /// <summary>Follows the memory that the store leaves.</summary>
+    /// <returns>The newest connections, which must be closed for the rest to fit. A small excess is tolerated.</returns>
+    public IReadOnlyList<CallerAccount> Resize(long bytes)
+    {
+        Capacity = bytes;
+        var shed = new List<CallerAccount>();
+        while (UsedBytes - leavingBytes > Capacity + (Capacity / 8))
+        {
+            shed.Add(open.Last!.Value);
+            Leave(shed[^1]);
+        }
+
+        return shed;
+    }
+
+    private bool Fits(long held, long bytes, int timesFree) => held + bytes <= timesFree * (Capacity - UsedBytes - bytes);
+
+    private void Leave(CallerAccount account)
+    {
+        if (account.Place.List is not null)
+        {
+            open.Remove(account.Place);
+            leavingBytes += account.Bytes;
+        }
+    }
+
+    private void Add(CallerAccount account, long bytes)
+    {
+        account.Bytes += bytes;
+        UsedBytes += bytes;
+        leavingBytes += account.Place.List is null ? bytes : 0;
+        byAddress.Remove(account.Address, out var held);
+        if (held + bytes > 0)
+        {
+            byAddress[account.Address] = held + bytes;
+        }
+    }
+}
+
+/// <summary>What one connection holds of a <see cref="CallerBudget"/>.</summary>
+public sealed class CallerAccount
+{
+    internal CallerAccount(string address, long ownBytes, object owner)
+    {
+        Address = address;
+        OwnBytes = ownBytes;
+        Owner = owner;
+        Place = new(this);
+    }
+
+    /// <summary>Where it comes from.</summary>
+    public string Address { get; }
+
+    /// <summary>The host's object for the connection.</summary>
+    public object Owner { get; }
+
+    /// <summary>With its streams and watches.</summary>
+    public long Bytes { get; internal set; }
+
+    internal long OwnBytes { get; }
+
+    internal LinkedListNode<CallerAccount> Place { get; }
+}

@@ -1,0 +1,230 @@
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Scheduling;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Watching;
+
+/// <summary>
+/// Serves the watches that lag until the <see cref="SharedFeed"/> can take over: those that begin in the past, those whose events found no
+/// memory, and those that a very large revision concerns. Watches that need the same read share it, and connections are queued fairly.
+/// </summary>
+internal sealed class CatchUp(WatchHub hub)
+{
+    private static readonly Comparer<GroupKey> Order = Comparer<GroupKey>.Create(static (one, other) =>
+        (one.Position, one.Options, one.NeedsMemory).CompareTo((other.Position, other.Options, other.NeedsMemory)) is not 0 and var order
+            ? order
+            : KeyRanges.Order.Compare(one.Keys, other.Keys));
+
+    private readonly SortedDictionary<GroupKey, (LinkedList<Watch> Watches, FairQueue<GroupKey>.Place Place)> groups = new(Order);
+
+    // These read also while memory is short, because their events may be few enough for what each stream is guaranteed.
+    private readonly FairQueue<GroupKey> untried = new();
+    private readonly FairQueue<GroupKey> refused = new();
+    private int reads;
+    private bool wasRefusedLast;
+
+    /// <summary>Whether a watch whose caller reads waits for the node's memory.</summary>
+    public bool IsStarved => refused.Count > 0 && hub.Memory.IsShort;
+
+    /// <summary>Serves a watch from its position on.</summary>
+    public void Add(Watch watch)
+    {
+        hub.SetLagging(watch, true);
+        if (TryPark(watch))
+        {
+            return;
+        }
+
+        var key = KeyOf(watch);
+        if (!groups.TryGetValue(key, out var group))
+        {
+            group = ([], QueueOf(key).Enqueue(new FlowId(string.Empty, watch.Session.Connection), key, bytes: 1));
+            groups.Add(key, group);
+        }
+
+        watch.MoveTo(group.Watches);
+    }
+
+    public void Remove(Watch watch)
+    {
+        var key = KeyOf(watch);
+        watch.MoveTo(null);
+        if (groups.TryGetValue(key, out var group) && group.Watches.Count == 0)
+        {
+            groups.Remove(key);
+            QueueOf(key).Remove(group.Place);
+        }
+    }
+
+    /// <summary>A stream or a connection has given memory back.</summary>
+    public void OnReleased(EventAccount account)
+    {
+        if (account.Waiting.Count > 0 && !hub.Memory.IsFull(account))
+        {
+            AddAll(account.Waiting);
+        }
+    }
+
+    public void OnLargeRevisionEnded(WatchReply reply)
+    {
+        if (reply.Watch is not { IsClosed: false } watch)
+        {
+            return;
+        }
+
+        if (reply.HasFailed)
+        {
+            var alone = new LinkedList<Watch>();
+            watch.MoveTo(alone);
+            RetryLater(alone);
+            return;
+        }
+
+        watch.Position = reply.Revision + 1;
+        watch.HasEvents = true;
+        Add(watch);
+    }
+
+    /// <summary>Begins the reads that are due.</summary>
+    public void Advance()
+    {
+        while (reads < hub.Limits.CatchUpReadsMax && ChooseQueue() is { } queue)
+        {
+            wasRefusedLast = queue == refused;
+            groups.Remove(queue.Dequeue(), out var group);
+            foreach (var watch in group.Watches.ToArray())
+            {
+                TryPark(watch);
+            }
+
+            if (group.Watches.Count > 0)
+            {
+                Read(group.Watches);
+            }
+        }
+    }
+
+    private static GroupKey KeyOf(Watch watch) => new(watch.Request.Keys, watch.Request.Options, watch.Position, watch.NeedsMemory);
+
+    private FairQueue<GroupKey> QueueOf(GroupKey key) => key.NeedsMemory ? refused : untried;
+
+    private FairQueue<GroupKey>? ChooseQueue() =>
+        refused.Count > 0 && !hub.Memory.IsShort && (untried.Count == 0 || !wasRefusedLast) ? refused : untried.Count > 0 ? untried : null;
+
+    // Nothing is read for a caller that has not taken what it has.
+    private bool TryPark(Watch watch)
+    {
+        var stream = watch.Session.Account;
+        var full = hub.Memory.IsFull(stream) ? stream : watch.NeedsMemory && hub.Memory.IsFull(stream.Parent!) ? stream.Parent : null;
+        if (full is not null)
+        {
+            watch.MoveTo(full.Waiting);
+        }
+
+        return full is not null;
+    }
+
+    private void AddAll(LinkedList<Watch> watches) => Array.ForEach([.. watches], Add);
+
+    private void RetryLater(LinkedList<Watch> watches)
+    {
+        if (watches.Count > 0)
+        {
+            hub.Timers.After(WatchLimits.RetryMilliseconds, () => AddAll(watches));
+        }
+    }
+
+    private void Read(LinkedList<Watch> watches)
+    {
+        var first = watches.First!.Value;
+        var reserved = hub.Memory.IsShort ? 0 : Math.Max(hub.Limits.ResultBytes, first.LastBytes);
+        hub.Memory.Total.Charge(reserved);
+        reads++;
+        hub.ReadChanges(first.ReadFrom(first.Position), RequestKind.SerializableRead, result =>
+        {
+            hub.Memory.Total.Charge(-reserved);
+            if (result is FailedResult { Error: StoreError.Compacted })
+            {
+                hub.Ask(new(new StatisticsOperation(), RequestKind.SerializableRead), statistics => OnCompacted(watches, statistics));
+                return;
+            }
+
+            if (result is ChangesResult changes)
+            {
+                Deliver(watches, changes, isReserved: reserved > 0);
+            }
+
+            EndRead(watches);
+        });
+    }
+
+    // The watches that the result has not brought further are still in the list.
+    private void EndRead(LinkedList<Watch> watches)
+    {
+        reads--;
+        RetryLater(watches);
+    }
+
+    private void Deliver(LinkedList<Watch> watches, ChangesResult result, bool isReserved)
+    {
+        var selector = new EventSelector(result.Changes, result.Changes.Sum(change => change.Bytes));
+        foreach (var watch in watches.ToArray())
+        {
+            if (result.NextOrder > 0)
+            {
+                BeginLargeRevision(watch, result.Next);
+            }
+            else if (selector.For(watch) is { } batch && !watch.Session.Replies.TryAdd(watch, batch, result.Next - 1, isReserved))
+            {
+                Add(watch);
+            }
+            else if (result.Next >= hub.Feed.JoinsFrom && (hub.Feed.JoinsFrom > 0 || result.Next > result.Revision))
+            {
+                // A watch that is far behind does not begin the feed, or all that join it would have to wait.
+                watch.Position = result.Next;
+                hub.Feed.Join(watch);
+            }
+            else if (result.Next > watch.Position)
+            {
+                watch.Position = result.Next;
+                Add(watch);
+            }
+        }
+    }
+
+    private void BeginLargeRevision(Watch watch, long revision)
+    {
+        if (revision < watch.Request.StartRevision)
+        {
+            watch.Position = revision + 1;
+            Add(watch);
+            return;
+        }
+
+        watch.Position = revision;
+        watch.MoveTo(null);
+        watch.Session.Replies.Add(new WatchReply(WatchReplyKind.LargeRevision, watch.Id, revision) { Watch = watch });
+    }
+
+    // The answer may come from another learner, which has not compacted yet. And a watch loses nothing by a compaction before its start.
+    private void OnCompacted(LinkedList<Watch> watches, OperationResult? statistics)
+    {
+        var compactRevision = (statistics as StatisticsResult)?.CompactRevision ?? 0;
+        foreach (var watch in watches.Where(watch => watch.Position < compactRevision).ToArray())
+        {
+            if (compactRevision <= watch.Request.StartRevision)
+            {
+                watch.Position = compactRevision;
+                Add(watch);
+            }
+            else
+            {
+                hub.End(watch, new WatchReply(WatchReplyKind.Compacted, watch.Id, compactRevision));
+            }
+        }
+
+        EndRead(watches);
+    }
+
+    private readonly record struct GroupKey(KeyRange Keys, EventOptions Options, long Position, bool NeedsMemory);
+}

@@ -1,0 +1,64 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Watching;
+
+/// <summary>The events of whole revisions, as all watches with equal options get them. They are held and counted once for all.</summary>
+public sealed class EventBatch
+{
+    /// <summary>A host may keep encoded copies of keys and values up to this size. Longer ones it must send from where they are.</summary>
+    public const int CopiedBytesMax = 1 << 10;
+
+    private readonly List<Change> changes;
+
+    // Keys and values are slices of a learner's result, and a few of them would keep all of it alive.
+    private bool needsCopy;
+
+    private EventBatch(List<Change> changes, long resultBytes)
+    {
+        this.changes = changes;
+        Bytes = changes.Sum(change => change.Bytes);
+        needsCopy = 2 * Bytes < resultBytes;
+        HeldBytes = (needsCopy ? Bytes : resultBytes) + changes.Sum(change => Math.Min(change.Bytes, 2 * CopiedBytesMax));
+    }
+
+    /// <summary>At least one.</summary>
+    public IReadOnlyList<Change> Changes => changes;
+
+    /// <summary>For the host, which encodes them once for all streams.</summary>
+    public object? Encoded { get; set; }
+
+    /// <summary>The memory that they take, with their encoded form.</summary>
+    public long HeldBytes { get; }
+
+    internal long Bytes { get; }
+
+    /// <summary>The events of a watch among the changes of its keys; null if there are none.</summary>
+    /// <param name="resultBytes">The size of the result that the changes are a part of.</param>
+    internal static EventBatch? Select(IReadOnlyList<Change> changes, EventOptions options, long from, long resultBytes)
+    {
+        var selected = new List<Change>(changes.Count);
+        foreach (var change in changes)
+        {
+            var filter = change.Current.IsTombstone ? EventOptions.NoDeletions : EventOptions.NoPuts;
+            if (change.Current.ModRevision >= from && !options.HasFlag(filter))
+            {
+                selected.Add(change.Previous is null || options.HasFlag(EventOptions.Previous) ? change : new(change.Current, null));
+            }
+        }
+
+        return selected.Count > 0 ? new(selected, resultBytes) : null;
+    }
+
+    /// <summary>Called before a stream gets them, so that they keep no more alive than <see cref="HeldBytes"/>.</summary>
+    internal void Detach()
+    {
+        for (var index = 0; needsCopy && index < changes.Count; index++)
+        {
+            changes[index] = new(Copy(changes[index].Current), changes[index].Previous is { } previous ? Copy(previous) : null);
+        }
+
+        needsCopy = false;
+    }
+
+    private static KeyValue Copy(KeyValue pair) => pair with { Key = pair.Key.ToArray(), Value = pair.Value.ToArray() };
+}

@@ -1,0 +1,30 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Watching;
+
+/// <summary>Gives the watches of one range their events from one result. Nearly all get the same, and share a batch.</summary>
+/// <param name="changes">Those of the range.</param>
+/// <param name="resultBytes">The size of the whole result.</param>
+internal sealed class EventSelector(IReadOnlyList<Change> changes, long resultBytes)
+{
+    private readonly Dictionary<(EventOptions Options, long From), EventBatch?> batches = [];
+
+    /// <returns>Null if there is no event for the watch.</returns>
+    public EventBatch? For(Watch watch)
+    {
+        if (changes.Count == 0)
+        {
+            return null;
+        }
+
+        var options = watch.Request.Options;
+        var from = Math.Max(Math.Max(watch.Position, watch.Request.StartRevision), changes[0].Current.ModRevision);
+        if (!batches.TryGetValue((options, from), out var batch))
+        {
+            batch = EventBatch.Select(changes, options, from, resultBytes);
+            batches[(options, from)] = batch;
+        }
+
+        return batch;
+    }
+}

@@ -1,0 +1,125 @@
+namespace Paxos.Protocol.Watching;
+
+/// <summary>
+/// Tells a stream how far its watches are (rule X2). A client resumes after the revision that it is told, so a report must be neither
+/// below a watch's start or last event, nor above what any of its watches has got.
+/// </summary>
+internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
+{
+    // The revision that the answer to a request, and the notifications, must reach; 0 while none is due.
+    private long requested;
+    private long notified;
+    private WatchTimer? timer;
+
+    /// <summary>Whether a report waits for the feed. Later commands wait behind it.</summary>
+    public bool IsWaiting { get; private set; }
+
+    /// <param name="revision">The store's revision after the request arrived.</param>
+    public void Request(long revision)
+    {
+        requested = Math.Max(requested, revision);
+        Resume();
+    }
+
+    public void Notify(long revision)
+    {
+        notified = revision;
+        Resume();
+    }
+
+    /// <summary>Makes notifications due after the interval, with a random part so that streams do not report together.</summary>
+    public void Schedule()
+    {
+        var interval = hub.Limits.NotifyMilliseconds;
+        timer ??= hub.Timers.After(interval + hub.Random.Next(0, interval / 10), () =>
+        {
+            timer = null;
+            session.Commands.Add(new NotifyProgress());
+        });
+    }
+
+    /// <summary>Sends the reports that are true now. A request waits for lagging watches, but later commands do not.</summary>
+    public void Resume()
+    {
+        if (IsWaiting || session.IsClosed)
+        {
+            return;
+        }
+
+        if (requested > 0 && session.LaggingCount == 0)
+        {
+            AnswerRequest();
+        }
+
+        if (notified > 0 && !IsWaiting)
+        {
+            SendNotifications();
+        }
+    }
+
+    public void OnFeedArrived()
+    {
+        IsWaiting = false;
+        Resume();
+        session.Commands.Advance();
+    }
+
+    public void Close()
+    {
+        hub.Timers.Cancel(timer);
+        if (IsWaiting)
+        {
+            hub.Feed.Forget(this);
+        }
+    }
+
+    private void AnswerRequest()
+    {
+        var watches = session.Watches.Values;
+        var revision = Math.Max(requested, watches.Select(hub.Feed.PositionOf).DefaultIfEmpty().Max() - 1);
+        if (!HaveReached(watches, revision))
+        {
+            return;
+        }
+
+        requested = 0;
+
+        // As in etcd, there is no answer while a watch waits for a future revision.
+        if (watches.Count > 0 && watches.All(watch => watch.Request.StartRevision <= revision))
+        {
+            session.Replies.Add(new WatchReply(WatchReplyKind.Progress, WatchReply.NoWatch, revision));
+        }
+    }
+
+    private void SendNotifications()
+    {
+        var watches = session.Watches.Values.Where(watch => watch.Request.NotifiesProgress && watch.IsSynced).ToList();
+        if (!HaveReached(watches.Where(watch => !watch.HasEvents), notified))
+        {
+            return;
+        }
+
+        notified = 0;
+        foreach (var watch in watches)
+        {
+            var revision = hub.Feed.PositionOf(watch) - 1;
+            if (!watch.HasEvents && watch.Request.StartRevision <= revision)
+            {
+                session.Replies.Add(new WatchReply(WatchReplyKind.Progress, watch.Id, revision));
+            }
+
+            watch.HasEvents = false;
+        }
+    }
+
+    private bool HaveReached(IEnumerable<Watch> watches, long revision)
+    {
+        IsWaiting = watches.Any(watch => hub.Feed.PositionOf(watch) <= revision);
+        if (IsWaiting)
+        {
+            hub.Feed.Await(revision, this);
+        }
+
+        return !IsWaiting;
+    }
+}

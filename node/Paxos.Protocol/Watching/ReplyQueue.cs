@@ -1,0 +1,120 @@
+namespace Paxos.Protocol.Watching;
+
+/// <summary>The replies of one stream, from their making until its caller has taken them.</summary>
+internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
+{
+    // The memory of a reply, and of each reference to events.
+    private const int ReplyBytes = 256;
+    private const int ReferenceBytes = 16;
+
+    private readonly Queue<WatchReply> waiting = new();
+    private readonly List<WatchReply> taken = [];
+    private bool isAwaited;
+    private long count;
+
+    // Later events must not overtake a reply of another kind, which may report progress.
+    private long lastBarrier;
+
+    /// <summary>For how long the caller has taken nothing of what is being sent to it.</summary>
+    public int StalledSeconds { get; set; }
+
+    public bool IsSending => taken.Count > 0;
+
+    public bool IsSendingLarge => taken is [{ Kind: WatchReplyKind.LargeRevision }];
+
+    public void Add(WatchReply reply)
+    {
+        reply.Number = ++count;
+        lastBarrier = reply.Kind == WatchReplyKind.Events ? lastBarrier : count;
+        waiting.Enqueue(reply);
+        session.Account.Charge(ReplyBytes);
+        if (isAwaited)
+        {
+            isAwaited = false;
+            hub.Host.Signal(session, SessionSignal.HasReplies);
+        }
+    }
+
+    /// <summary>
+    /// Adds events to the watch's reply that waits, or else in a new one. So a caller that is slower than the store gets fewer and larger
+    /// responses, which cost it less.
+    /// </summary>
+    /// <returns>False if there is no memory for them.</returns>
+    public bool TryAdd(Watch watch, EventBatch batch, long completeTo, bool isReserved)
+    {
+        watch.LastBytes = batch.HeldBytes;
+        watch.NeedsMemory = !hub.Memory.Admits(session.Account, batch, isReserved);
+        if (watch.NeedsMemory)
+        {
+            return false;
+        }
+
+        if (watch.OpenReply is not { } reply || reply.Number < lastBarrier || reply.EventBytes + batch.Bytes > hub.Limits.ResultBytes)
+        {
+            reply = new WatchReply(WatchReplyKind.Events, watch.Id, completeTo) { Watch = watch };
+            watch.OpenReply = reply;
+            Add(reply);
+        }
+
+        batch.Detach();
+        reply.Add(batch, completeTo);
+        watch.HasEvents = true;
+        session.Account.Charge(ReferenceBytes);
+        session.Account.Hold(batch);
+        return true;
+    }
+
+    /// <summary>The next replies, which leave together. A large revision comes alone.</summary>
+    public IReadOnlyList<WatchReply> Take()
+    {
+        var bytes = 0L;
+        while (bytes < hub.Limits.ResultBytes && !IsSendingLarge && waiting.TryPeek(out var next)
+            && (taken.Count == 0 || next.Kind != WatchReplyKind.LargeRevision))
+        {
+            taken.Add(waiting.Dequeue());
+            bytes += ReplyBytes + next.EventBytes;
+            if (next.Watch?.OpenReply == next)
+            {
+                next.Watch.OpenReply = null;
+            }
+        }
+
+        isAwaited = taken.Count == 0;
+        return taken;
+    }
+
+    /// <summary>Frees the replies that were last taken.</summary>
+    public void OnSent()
+    {
+        foreach (var reply in taken)
+        {
+            Release(reply);
+        }
+
+        if (IsSendingLarge)
+        {
+            hub.CatchUp.OnLargeRevisionEnded(taken[0]);
+        }
+
+        taken.Clear();
+        StalledSeconds = 0;
+    }
+
+    public void Close()
+    {
+        OnSent();
+        while (waiting.TryDequeue(out var reply))
+        {
+            Release(reply);
+        }
+    }
+
+    private void Release(WatchReply reply)
+    {
+        session.Account.Charge(-ReplyBytes - (ReferenceBytes * reply.Batches.Count));
+        for (var index = 0; index < reply.Batches.Count; index++)
+        {
+            session.Account.Release(reply.Batches[index]);
+        }
+    }
+}

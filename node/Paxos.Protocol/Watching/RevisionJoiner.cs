@@ -1,0 +1,63 @@
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Watching;
+
+/// <summary>
+/// One read of the feed, in whole revisions. A learner splits a revision that is too long for one result; this joins the parts. Of one
+/// that is too large to be held it keeps no changes, but a range that has all its keys.
+/// </summary>
+/// <param name="done">Gets the result, and the range of what was omitted.</param>
+internal sealed class RevisionJoiner(WatchHub hub, ChangesOperation read, Action<OperationResult?, KeyRange?> done)
+{
+    private readonly List<Change> changes = [];
+    private KeyRange? omitted;
+    private long revision;
+    private long bytes;
+
+    public void OnResult(OperationResult? result)
+    {
+        if (result is not ChangesResult part || (revision == 0 && part.NextOrder == 0))
+        {
+            done(result, null);
+            return;
+        }
+
+        revision = revision == 0 ? part.Next : revision;
+        if (part.Revision < revision)
+        {
+            // Another learner has taken over, which does not have the revision yet.
+            done(null, null);
+            return;
+        }
+
+        Add(part.Changes.TakeWhile(change => change.Current.ModRevision == revision));
+        if (part.Next > revision)
+        {
+            done(new ChangesResult(part.Revision, revision + 1, changes), omitted);
+            return;
+        }
+
+        var rest = read with { From = revision, FromOrder = part.NextOrder, ReturnsPrevious = read.ReturnsPrevious && omitted is null };
+        hub.ReadChanges(rest, RequestKind.SerializableRead, OnResult);
+    }
+
+    private void Add(IEnumerable<Change> part)
+    {
+        foreach (var change in part)
+        {
+            changes.Add(change);
+            bytes += change.Bytes;
+        }
+
+        if (bytes > hub.Limits.RevisionBytesMax)
+        {
+            foreach (var key in changes.Select(change => new KeyRange(change.Current.Key, default)))
+            {
+                omitted = omitted?.With(key) ?? key;
+            }
+
+            changes.Clear();
+        }
+    }
+}

@@ -1,0 +1,215 @@
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Watching;
+
+/// <summary>
+/// Reads the store's changes once for all synced watches, so that thousands cost a learner no more than one. A poll waits there for the
+/// smallest range that covers them. A watch outside that range causes a further poll, and the earlier one still serves those that it
+/// covers: so new watches cannot hold the others back.
+/// </summary>
+internal sealed class SharedFeed(WatchHub hub)
+{
+    // A response costs node and caller much more than one more event in it. So after many, the feed lets changes gather.
+    private const int UnpacedRepliesMax = 50;
+    private const int PauseMicrosecondsPerReply = 60;
+    private const int PauseMillisecondsMax = 25;
+
+    private readonly SyncedWatches watches = new();
+    private readonly List<ChangesOperation> polls = [];
+    private readonly List<(long Revision, ProgressReporter Reporter)> awaited = [];
+    private bool isRefreshing;
+    private bool isPaused;
+
+    // Every synced watch has its events below this revision.
+    private long position;
+
+    // The position from which a learner has no history any more; 0 for none.
+    private long compacted;
+
+    /// <summary>The lowest position with which a watch can join.</summary>
+    public long JoinsFrom => watches.Count > 0 ? position : 0;
+
+    public long PositionOf(Watch watch) => watch.IsSynced ? Math.Max(watch.Position, position) : watch.Position;
+
+    public void Join(Watch watch)
+    {
+        if (watches.Count == 0)
+        {
+            position = watch.Position;
+            compacted = 0;
+        }
+
+        watches.Add(watch);
+        hub.SetLagging(watch, false);
+    }
+
+    public void Leave(Watch watch)
+    {
+        watch.Position = PositionOf(watch);
+        watches.Remove(watch);
+    }
+
+    /// <summary>Hurries to a revision of the store, and resumes the reporter when it is there or has no watches.</summary>
+    public void Await(long revision, ProgressReporter reporter) => awaited.Add((revision, reporter));
+
+    public void Forget(ProgressReporter reporter) => awaited.RemoveAll(each => each.Reporter == reporter);
+
+    /// <summary>Does what has become due.</summary>
+    public void Advance()
+    {
+        if (compacted == position && polls.Count == 0 && watches.Count > 0)
+        {
+            // The feed's position is the lowest of all, so each watch must find out for its own.
+            Drop([.. watches.All]);
+        }
+
+        ResumeReporters();
+        if (watches.Count == 0 || isPaused || compacted == position)
+        {
+            return;
+        }
+
+        if (awaited.Count > 0 && !isRefreshing)
+        {
+            isRefreshing = true;
+            Read(watches.Keys, RequestKind.SerializableRead);
+        }
+
+        if (!IsPolling())
+        {
+            polls.Add(Read(polls.Count < hub.Limits.NarrowPollsMax ? watches.Keys : KeyRanges.All, RequestKind.Watch));
+        }
+    }
+
+    private static bool Covers(ChangesOperation read, KeyRange keys, bool needsPrevious, long from) =>
+        read.From <= from && (read.ReturnsPrevious || !needsPrevious) && new KeyRange(read.Key, read.RangeEnd).Covers(keys);
+
+    private bool ServesAll(ChangesOperation read) => Covers(read, watches.Keys, watches.NeedsPrevious, position);
+
+    private bool Serves(ChangesOperation read, Watch watch) =>
+        Covers(read, watch.Request.Keys, watch.Request.Options.HasFlag(EventOptions.Previous), PositionOf(watch));
+
+    private bool IsPolling()
+    {
+        foreach (var poll in polls)
+        {
+            if (ServesAll(poll))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private void ResumeReporters()
+    {
+        while (awaited.Count > 0 && awaited.FindAll(IsReached) is [_, ..] reached)
+        {
+            awaited.RemoveAll(IsReached);
+            reached.ForEach(each => each.Reporter.OnFeedArrived());
+        }
+
+        bool IsReached((long Revision, ProgressReporter Reporter) each) => each.Revision < position || watches.Count == 0;
+    }
+
+    private ChangesOperation Read(KeyRange keys, RequestKind kind)
+    {
+        var read = new ChangesOperation(keys.From, keys.RangeEnd, position)
+        {
+            ReturnsPrevious = watches.NeedsPrevious,
+            KnownAccessVersion = hub.Rights.Version,
+        };
+        hub.ReadChanges(read, kind, new RevisionJoiner(hub, read, (result, omitted) => OnRead(read, kind, result, omitted)).OnResult);
+        return read;
+    }
+
+    private void OnRead(ChangesOperation read, RequestKind kind, OperationResult? result, KeyRange? omitted)
+    {
+        if (kind == RequestKind.Watch)
+        {
+            polls.Remove(read);
+        }
+        else
+        {
+            isRefreshing = false;
+        }
+
+        if (result is FailedResult { Error: StoreError.Compacted })
+        {
+            compacted = read.From >= position ? position : compacted;
+        }
+        else if (result is not ChangesResult changes || (changes.Next <= read.From && kind != RequestKind.Watch))
+        {
+            Pause(WatchLimits.RetryMilliseconds);
+        }
+        else if (watches.Count > 0 && changes.Next > position)
+        {
+            var replies = Deliver(read, changes, omitted);
+            if (replies > UnpacedRepliesMax && changes.Next > changes.Revision)
+            {
+                Pause(Math.Min(PauseMillisecondsMax, replies * PauseMicrosecondsPerReply / 1_000));
+            }
+        }
+    }
+
+    /// <returns>How many watches have got events.</returns>
+    private long Deliver(ChangesOperation read, ChangesResult result, KeyRange? omitted)
+    {
+        var servesAll = ServesAll(read);
+        var resultBytes = result.Changes.Sum(change => change.Bytes);
+        var behind = omitted is { } keys ? watches.All.Where(watch => watch.Request.Keys.Overlaps(keys)).ToList() : [];
+        var replies = 0L;
+        foreach (var (equal, changes) in watches.Distribute([.. result.Changes.Where(change => change.Current.ModRevision >= position)]))
+        {
+            var selector = new EventSelector(changes, resultBytes);
+            foreach (var watch in equal)
+            {
+                if ((servesAll || Serves(read, watch)) && selector.For(watch) is { } batch)
+                {
+                    replies++;
+                    if (!watch.Session.Replies.TryAdd(watch, batch, batch.Changes[^1].Current.ModRevision, isReserved: false))
+                    {
+                        behind.Add(watch);
+                    }
+                }
+            }
+        }
+
+        Drop(behind);
+        position = servesAll ? result.Next : MoveServed(read, result.Next);
+        return replies;
+    }
+
+    /// <returns>The lowest position afterwards.</returns>
+    private long MoveServed(ChangesOperation read, long next)
+    {
+        var lowest = next;
+        foreach (var watch in watches.All)
+        {
+            watch.Position = Serves(read, watch) ? Math.Max(watch.Position, next) : watch.Position;
+            lowest = Math.Min(lowest, PositionOf(watch));
+        }
+
+        return lowest;
+    }
+
+    private void Drop(List<Watch> behind)
+    {
+        foreach (var watch in behind)
+        {
+            Leave(watch);
+            hub.CatchUp.Add(watch);
+        }
+    }
+
+    private void Pause(long milliseconds)
+    {
+        if (!isPaused)
+        {
+            isPaused = true;
+            hub.Timers.After(milliseconds, () => isPaused = false);
+        }
+    }
+}

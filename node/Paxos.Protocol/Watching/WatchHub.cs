@@ -1,0 +1,231 @@
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Protocol.Watching;
+
+/// <summary>
+/// All watches of a client node, as a state machine without clock, thread or lock. Each watch behaves as if it were the only one
+/// (rule X1). The host encodes and sends the replies, on any thread.
+/// </summary>
+public sealed class WatchHub
+{
+    private readonly LinkedList<WatchSession> sessions = [];
+    private bool isCheckingStalls;
+
+    /// <summary>A hub without streams.</summary>
+    public WatchHub(IWatchHost host, WatchLimits limits, Prng random)
+    {
+        Host = host;
+        Limits = limits;
+        Random = random;
+        Memory = new(limits);
+        Feed = new(this);
+        CatchUp = new(this);
+        Rights = new(this);
+    }
+
+    /// <summary>When <see cref="Tick"/> is due; null if it is not. Any call may change it.</summary>
+    public Instant? NextTick => Timers.Next;
+
+    /// <summary>The memory that replies hold, and that is reserved for reads.</summary>
+    public long HeldBytes => Memory.Total.Bytes;
+
+    internal IWatchHost Host { get; }
+
+    internal WatchLimits Limits { get; }
+
+    internal Prng Random { get; }
+
+    internal WatchTimers Timers { get; } = new();
+
+    internal EventMemory Memory { get; }
+
+    internal SharedFeed Feed { get; }
+
+    internal CatchUp CatchUp { get; }
+
+    internal WatchRights Rights { get; }
+
+    internal IEnumerable<Watch> Watches => sessions.SelectMany(session => session.Watches.Values);
+
+    /// <summary>The caller has taken a part of the replies that are being sent to it.</summary>
+    public static void OnBytesTaken(WatchSession session) => session.Replies.StalledSeconds = 0;
+
+    /// <summary>Begins a stream.</summary>
+    /// <param name="owner">See <see cref="WatchSession.Owner"/>.</param>
+    /// <param name="connection">Streams with the same number share the limits of one caller.</param>
+    public WatchSession Open(object owner, ulong connection)
+    {
+        var session = new WatchSession(this, owner, connection, Memory.OpenStream(connection));
+        sessions.AddLast(session.Place);
+        return session;
+    }
+
+    /// <summary>Takes a command of a stream that is open.</summary>
+    /// <returns>Whether another one may follow before <see cref="SessionSignal.TakesCommands"/>.</returns>
+    public bool Submit(WatchSession session, WatchCommand command, Instant now)
+    {
+        Timers.Now = now;
+        var takesMore = session.Commands.Submit(command);
+        Advance();
+        return takesMore;
+    }
+
+    /// <summary>Notes that the caller has taken the replies of the last call, and gives the next ones.</summary>
+    /// <returns>They are valid until the next call. If there are none, <see cref="SessionSignal.HasReplies"/> follows.</returns>
+    public IReadOnlyList<WatchReply> Take(WatchSession session, Instant now)
+    {
+        if (session.Replies.IsSending)
+        {
+            Timers.Now = now;
+            session.Replies.OnSent();
+
+            // Commands come first, or a caller could not cancel the watch that keeps its stream full.
+            session.Commands.Advance();
+            CatchUp.OnReleased(session.Account);
+            CatchUp.OnReleased(session.Account.Parent!);
+            Advance();
+        }
+
+        return session.Replies.Take();
+    }
+
+    /// <summary>Ends a stream whose replies the host no longer uses.</summary>
+    public void Close(WatchSession session, Instant now)
+    {
+        Timers.Now = now;
+        sessions.Remove(session.Place);
+        session.Commands.Close();
+        session.Progress.Close();
+        Array.ForEach([.. session.Watches.Values], Remove);
+        session.Replies.Close();
+        Memory.CloseStream(session.Connection);
+        CatchUp.OnReleased(session.Account.Parent!);
+        Advance();
+    }
+
+    /// <summary>Takes the end of a query.</summary>
+    /// <param name="result">Null if no learner has answered in time.</param>
+    public void OnResult(WatchQuery query, OperationResult? result, Instant now)
+    {
+        Timers.Now = now;
+        query.OnResult!(result);
+        Advance();
+    }
+
+    /// <summary>Lets time pass.</summary>
+    public void Tick(Instant now)
+    {
+        Timers.Now = now;
+        Timers.RunDue();
+        Advance();
+    }
+
+    internal void Ask(WatchQuery query, Action<OperationResult?> then) => Host.Send(query with { OnResult = then });
+
+    /// <summary>Reads changes, from a learner's retained history if they are compacted, and holds them until all may see them.</summary>
+    internal void ReadChanges(ChangesOperation read, RequestKind kind, Action<OperationResult?> then)
+    {
+        Ask(new(read, kind), result =>
+        {
+            if (result is not FailedResult { Error: StoreError.Compacted })
+            {
+                Pass(result);
+                return;
+            }
+
+            // A learner before 0.6.0 does not know the operation.
+            var retained = new WatchQuery(new RetainedChangesOperation(read), RequestKind.SerializableRead);
+            Ask(retained, second => Pass(second is FailedResult { Error: StoreError.Malformed } ? result : second));
+        });
+
+        void Pass(OperationResult? result)
+        {
+            if (result is ChangesResult changes)
+            {
+                Rights.WhenConfirmed(changes.AccessVersion, () => then(changes));
+            }
+            else
+            {
+                then(result);
+            }
+        }
+    }
+
+    /// <summary>Ends a watch with its last reply.</summary>
+    internal void End(Watch watch, WatchReply last)
+    {
+        watch.Session.Replies.Add(last);
+        Remove(watch);
+    }
+
+    internal void SetLagging(Watch watch, bool isLagging)
+    {
+        if (watch.IsLagging == isLagging)
+        {
+            return;
+        }
+
+        watch.IsLagging = isLagging;
+        watch.Session.LaggingCount += isLagging ? 1 : -1;
+        Host.OnLagging(watch.Request, isLagging);
+        if (!isLagging)
+        {
+            watch.Session.Progress.Resume();
+        }
+    }
+
+    private void Remove(Watch watch)
+    {
+        watch.IsClosed = true;
+        watch.Session.Watches.Remove(watch.Id);
+        if (watch.IsSynced)
+        {
+            Feed.Leave(watch);
+        }
+        else
+        {
+            CatchUp.Remove(watch);
+        }
+
+        Rights.Forget(watch);
+        SetLagging(watch, false);
+        Host.OnEnded(watch.Request);
+    }
+
+    private void Advance()
+    {
+        // The feed resumes commands, which may begin and end watches whose rights are open.
+        do
+        {
+            Rights.Advance();
+            Feed.Advance();
+        }
+        while (Rights.HasWork);
+        CatchUp.Advance();
+        if (!isCheckingStalls && HeldBytes > 0)
+        {
+            isCheckingStalls = true;
+            Timers.After(1_000, EvictStalled);
+        }
+    }
+
+    // A caller that does not read loses nothing and may stay, unless others lack the memory that it holds. The checks are counted, and
+    // not the time, so that a pause of this node is held against no caller.
+    private void EvictStalled()
+    {
+        isCheckingStalls = false;
+        foreach (var session in sessions.Where(session => session.Replies.IsSending))
+        {
+            if (++session.Replies.StalledSeconds > WatchLimits.StallSeconds && HoldsOthersBack(session))
+            {
+                Host.Signal(session, SessionSignal.Evicted);
+            }
+        }
+    }
+
+    private bool HoldsOthersBack(WatchSession session) =>
+        (session.Replies.IsSendingLarge && Host.IsStreamingMemoryShort)
+        || CatchUp.IsStarved
+        || session.Account.Parent!.Waiting.Any(watch => watch.Session != session);
+}

@@ -1,0 +1,40 @@
+namespace Paxos.Protocol.Watching;
+
+/// <summary>What a <see cref="WatchHub"/> will do later, by the time that its host tells it.</summary>
+internal sealed class WatchTimers
+{
+    private readonly SortedSet<WatchTimer> timers = new(Comparer<WatchTimer>.Create(
+        static (one, other) => (one.Due, one.Number).CompareTo((other.Due, other.Number))));
+
+    private long count;
+
+    public Instant Now { get; set; }
+
+    public Instant? Next => timers.Min?.Due;
+
+    public WatchTimer After(long milliseconds, Action action)
+    {
+        var timer = new WatchTimer(Now.Plus(milliseconds), ++count, action);
+        timers.Add(timer);
+        return timer;
+    }
+
+    public void Cancel(WatchTimer? timer)
+    {
+        if (timer is not null)
+        {
+            timers.Remove(timer);
+        }
+    }
+
+    public void RunDue()
+    {
+        while (timers.Min is { } first && Now.HasReached(first.Due))
+        {
+            timers.Remove(first);
+            first.Action();
+        }
+    }
+}
+
+internal sealed record WatchTimer(Instant Due, long Number, Action Action);

@@ -1,0 +1,216 @@
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Views;
+using Paxos.Protocol.Watching;
+
+namespace Paxos.Protocol.Tests.Watching;
+
+/// <summary>Cases in which one watch could disturb another. The simulator's runs of watches draw the rest.</summary>
+public sealed class WatchHubTests : IWatchHost
+{
+    private const int Capacity = 8 << 20;
+
+    private readonly KeyValueStore store = new();
+    private readonly ViewTable views = new(ViewLimits.Default with { RetainedMilliseconds = 20_000 }, new Prng(1));
+    private readonly List<WatchQuery> queries = [];
+    private readonly WatchHub hub;
+    private Instant now;
+
+    public WatchHubTests()
+    {
+        hub = new WatchHub(this, new WatchLimits(Capacity, NotifyMilliseconds: 60_000), new Prng(1));
+        views.Tick(store, now);
+    }
+
+    bool IWatchHost.KnowsUsers => false;
+
+    long IWatchHost.MillisecondsWithoutLeader => 0;
+
+    bool IWatchHost.IsStreamingMemoryShort => false;
+
+    [Fact]
+    [Trait("Rule", "X2")]
+    public void A_new_watch_is_not_told_the_position_of_a_quiet_one()
+    {
+        Watch("a");
+        Put("z", times: 30, valueBytes: 200_000);
+        var late = hub.Open(this, connection: 1);
+
+        hub.Submit(late, new CreateWatch(Key("z"), 0, this), now);
+        hub.Submit(late, new RequestProgress(), now);
+
+        Assert.Equal(["Created 31", "Progress 31"], Take(late));
+    }
+
+    [Fact]
+    [Trait("Rule", "X3")]
+    public void A_new_watch_after_a_compaction_does_not_end_a_quiet_one()
+    {
+        var quiet = Watch("a");
+        Put("m", times: 3);
+        store.Apply(new CompactOperation(4));
+
+        Watch("z");
+        Put("a");
+
+        Assert.Equal(["Events 5: 5"], Take(quiet));
+    }
+
+    [Theory]
+    [Trait("Rule", "X3")]
+    [InlineData(19_000, "Events 4: 2 3 4")]
+    [InlineData(20_000, "Compacted 4")]
+    public void Compacted_history_is_retained_for_a_time_and_only_for_watches_that_had_begun(int pause, string expected)
+    {
+        var paused = Watch("a");
+        Put("a", times: 3);
+        store.Apply(new CompactOperation(4));
+        now = now.Plus(pause);
+        views.Tick(store, now);
+        var late = hub.Open(this, connection: 1);
+
+        hub.Submit(late, new CreateWatch(Key("a"), StartRevision: 2, this), now);
+
+        Assert.Equal([expected], Take(paused));
+        Assert.Equal(["Created 4", "Compacted 4"], Take(late));
+    }
+
+    [Fact]
+    [Trait("Rule", "X1")]
+    public void Events_join_the_reply_that_waits_but_overtake_no_progress()
+    {
+        var session = Watch("a");
+
+        PutAndServe("a", times: 2);
+        hub.Submit(session, new RequestProgress(), now);
+        Serve();
+        PutAndServe("a", times: 1);
+
+        Assert.Equal(["Events 3: 2 3", "Progress 3", "Events 4: 4"], Take(session));
+    }
+
+    [Fact]
+    [Trait("Rule", "X4")]
+    public void An_event_counts_once_for_all_streams_until_the_last_has_taken_it()
+    {
+        var sessions = Enumerable.Range(0, 2_000).Select(connection => Watch("a", (ulong)connection)).ToList();
+
+        PutAndServe("a", times: 1, valueBytes: 1 << 20);
+        Assert.InRange(hub.HeldBytes, 1 << 20, 2 << 20);
+        Assert.All(sessions[1..], session => Assert.Equal(["Events 2: 2"], Take(session)));
+        Assert.InRange(hub.HeldBytes, 1 << 20, 2 << 20);
+        hub.Close(sessions[0], now);
+
+        Assert.Equal(0, hub.HeldBytes);
+    }
+
+    [Fact]
+    [Trait("Rule", "X4")]
+    public void A_connection_that_does_not_read_holds_half_of_the_memory_and_delays_no_other()
+    {
+        for (var number = 0; number < 100; number++)
+        {
+            Watch($"{number}");
+            PutAndServe($"{number}", times: 1, valueBytes: 200_000);
+        }
+
+        var other = Watch("a", connection: 2);
+        Put("a", valueBytes: 1 << 20);
+
+        Assert.Equal(["Events 102: 102"], Take(other));
+        Assert.InRange(hub.HeldBytes, Capacity / 2, (Capacity / 2) + 250_000);
+    }
+
+    [Fact]
+    public void Watches_of_ever_new_keys_leave_few_queries_at_the_learner()
+    {
+        for (var number = 1_000; number < 2_000; number++)
+        {
+            Watch($"{number}");
+        }
+
+        Assert.InRange(queries.Count, 1, 9);
+    }
+
+    void IWatchHost.Send(WatchQuery query) => queries.Add(query);
+
+    void IWatchHost.Signal(WatchSession session, SessionSignal signal) => Assert.NotEqual(SessionSignal.Evicted, signal);
+
+    void IWatchHost.OnLagging(CreateWatch watch, bool isLagging)
+    {
+    }
+
+    void IWatchHost.OnEnded(CreateWatch watch)
+    {
+    }
+
+    private static KeyRange Key(string key) => new(System.Text.Encoding.UTF8.GetBytes(key), default);
+
+    private static string Describe(WatchReply reply) => $"{reply.Kind} {reply.Revision}{(reply.Batches.Count > 0 ? ":" : "")}"
+        + string.Concat(reply.Batches.SelectMany(batch => batch.Changes, (_, change) => $" {change.Current.ModRevision}"));
+
+    private WatchSession Watch(string key, ulong connection = 1)
+    {
+        var session = hub.Open(this, connection);
+        hub.Submit(session, new CreateWatch(Key(key), 0, this), now);
+        Assert.Equal([$"Created {store.Revision}"], Take(session));
+        return session;
+    }
+
+    private void Put(string key, int times = 1, int valueBytes = 1)
+    {
+        for (var put = 0; put < times; put++)
+        {
+            store.Apply(new PutOperation(Key(key).From, new byte[valueBytes]));
+        }
+    }
+
+    private void PutAndServe(string key, int times, int valueBytes = 1)
+    {
+        for (var put = 0; put < times; put++)
+        {
+            Put(key, times: 1, valueBytes);
+            Serve();
+        }
+    }
+
+    private List<string> Take(WatchSession session)
+    {
+        Serve();
+        var taken = new List<string>();
+        while (hub.Take(session, now) is { Count: > 0 } replies)
+        {
+            taken.AddRange(replies.Select(Describe));
+        }
+
+        return taken;
+    }
+
+    private void Serve()
+    {
+        while (queries.Find(query => query.Kind != RequestKind.Watch || Read(query) is not ChangesResult { Changes: [] }) is { } query)
+        {
+            queries.Remove(query);
+            hub.OnResult(query, Read(query), now);
+        }
+    }
+
+    private OperationResult Read(WatchQuery query)
+    {
+        if (OperationCodec.Decode(OperationCodec.Encode(query.Operation)) is not ViewOperation viewed)
+        {
+            return store.Read(query.Operation);
+        }
+
+        var (result, work) = views.Serve(store, default, caller: null, viewed, now);
+        if (work?.Run() is not { } done)
+        {
+            return result!;
+        }
+
+        views.OnDone(done);
+        return OperationResultCodec.Decode(done.Result);
+    }
+}
