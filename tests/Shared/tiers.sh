@@ -45,7 +45,7 @@ projects_to_build() {
     echo "$SOLUTION"
     return
   fi
-  ! has_tier node || names+=(Node.Tests Simulator.Tests Chaos)
+  ! has_tier node || names+=(Node.Tests Operator.Tests Simulator.Tests Chaos)
   ! has_tier etcd || names+=(Etcd.Tests)
   ! has_tier kubernetes || names+=(Operator.Tests Operator.Runtime.Tests Operator.EndToEnd.Tests)
   ! { has_tier swarm || has_tier packages; } || names+=(Bench)
@@ -158,6 +158,7 @@ test_node() {
   # A container that starts meanwhile would keep a copy of each disk that the tests have mounted.
   priority=(unshare --mount --propagation private)
   run_tests node Paxos.Node.Tests Area=node
+  run_tests node Paxos.Operator.Tests Area=node
   run_chaos chaos-apart --duration 30s --topology apart
   run_chaos chaos-workers --duration 30s --topology combined --no-cache --workers 16
   if is_long; then

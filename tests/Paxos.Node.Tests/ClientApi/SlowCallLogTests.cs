@@ -129,6 +129,7 @@ public sealed class SlowCallLogTests : IDisposable
     public async Task An_answer_that_gets_no_memory_has_waited_for_admission()
     {
         await using var port = await StartAsync();
+        await port.PutAsync("k", new string('v', 1_200_000));
         var budget = port.Services.GetRequiredService<AnswerBudget>();
         var everything = new RangeOperation("k"u8.ToArray(), "l"u8.ToArray(), 0, 0, 0);
         var context = new HttpCallContext(new Microsoft.AspNetCore.Http.DefaultHttpContext(), DateTime.MaxValue);
@@ -142,7 +143,7 @@ public sealed class SlowCallLogTests : IDisposable
             return Lines.Count > 0;
         });
 
-        Assert.Matches(@"/DeleteRange .* admission=\d{4,} queue=0 cluster=0 send=0 ", Lines[0]);
+        Assert.Matches(@"/DeleteRange .* admission=\d{4,} queue=0 cluster=\d+ send=0 ", Lines[0]);
     }
 
     [Fact]

@@ -38,6 +38,25 @@ public sealed class SlowClusterTests(ITestOutputHelper output)
         AssertSucceeded(trial);
     }
 
+    [LongFact]
+    public async Task A_burst_is_taken_by_every_member_on_slow_links_and_disks()
+    {
+        var setup = new SlowSetup(IsCombined: true, HasTls: true, TimeSpan.FromMilliseconds(400), TimeSpan.FromSeconds(1));
+        await using var slow = new SlowCluster(NodeUnderTest.Path, setup);
+        var trial = new ProgressTrial(slow);
+        await slow.StartAsync();
+
+        foreach (var node in slow.Cluster.Nodes)
+        {
+            // A node learns from its own writes how long its calls may take.
+            using var caller = slow.Connect(node);
+            await caller.PutAsync("first");
+            await trial.WriteBurstAsync(node);
+        }
+
+        AssertSucceeded(trial);
+    }
+
     // Only an upper bound on time shows this fault, and only long runs enforce those.
     [LongFact]
     public async Task A_lease_ends_on_time_after_the_leader_died_while_the_learners_paused()

@@ -40,7 +40,7 @@ internal sealed class ProgressTrial(SlowCluster slow)
 
         await CallAsync();
         await KeepLeaderAsync(observation);
-        await StepAsync("write 3 MiB", FillAsync);
+        await WriteBurstAsync(node: null);
         if (await RestartAsync())
         {
             await StepAsync("new learner", AddLearnerAsync);
@@ -88,6 +88,14 @@ internal sealed class ProgressTrial(SlowCluster slow)
         await StepAsync("revoke", () => caller.RevokeAsync(lease));
     }
 
+    /// <summary>Sends many puts at once.</summary>
+    /// <param name="node">Null for one that does not lead.</param>
+    public Task<bool> WriteBurstAsync(ClusterNode? node) => StepAsync("write 3 MiB", async () =>
+    {
+        using var caller = slow.Connect(node ?? await slow.FindFollowingClientAsync());
+        await Task.WhenAll(Enumerable.Range(0, Values).Select(index => caller.PutAsync($"values/{index}", ValueBytes)));
+    });
+
     private static void Expect(bool holds, string otherwise)
     {
         if (!holds)
@@ -113,12 +121,6 @@ internal sealed class ProgressTrial(SlowCluster slow)
             after.Ballot == before && after.ProposerState == "Leading",
             $"{leader.Name} led in round {before.Round}, and is {after.ProposerState} in round {after.Ballot.Round}.");
     });
-
-    private async Task FillAsync()
-    {
-        using var caller = slow.Connect(await slow.FindFollowingClientAsync());
-        await Task.WhenAll(Enumerable.Range(0, Values).Select(index => caller.PutAsync($"values/{index}", ValueBytes)));
-    }
 
     private async Task AddLearnerAsync()
     {

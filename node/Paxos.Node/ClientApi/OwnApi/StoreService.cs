@@ -82,7 +82,13 @@ internal sealed class StoreService(
         var result = await gateway.RunAsync<RangeResult>(operation, kind, new RequestSummary("read", request.Key.Memory), context);
         var response = new RangeResponse { Revision = result.Revision, More = result.More, Count = result.Count };
         response.Kvs.AddRange(result.KeyValues.Select(ToWire));
-        return room is null ? response : await new AnswerWriter(context, callers, context.CancellationToken).WriteIfLargeAsync(response);
+        if (room is null)
+        {
+            return response;
+        }
+
+        budget.Settle(room, result);
+        return await new AnswerWriter(context, callers, context.CancellationToken).WriteIfLargeAsync(response);
     }
 
     private static WriteResponse ToWire(WrittenResult written) => new()

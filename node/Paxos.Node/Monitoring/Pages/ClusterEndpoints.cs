@@ -32,6 +32,7 @@ internal sealed class ClusterEndpoints(
     /// <summary>Enough for the usage of a store of many gigabytes.</summary>
     private static readonly TimeSpan QuestionTimeout = TimeSpan.FromSeconds(30);
 
+    private readonly PageResponses responses = new();
     private int running;
     private Tuple<NodeStatus, string>? written;
 
@@ -83,13 +84,7 @@ internal sealed class ClusterEndpoints(
         WebEndpoints.SetSecurityHeaders(http.Response);
         try
         {
-            if (Interlocked.Increment(ref running) > QuestionsMax)
-            {
-                throw new RpcException(new Status(StatusCode.Unavailable, $"{options.Name} answers {QuestionsMax} questions at a time."));
-            }
-
-            var json = await answer(await ReadQuestionAsync(http), new HttpCallContext(http, DateTime.MaxValue));
-            await WebEndpoints.WriteAsync(http, "application/json", json);
+            await responses.WriteAsync(http, await ComputeAsync(await ReadQuestionAsync(http), http, answer));
         }
         catch (RpcException failure)
         {
@@ -97,6 +92,20 @@ internal sealed class ClusterEndpoints(
             var code = failure.StatusCode == StatusCode.Unauthenticated ? StatusCode.PermissionDenied : failure.StatusCode;
             http.Response.StatusCode = JsonErrors.HttpCode(code);
             await WebEndpoints.WriteAsync(http, "application/json", JsonErrors.ForResponse(failure.Status));
+        }
+    }
+
+    // A question counts only while the node works on it, and not while its caller sends or reads.
+    private async Task<string> ComputeAsync(string question, HttpContext http, Func<string, ServerCallContext, Task<string>> answer)
+    {
+        try
+        {
+            if (Interlocked.Increment(ref running) > QuestionsMax)
+            {
+                throw new RpcException(new Status(StatusCode.Unavailable, $"{options.Name} answers {QuestionsMax} questions at a time."));
+            }
+
+            return await answer(question, new HttpCallContext(http, DateTime.MaxValue));
         }
         finally
         {

@@ -39,7 +39,7 @@ public sealed class AnswerBudgetTests
         using var third = client.RangeStream(All, deadline: DateTime.UtcNow.AddSeconds(6));
         var refusal = await Assert.ThrowsAsync<RpcException>(third.ResponseStream.MoveNext);
 
-        Assert.Equal("etcdserver: too many requests", refusal.Status.Detail);
+        Assert.Equal(StatusCode.Unavailable, refusal.StatusCode);
         Assert.Contains("this node's 4 MiB", refusal.Trailers.GetValue("paxos-service"), StringComparison.Ordinal);
         Assert.InRange(port.Role.SlicesRead, 2, 40);
         Assert.Equal(written, (await port.Kv.RangeAsync(All)).Kvs);

@@ -1,17 +1,16 @@
-using System.Runtime.CompilerServices;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.Connections;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Memory;
 using Paxos.Node.Metering;
+using Paxos.Node.Users;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Answers;
 
-/// <summary>
-/// The memory of the large answers that are on their way through this node. One connection gets at most a quarter of it, so that a caller
-/// that does not read cannot stop the lists of others. May be used from any thread.
-/// </summary>
+/// <summary>The memory of the large responses that are on their way through this node. May be used from any thread.</summary>
 internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvider)
 {
     /// <summary>
@@ -28,82 +27,85 @@ internal sealed class AnswerBudget(MemoryShares shares, TimeProvider timeProvide
     // One slice is being written, the web server has its copy, and one is requested.
     private const int FlowBytes = 3 * SliceBytes;
 
-    // A range with a limit up to this is taken for small. Locks and elections have a limit of 1.
-    private const int FewKeys = 8;
-
     // Of an answer that does not flow: the learner's bytes, their decoded form, and the bytes that are sent.
     private const int Copies = 3;
 
-    private readonly ByteBudget flows = new(shares.AnswerBytes / 2);
-    private readonly ByteBudget wholeAnswers = new(shares.AnswerBytes / 2);
-    private readonly ConditionalWeakTable<CallerConnection, ByteBudget> byConnection = [];
+    private readonly ResponsePool streamed = new(shares.AnswerBytes / 2, timeProvider);
+    private readonly ResponsePool buffered = new(shares.AnswerBytes / 2, timeProvider);
 
     /// <summary>What learners of earlier versions have answered; they have no views, so their answers are gathered here.</summary>
     public ByteBudget Gathered { get; } = new(Math.Min(shares.Limit.HeapBytes / 4, 512L << 20));
 
-    public bool IsShort => flows.IsShort;
+    public bool IsShort => streamed.IsShort;
 
     /// <summary>The bytes that answers hold now.</summary>
-    public long UsedBytes => flows.Used + Gathered.Used + Math.Min(wholeAnswers.Used, wholeAnswers.Capacity);
+    public long UsedBytes => streamed.UsedBytes + Gathered.Used + buffered.UsedBytes;
 
-    /// <summary>Waits for the room of an answer that flows.</summary>
-    /// <exception cref="RpcException">There was none in time.</exception>
-    public async Task<AnswerRoom> TakeFlowAsync(HttpContext http, TimeSpan patience, CancellationToken cancellationToken)
-    {
-        var own = byConnection.GetValue(CallerConnection.Of(http), _ => new ByteBudget(flows.Capacity / 4));
-        var room = await TakeAsync(http, [own, flows], FlowBytes, patience, cancellationToken);
-        while (room.Ahead < AheadMax && flows.TryTake(SliceBytes, spare: flows.Capacity / 2))
-        {
-            room.Add(flows, SliceBytes);
-            room.Ahead++;
-        }
+    private string Shortage =>
+        $"large responses hold this node's {shares.AnswerBytes >> 20} MiB for them, or this connection's part of it; "
+        + "read responses as they come, ask for fewer at once, or raise its memory (--memory-mebibytes)";
 
-        return room;
-    }
+    /// <summary>
+    /// Ends a read so that clients repeat it. Go's client would take etcd's exact text for RESOURCE_EXHAUSTED, whatever the code is.
+    /// </summary>
+    public static RpcException RefuseRead(string reason) => new(
+        new Status(StatusCode.Unavailable, $"{EtcdStatus.TooManyRequests.Detail}: {reason}"),
+        new Metadata { { StoreGateway.ServiceTrailer, reason } });
 
-    /// <summary>Waits for the room of an answer that a learner gives in one piece, before its request is sent.</summary>
-    /// <param name="bytesMax">Where the learner cuts the answer.</param>
-    /// <returns>Null if the answer cannot have many keys.</returns>
-    /// <exception cref="RpcException">There was none in time.</exception>
-    public async ValueTask<AnswerRoom?> TakeWholeAsync(Operation operation, long bytesMax, StoreGateway store, ServerCallContext context) =>
-        MayBeLarge(operation)
-            ? await TakeAsync(
-                HttpCallContext.RequestOf(context), [wholeAnswers], Copies * bytesMax, store.DeadlineOf(context), context.CancellationToken)
-            : null;
-
-    private static bool MayBeLarge(Operation operation) => operation switch
-    {
-        DeleteRangeOperation delete => delete.ReturnsPrevious && !delete.RangeEnd.IsEmpty,
-        RangeOperation range => !range.RangeEnd.IsEmpty && !range.HasCountOnly && range.Limit is <= 0 or > FewKeys,
-        TransactionOperation transaction => transaction.Then.Any(MayBeLarge) || transaction.Else.Any(MayBeLarge),
-        _ => false,
-    };
-
-    private async Task<AnswerRoom> TakeAsync(
-        HttpContext http, ByteBudget[] budgets, long bytes, TimeSpan patience, CancellationToken cancellationToken)
+    /// <summary>Waits for the memory of a streamed response.</summary>
+    /// <param name="responseBytes">Null if it is not known.</param>
+    /// <exception cref="RpcException">There is none.</exception>
+    public async Task<AnswerRoom> TakeFlowAsync(
+        HttpContext http, long? responseBytes, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
-        var room = new AnswerRoom();
-        using var timeout = new CancellationTokenSource(patience, timeProvider);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
-        try
+        var size = responseBytes ?? long.MaxValue;
+        var wanted = new ResponseReservation(CallerConnection.Of(http).Number, size, size <= SliceBytes ? SliceBytes + size : FlowBytes);
+        var held = new AnswerRoom { Memory = await streamed.TakeAsync(wanted, timeout, cancellationToken) ?? throw RefuseRead(Shortage) };
+        while (held.Ahead < AheadMax && held.Ahead * SliceBytes < size && held.Memory.TryExtend(SliceBytes))
         {
-            foreach (var budget in budgets)
-            {
-                await budget.TakeAsync(bytes, either.Token);
-                room.Add(budget, bytes);
-            }
+            held.Ahead++;
+        }
 
-            return room;
-        }
-        catch (OperationCanceledException)
+        return held;
+    }
+
+    /// <summary>Waits for the memory of a response that a learner gives in one piece, before its request is sent.</summary>
+    /// <param name="bytesMax">Where the learner cuts the response.</param>
+    /// <returns>Null if the response cannot have many keys.</returns>
+    /// <exception cref="RpcException">There is none.</exception>
+    public async ValueTask<ResponsePool.Grant?> TakeWholeAsync(
+        Operation operation, long bytesMax, StoreGateway store, ServerCallContext context)
+    {
+        if (!ResponseSizes.MayBeLarge(operation))
         {
-            room.Dispose();
-            cancellationToken.ThrowIfCancellationRequested();
-            throw RequestBudget.Refusal(
-                $"large answers took this node's {shares.AnswerBytes >> 20} MiB for them, or this connection's part of it, for "
-                + $"{patience.TotalSeconds:0.#} s: try again later, ask for fewer at once, or raise its memory (--memory-mebibytes)");
+            return null;
         }
+
+        // An estimate costs a read, which a lone call is spared.
+        var http = HttpCallContext.RequestOf(context);
+        var connection = CallerConnection.Of(http).Number;
+        if (buffered.TryTake(new(connection, bytesMax, Copies * bytesMax)) is { } grant)
+        {
+            return grant;
+        }
+
+        var estimate = await ResponseSizes.EstimateAsync(
+            operation, store, Credentials.Of(http), store.DeadlineOf(context), context.CancellationToken);
+        var size = Math.Clamp(estimate ?? bytesMax, SmallBytesMax, bytesMax);
+        using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
+        return await buffered.TakeAsync(new(connection, size, Copies * size), store.DeadlineOf(context), context.CancellationToken)
+            ?? throw RequestBudget.Refusal(Shortage);
+    }
+
+    /// <summary>Gives a reservation the size of its result, which waits for the caller from now on.</summary>
+    /// <returns>Whether that is within the part of one connection.</returns>
+    public bool Settle(ResponsePool.Grant grant, OperationResult result)
+    {
+        var size = ResponseSizes.BytesOf(result);
+        grant.Resize(size, Copies * size);
+        grant.SetWaiting(forCaller: true);
+        return Copies * size <= buffered.ConnectionBytesMax;
     }
 }
 
@@ -115,11 +117,15 @@ internal sealed class AnswerRoom : IDisposable
     /// <summary>The slices that the answer may request ahead.</summary>
     public int Ahead { get; set; } = 1;
 
+    /// <summary>Of a streamed response.</summary>
+    public ResponsePool.Grant? Memory { get; init; }
+
     public void Add(ByteBudget budget, long bytes) => taken.Add((budget, bytes));
 
     public void Dispose()
     {
         taken.ForEach(part => part.Budget.Release(part.Bytes));
         taken.Clear();
+        Memory?.Dispose();
     }
 }

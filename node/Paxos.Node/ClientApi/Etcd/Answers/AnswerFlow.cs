@@ -101,12 +101,14 @@ internal sealed class AnswerFlow(ISliceSource source, AnswerRoom room, Func<Task
         for (var attempt = 1; rest.IsEmpty; attempt++)
         {
             using var inCluster = Trace?.Measure(CallWait.Cluster);
+            room.Memory?.SetWaiting(forCaller: false);
             ReturnCurrent();
             RequestAhead();
             if (await requested.Dequeue() is SliceResult slice)
             {
                 (current, rest, overhang) = (slice.Bytes, slice.Bytes, slice.Overhang);
                 next++;
+                room.Memory?.SetWaiting(forCaller: true);
                 RequestAhead();
                 return;
             }

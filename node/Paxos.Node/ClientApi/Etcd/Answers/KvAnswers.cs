@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Traffic;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -46,11 +47,20 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
         }
 
         var header = store.HeaderAt(StoreGateway.RevisionOf(result));
+        if (room is not null && !budget.Settle(room, result) && await TryStreamAsync(operation, result, context) is var (outline, flow))
+        {
+            // A caller that pauses now holds a few slices instead of the whole result.
+            result = null!;
+            room.Dispose();
+            await WriteAsync(outline, Task.FromResult(flow), context, whole => toResponse((TResult)whole, header));
+            return AnswerWriter.EndCall<TResponse>(context);
+        }
+
         if (result is ViewResult || CutAnswer.IsCut(operation, result))
         {
             var opened = result as ViewResult;
             var cut = new CutAnswer(operation, opened?.Outline ?? result, header.Revision);
-            await WriteAsync(cut, opened, context, whole => toResponse((TResult)whole, header));
+            await WriteAsync(cut, OpenAsync(cut, opened, context), context, whole => toResponse((TResult)whole, header));
             return AnswerWriter.EndCall<TResponse>(context);
         }
 
@@ -109,17 +119,37 @@ internal sealed class KvAnswers(EtcdStore store, ViewOpener views, AnswerBudget 
         return store.RunAsync<OperationResult>(operation, kind, summary, context);
     }
 
-    private async Task WriteAsync(CutAnswer cut, ViewResult? opened, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
+    // Null if the keys cannot be read again, as after a compaction. Then they are sent from the result.
+    private async Task<(CutAnswer, AnswerFlow)?> TryStreamAsync(Operation operation, OperationResult result, ServerCallContext context)
+    {
+        var outline = new CutAnswer(operation, ResponseSizes.WithoutKeys(result), StoreGateway.RevisionOf(result));
+        try
+        {
+            return (outline, await OpenAsync(outline, opened: null, context, countedBytes: RequestSource.BytesOf(result)));
+        }
+        catch (RpcException)
+        {
+            return null;
+        }
+    }
+
+    private async Task<AnswerFlow> OpenAsync(CutAnswer cut, ViewResult? opened, ServerCallContext context, long countedBytes = 0)
+    {
+        var flow = cut.IsUnreadable
+            ? throw Exhausted($"beyond {StoreLimits.WriteResponseBytesMax} bytes a range must stand before or after all writes to its keys")
+            : await views.OpenAsync(context, Credentials.Of(context), cut.Scans, opened, context.CancellationToken);
+        store.CountAnswer(context, cut.Scans[0].Source, flow.Sizes.Sum(size => size.Bytes) - countedBytes);
+        return flow;
+    }
+
+    private async Task WriteAsync(
+        CutAnswer cut, Task<AnswerFlow> opening, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
     {
         try
         {
-            using var flow = cut.IsUnreadable
-                ? throw Exhausted(
-                    $"beyond {StoreLimits.WriteResponseBytesMax} bytes a range must stand before or after all writes to its keys")
-                : await views.OpenAsync(context, Credentials.Of(context), cut.Scans, opened, context.CancellationToken);
+            using var flow = await opening;
             var response = toResponse(cut.Complete(flow.Sizes, AnswerLayout.Marker));
             long[] lengths = [.. flow.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
-            store.CountAnswer(context, cut.Scans[0].Source, lengths.Sum());
             await CreateWriter(context).WriteAsync(response, AnswerWriter.KeyMarker, flow, lengths);
         }
         catch (RpcException failure) when (cut.HasWritten)

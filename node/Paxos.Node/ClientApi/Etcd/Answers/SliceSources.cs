@@ -19,7 +19,7 @@ internal interface ISliceSource : IDisposable
 }
 
 /// <summary>A view that a learner holds.</summary>
-internal sealed class LearnerView(EtcdStore store, Credentials credentials, ViewResult opened) : ISliceSource
+internal sealed class LearnerView(StoreGateway store, Credentials credentials, ViewResult opened) : ISliceSource
 {
     public IReadOnlyList<ScanSize> Sizes { get; private set; } = opened.Sizes;
 

@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -15,7 +14,7 @@ internal sealed class ViewOpener(EtcdStore store, AnswerBudget budget)
     /// <summary>Whether somebody waits for the memory of streamed responses, or was lately refused it.</summary>
     public bool IsMemoryShort => budget.IsShort;
 
-    public static RpcException KeepsClosing() => RequestBudget.Refusal(
+    public static RpcException KeepsClosing() => AnswerBudget.RefuseRead(
         $"the learner closed this answer's view {AttemptsMax} times for want of memory: try again later, or raise its memory");
 
     /// <summary>Waits for room, and measures the scans.</summary>
@@ -32,9 +31,11 @@ internal sealed class ViewOpener(EtcdStore store, AnswerBudget budget)
         AnswerRoom? room = null;
         try
         {
-            room = await budget.TakeFlowAsync(context.GetHttpContext(), store.DeadlineOf(context), cancellationToken);
+            room = await budget.TakeFlowAsync(
+                context.GetHttpContext(), ResponseSizes.BytesOf(opened), store.DeadlineOf(context), cancellationToken);
             (var view, first) = (first, null);
             var source = await MeasureAsync(credentials, scans, view, cancellationToken);
+            room.Memory!.SetWaiting(forCaller: true);
             return new AnswerFlow(source, room, () => MeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken)
             {
                 Trace = credentials.Trace,

@@ -1,0 +1,119 @@
+using Paxos.Protocol.FlowControl;
+
+namespace Paxos.Node.FlowControl;
+
+/// <summary>Gives a <see cref="ResponseMemory"/> a lock, tasks and a clock. May be used from any thread.</summary>
+internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
+{
+    private static readonly TimeSpan CheckInterval = ResponseMemory.StallTime / 4;
+    private static readonly TimeSpan ShortageTime = TimeSpan.FromSeconds(5);
+
+    private readonly Lock gate = new();
+    private readonly ResponseMemory memory = new(capacity);
+    private readonly long startedAt = timeProvider.GetTimestamp();
+    private TimeSpan? refusedAt;
+
+    public long UsedBytes => memory.UsedBytes;
+
+    public long ConnectionBytesMax => memory.ConnectionBytesMax;
+
+    /// <summary>Whether somebody waits, or was lately refused.</summary>
+    public bool IsShort
+    {
+        get
+        {
+            lock (gate)
+            {
+                return memory.HasWaiting || Now - refusedAt < ShortageTime;
+            }
+        }
+    }
+
+    private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
+
+    /// <summary>Null unless the memory is free now.</summary>
+    public Grant? TryTake(ResponseReservation response)
+    {
+        lock (gate)
+        {
+            memory.Reserve(response, () => { });
+            if (!response.IsGranted)
+            {
+                memory.Release(response);
+            }
+
+            return response.IsGranted ? new(this, response) : null;
+        }
+    }
+
+    /// <summary>Waits while those who hold the memory make progress; null if they do not, or the time is up.</summary>
+    public async Task<Grant?> TakeAsync(ResponseReservation response, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var granted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var end = Now + timeout;
+        lock (gate)
+        {
+            memory.Reserve(response, granted.SetResult);
+        }
+
+        while (true)
+        {
+            var left = end - Now;
+            lock (gate)
+            {
+                if (response.IsGranted)
+                {
+                    return new(this, response);
+                }
+
+                if (left <= TimeSpan.Zero || cancellationToken.IsCancellationRequested || memory.IsBlockedByStalled(response, Now))
+                {
+                    memory.Release(response);
+                    cancellationToken.ThrowIfCancellationRequested();
+                    refusedAt = Now;
+                    return null;
+                }
+            }
+
+            await granted.Task.WaitAsync(left < CheckInterval ? left : CheckInterval, timeProvider, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>A reservation that is granted.</summary>
+    internal sealed class Grant(ResponsePool pool, ResponseReservation response) : IDisposable
+    {
+        public bool TryExtend(long bytes)
+        {
+            lock (pool.gate)
+            {
+                return pool.memory.TryExtend(response, bytes);
+            }
+        }
+
+        public void Resize(long responseBytes, long bytes)
+        {
+            lock (pool.gate)
+            {
+                pool.memory.Resize(response, responseBytes, bytes);
+            }
+        }
+
+        /// <summary>Tells whom the response waits for from now on.</summary>
+        public void SetWaiting(bool forCaller)
+        {
+            lock (pool.gate)
+            {
+                response.UnreadSince = forCaller ? pool.Now : null;
+            }
+        }
+
+        public void Dispose()
+        {
+            lock (pool.gate)
+            {
+                pool.memory.Release(response);
+            }
+        }
+    }
+}
