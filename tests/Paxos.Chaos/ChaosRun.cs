@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Paxos.Chaos.Faults;
 using Paxos.Chaos.Machine;
+using Paxos.Linearizability.Etcd;
 using Paxos.Linearizability.Text;
 using Paxos.Processes;
 using Paxos.Processes.Isolation;
@@ -74,6 +75,7 @@ internal sealed class ChaosRun(ChaosArguments arguments, Topology topology, Prog
         var clients = cluster.Clients.Select(client => client.Another(CallTimeout)).ToList();
         undo.Add("the connections", () => Task.Run(() => clients.ForEach(client => client.Dispose())));
         await using var load = ClientLoad.Start("app", clients, writers: Loops, readers: Loops, Pause, random.NextBits(), Sharing.Nobody);
+        load.AddQuietWatches();
         var isJudged = false;
         try
         {
@@ -132,7 +134,7 @@ internal sealed class ChaosRun(ChaosArguments arguments, Topology topology, Prog
             Check(Recovers, failure.Message);
         }
 
-        var verdict = await Audit.CheckAsync(load, testbed.Cluster.Clients[0]);
+        var verdict = await Audit.CheckAsync(load, testbed.Cluster.Clients[0], WatchPromise.Monotonic);
         progress.Say($"Failures: {string.Join(", ", load.Recorder.Failures.Select(pair => $"{pair.Key} {pair.Value}").Order())}");
         progress.Say($"{Audit.Describe(load)}; {load.AcknowledgedWrites} acknowledged writes: {verdict.Kind}");
         Check("the judge accepts the history of calls, watches and leases", verdict.IsLinearizable ? null : $"{verdict}");

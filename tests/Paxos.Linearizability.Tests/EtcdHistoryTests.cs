@@ -56,6 +56,11 @@ public sealed class EtcdHistoryTests
     [InlineData("a compaction that nobody asked for", Rule.NoGap, PutA, PutB, $"{Watch} | 6 compacted 7")]
     [InlineData("a compaction that leaves the watch its events", Rule.NoGap, PutA, "A 3 4 compact 5 = compacted 5", "watch W 5 'k' from 5 | 6 compacted 5")]
     [InlineData("a revision in two responses", Rule.WholeRevisions, PutA, PutB, PutTwo, $"{Watch} | 7 :{A} :{B} :{C} | 8 :{D}")]
+    [InlineData("progress before the start", Rule.MonotonicProgress, PutA, "watch W 3 'k' from 6 | 7 progress 4")]
+    [InlineData("progress before the last event", Rule.MonotonicProgress, PutA, $"{Watch} | 7 :{A} | 8 progress 4")]
+    [InlineData("progress goes back", Rule.MonotonicProgress, PutA, $"{Watch} | 7 progress 4 | 8 progress 3")]
+    [InlineData("a compaction ends a quiet watch", Rule.UninterruptedWatch, PutA, PutB, "A 5 6 compact 7 = compacted 7",
+        "watch W 0 'q' from 2 | 0 progress 1 | 8 compacted 7")]
     [InlineData("progress before its event", Rule.Progress, PutA, $"{Watch} | 7 progress 5 | 8 :{A}")]
     [InlineData("progress in the place of an event", Rule.Progress, PutA, $"{Watch} | 7 progress 5")]
     [InlineData("no previous value", Rule.PreviousValue, PutA, PutB, $"{Watch} previous | 7 :{A} :{B}")]
@@ -91,5 +96,6 @@ public sealed class EtcdHistoryTests
     }
 
     private static Verdict Check(string[] lines) =>
-        EtcdCheck.Check(HistoryText.Parse(lines.Select(line => line.Replace('\'', '"')).Prepend("history etcd")).Calls);
+        EtcdCheck.Check(
+            HistoryText.Parse(lines.Select(line => line.Replace('\'', '"')).Prepend("history etcd")).Calls, WatchPromise.Uninterrupted);
 }

@@ -27,6 +27,12 @@ internal static class Rule
     /// <summary>A watch was told of progress to a revision before it had all events up to it.</summary>
     public const string Progress = "progress";
 
+    /// <summary>A watch was told of progress to a revision before its start, its last event or an earlier progress.</summary>
+    public const string MonotonicProgress = "monotonic-progress";
+
+    /// <summary>A compaction ended a watch that began at the present, in a run without faults.</summary>
+    public const string UninterruptedWatch = "uninterrupted-watch";
+
     /// <summary>An event has another previous value than its key had.</summary>
     public const string PreviousValue = "previous-value";
 

@@ -46,6 +46,24 @@ public sealed class DifferentialTests(ITestOutputHelper output)
         Assert.True(run.Tally.ErrorShare >= 0.1, $"Too little is refused. {run.Tally}");
     }
 
+    [Theory]
+    [InlineData(Requests / 10)]
+    [LongInlineData(Requests)]
+    public async Task Quiet_watches_that_come_and_go_get_what_etcds_get(int steps)
+    {
+        await using var etcd = await EtcdServer.StartAsync();
+        await using var server = await Subject.StartAsync();
+        using var reference = new EtcdConnection(etcd.Endpoint);
+        using var subject = new EtcdConnection(server.Endpoint);
+        using var run = new QuietWatchRun(TestRun.Seed, reference, subject);
+
+        await run.RunAsync(steps);
+
+        var first = string.Join('\n', run.Differences.Take(10));
+        Assert.True(run.Differences.Count == 0, $"Seed {TestRun.Seed} has {run.Differences.Count} differences:\n{first}");
+        Assert.True(run.Reports >= steps / 50, $"Only {run.Reports} requests for progress were answered.");
+    }
+
     [Fact]
     public async Task A_server_that_is_wrong_in_one_field_is_noticed()
     {

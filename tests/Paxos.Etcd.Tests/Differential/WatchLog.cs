@@ -7,12 +7,14 @@ internal sealed class WatchLog
 {
     private readonly List<string> lines = [];
     private long lastRevision;
+    private long progress;
 
     /// <summary>Begins with the answer to the request.</summary>
     public WatchLog(WatchResponse created)
     {
         Id = created.WatchId;
         IsRefused = created.Canceled;
+        progress = created.Header?.Revision ?? 0;
         Add(created);
     }
 
@@ -25,11 +27,27 @@ internal sealed class WatchLog
     /// <summary>How many events there were.</summary>
     public int Events { get; private set; }
 
+    /// <summary>How many reports of progress there were.</summary>
+    public int Reports { get; private set; }
+
     /// <summary>Whether there is nothing more to come.</summary>
     public bool IsEnded { get; private set; }
 
     /// <summary>One line for the beginning, each event, each oddity, and the end.</summary>
     public string Text => string.Join("\n    ", lines);
+
+    /// <summary>Takes a report of progress. Servers differ in when they send one, so only one that goes back leaves a line.</summary>
+    public void AddProgress(long revision)
+    {
+        var reached = Math.Max(progress, lastRevision);
+        if (revision < reached)
+        {
+            lines.Add($"(progress {revision} after revision {reached})");
+        }
+
+        progress = Math.Max(reached, revision);
+        Reports++;
+    }
 
     /// <summary>Takes what the server said.</summary>
     public void Add(WatchResponse response)
@@ -37,6 +55,11 @@ internal sealed class WatchLog
         if (response.Events.Count > 0 && response.Events[0].Kv.ModRevision == lastRevision)
         {
             lines.Add("(a revision in two answers)");
+        }
+
+        if (Reports > 0 && response.Events.Count > 0 && response.Events[0].Kv.ModRevision <= progress)
+        {
+            lines.Add($"(an event after progress {progress})");
         }
 
         Events += response.Events.Count;

@@ -48,6 +48,9 @@ internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchRe
         }
     }
 
+    /// <summary>Asks for the progress of the stream. A server need not answer while a watch catches up.</summary>
+    public Task RequestProgressAsync() => call.RequestStream.WriteAsync(new WatchRequest { ProgressRequest = new() });
+
     /// <summary>Ends a watch; what the server says before it confirms that still counts.</summary>
     public async Task CancelAsync(WatchLog log)
     {
@@ -64,7 +67,11 @@ internal sealed class WatchStream(AsyncDuplexStreamingCall<WatchRequest, WatchRe
 
     private void Deliver(WatchResponse response)
     {
-        if (logs.TryGetValue(response.WatchId, out var log))
+        if (response is { WatchId: -1, Canceled: false })
+        {
+            logs.Values.ToList().ForEach(each => each.AddProgress(response.Header.Revision));
+        }
+        else if (logs.TryGetValue(response.WatchId, out var log))
         {
             log.Add(response);
         }

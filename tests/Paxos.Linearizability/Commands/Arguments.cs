@@ -1,4 +1,5 @@
 using System.Globalization;
+using Paxos.Linearizability.Etcd;
 
 namespace Paxos.Linearizability.Commands;
 
@@ -14,6 +15,7 @@ internal sealed record Arguments(IReadOnlyList<string> Files, int BenchCalls, bo
         """
         Usage: dotnet run -c Release --project tests/Paxos.Linearizability -- check FILE …
                [--general]      search for an order instead of taking the store's revisions for it (short histories only)
+               [--monotonic]    a watch's progress must never go back, as the chaos run demands
                [--steps N]      after how many steps to give up
                dotnet run -c Release --project tests/Paxos.Linearizability -- bench [N]
                                 checks a made history of N calls (default: 100000) and prints how long it took
@@ -22,6 +24,9 @@ internal sealed record Arguments(IReadOnlyList<string> Files, int BenchCalls, bo
         """;
 
     private const int BenchCallsDefault = 100_000;
+
+    /// <summary>What is demanded of watches.</summary>
+    public WatchPromise Watches { get; init; }
 
     /// <summary>Reads the command line.</summary>
     /// <exception cref="FormatException">It is wrong.</exception>
@@ -45,13 +50,16 @@ internal sealed record Arguments(IReadOnlyList<string> Files, int BenchCalls, bo
     private static Arguments ParseCheck(IReadOnlyList<string> words)
     {
         var files = new List<string>();
-        var (isGeneral, steps) = (false, (long?)null);
+        var (isGeneral, steps, watches) = (false, (long?)null, WatchPromise.Basic);
         for (var index = 0; index < words.Count; index++)
         {
             switch (words[index])
             {
                 case "--general":
                     isGeneral = true;
+                    break;
+                case "--monotonic":
+                    watches = WatchPromise.Monotonic;
                     break;
                 case "--steps":
                     steps = Number(words, ++index, long.MaxValue);
@@ -65,7 +73,7 @@ internal sealed record Arguments(IReadOnlyList<string> Files, int BenchCalls, bo
         }
 
         return files.Count > 0
-            ? new Arguments(files, 0, isGeneral, steps)
+            ? new Arguments(files, 0, isGeneral, steps) { Watches = watches }
             : throw new FormatException("Name a file with a history.");
     }
 

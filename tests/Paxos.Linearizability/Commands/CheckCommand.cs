@@ -51,7 +51,7 @@ internal static class CheckCommand
         var steps = arguments.StepsMax;
         if (kind == HistoryKind.Etcd)
         {
-            return EtcdCheck.Check(calls);
+            return EtcdCheck.Check(calls, arguments.Watches);
         }
 
         if (kind != HistoryKind.Store)

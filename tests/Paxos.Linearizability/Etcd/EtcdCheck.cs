@@ -13,12 +13,12 @@ namespace Paxos.Linearizability.Etcd;
 internal static class EtcdCheck
 {
     /// <param name="history">Calls of the store and watches, in any order.</param>
-    public static Verdict Check(IReadOnlyCollection<Call> history)
+    public static Verdict Check(IReadOnlyCollection<Call> history, WatchPromise promise = WatchPromise.Basic)
     {
         StoreCall[] calls = [.. history.OfType<StoreCall>().OrderBy(call => call.InvokedAt)];
         WatchCall[] watches = [.. history.OfType<WatchCall>()];
         var log = new ChangeLog(calls, watches);
-        var rules = new WatchRules(log, calls);
+        var rules = new WatchRules(log, calls, promise);
         return log.Run()
             ?? watches.Select(rules.Check).FirstOrDefault(verdict => verdict is not null)
             ?? LeaseRule.Check(calls, log.LeaseEnds)

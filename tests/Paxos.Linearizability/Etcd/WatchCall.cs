@@ -12,6 +12,9 @@ internal sealed record WatchCall : Call
     /// <summary>In the order of their arrival.</summary>
     public required IReadOnlyList<WatchAnswer> Answers { get; init; }
 
+    /// <summary>Whether it named no revision. Its first answer is then the revision of its creation, dated as the call.</summary>
+    public bool BeginsAtPresent => Answers is [{ Progress: > 0 } first, ..] && first.At == InvokedAt;
+
     /// <inheritdoc/>
     public override string ToString() => StoreText.Format(this);
 }

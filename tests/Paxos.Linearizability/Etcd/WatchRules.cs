@@ -6,7 +6,7 @@ namespace Paxos.Linearizability.Etcd;
 
 /// <summary>What etcd promises of a watch. A watch may always be late, so nothing is demanded beyond its last response.</summary>
 /// <param name="log">What happened; it has run before a watch is checked.</param>
-internal sealed class WatchRules(ChangeLog log, IEnumerable<StoreCall> calls)
+internal sealed class WatchRules(ChangeLog log, IEnumerable<StoreCall> calls, WatchPromise promise)
 {
     private readonly StoreCall[] compactions =
         [.. calls.Where(call => call is { Operation: CompactOperation, Outcome: not Outcome.Refused })];
@@ -23,7 +23,8 @@ internal sealed class WatchRules(ChangeLog log, IEnumerable<StoreCall> calls)
             var breach = CheckOrder(answer, received, next, progress)
                 ?? CheckComplete(answer, expected, received)
                 ?? CheckContent(answer, expected, watch.Asked.ReturnsPrevious)
-                ?? CheckCompaction(answer, next);
+                ?? CheckCompaction(answer, next)
+                ?? CheckPromise(watch, answer, next);
             if (breach is var (rule, text))
             {
                 return Verdict.Violation(rule, $"{watch with { Answers = [] }} at {answer.At}: {text}");
@@ -103,6 +104,13 @@ internal sealed class WatchRules(ChangeLog log, IEnumerable<StoreCall> calls)
         answer.CompactRevision == 0 || (answer.CompactRevision > next && CompactedBy(answer.At).Contains(answer.CompactRevision))
             ? null
             : (Rule.NoGap, $"it ends as compacted at {answer.CompactRevision}, but no such compaction has given up revision {next}");
+
+    private (string Rule, string Text)? CheckPromise(WatchCall watch, WatchAnswer answer, long next) =>
+        promise >= WatchPromise.Monotonic && answer.Progress > 0 && answer.Progress < next - 1
+            ? (Rule.MonotonicProgress, $"it is told progress {answer.Progress} where revision {next - 1} was reached")
+        : promise >= WatchPromise.Uninterrupted && answer.CompactRevision > 0 && watch.BeginsAtPresent
+            ? (Rule.UninterruptedWatch, $"it ends as compacted at {answer.CompactRevision}, although it asked for no history")
+        : null;
 
     private IEnumerable<long> CompactedBy(long time) =>
         compactions.Where(call => call.InvokedAt <= time).Select(call => ((CompactOperation)call.Operation).Revision);

@@ -17,7 +17,7 @@ internal static class Audit
     /// recorded as a failure and made again, because connections may still be broken from the last fault.
     /// </summary>
     /// <exception cref="TimeoutException">The store does not answer within <see cref="ProcessCluster.Timeout"/>.</exception>
-    public static async Task<Verdict> CheckAsync(ClientLoad load, IRoute route)
+    public static async Task<Verdict> CheckAsync(ClientLoad load, IRoute route, WatchPromise promise = WatchPromise.Basic)
     {
         await load.FinishAsync();
 
@@ -46,7 +46,7 @@ internal static class Audit
             await load.Witness.WatchAsync(route, StreamTime, until: last, CancellationToken.None);
         }
 
-        return EtcdCheck.Check(load.Recorder.History);
+        return EtcdCheck.Check(load.Recorder.History, promise);
     }
 
     /// <summary>What a load has done, on one line.</summary>

@@ -10,6 +10,14 @@ internal sealed partial class ClientLoad
     // The shortest that a store grants, so that leases run out in a short test too.
     private const int LeaseSeconds = 2;
 
+    private const int QuietWatches = 4;
+
+    // Several times the life of a stream, so that the busy watches have left the node for most of it.
+    private const int QuietTurnSeconds = 8;
+
+    // A node's watches may share a feed, which is quiet only while no busy watch is among them.
+    private int QuietRoute => (int)Now.TotalSeconds / QuietTurnSeconds % routes.Count;
+
     // Nothing is written before the witness knows where to begin.
     private async Task BeginAsync()
     {
@@ -106,9 +114,25 @@ internal sealed partial class ClientLoad
             follower.Next = Requests.Recent(loop.Random) + 1;
         }
 
-        var route = routes[(int)loop.Random.Next(0, routes.Count - 1)];
+        var distance = (int)loop.Random.Next(hasQuietWatches && routes.Count > 1 ? 1 : 0, routes.Count - 1);
+        var route = routes[(QuietRoute + distance) % routes.Count];
         await follower.WatchAsync(route, TimeSpan.FromMilliseconds(loop.Random.Next(300, 2_000)), until: long.MaxValue, finishing.Token);
         await PauseAsync(loop, 100);
+    }
+
+    private async Task WriteQuietAsync(Loop loop)
+    {
+        await PauseAsync(loop, 2_000);
+        await CallAsync(loop, Requests.Put($"quiet/{loop.Random.Next(1, QuietWatches)}/key"));
+    }
+
+    private async Task FollowQuietAsync(Loop loop, Follower follower)
+    {
+        await PauseAsync(loop, 600);
+        follower.Next = loop.Random.Chance(0.8) ? 0 : follower.Next;
+        follower.RequestsProgress = loop.Random.Chance(0.5);
+        var time = TimeSpan.FromMilliseconds(follower.RequestsProgress ? loop.Random.Next(50, 250) : loop.Random.Next(500, 3_000));
+        await follower.WatchAsync(routes[QuietRoute], time, until: long.MaxValue, finishing.Token);
     }
 
     private sealed record Loop(string Name, IRoute Route, Prng Random);

@@ -18,11 +18,14 @@ internal sealed partial class ClientLoad : IAsyncDisposable
     private readonly CancellationTokenSource stopping = new();
     private readonly List<Task> loops = [];
     private readonly Task begun;
+    private readonly Prng random;
+    private volatile bool hasQuietWatches;
     private int visitors;
     private int acknowledgedWrites;
 
-    private ClientLoad(string prefix, IReadOnlyList<IRoute> routes, TimeSpan pause, bool isAlone)
+    private ClientLoad(string prefix, IReadOnlyList<IRoute> routes, TimeSpan pause, ulong seed, bool isAlone)
     {
+        random = new Prng(seed);
         (Prefix, Requests, this.routes, this.pause) = (prefix, new Requests(prefix), routes, pause);
         Keys = isAlone ? StoreCalls.Everything : Requests.All;
         Witness = new Follower("witness", Recorder, Keys, hasPrevious: true);
@@ -66,25 +69,34 @@ internal sealed partial class ClientLoad : IAsyncDisposable
     public static ClientLoad Start(
         string prefix, IReadOnlyList<IRoute> routes, int writers, int readers, TimeSpan pause, ulong seed = 1, Sharing sharing = default)
     {
-        var (load, random) = (new ClientLoad(prefix, routes, pause, sharing == Sharing.Nobody), new Prng(seed));
+        var load = new ClientLoad(prefix, routes, pause, seed, sharing == Sharing.Nobody);
         var (objects, group) = (load.Requests.Family("objects"), load.Requests.Family("group"));
-        Enumerable.Range(1, writers).ToList().ForEach(number => Repeat($"writer{number}", load.WriteAsync));
-        Enumerable.Range(1, readers).ToList().ForEach(number => Repeat($"reader{number}", load.ReadAsync));
-        Repeat("leases", load.LeaseAsync);
+        Enumerable.Range(1, writers).ToList().ForEach(number => load.Repeat($"writer{number}", load.WriteAsync));
+        Enumerable.Range(1, readers).ToList().ForEach(number => load.Repeat($"reader{number}", load.ReadAsync));
+        load.Repeat("leases", load.LeaseAsync);
         Follow(load.Witness);
         Follow(new Follower("objects", load.Recorder, objects, hasPrevious: false));
         Follow(new Follower("group", load.Recorder, group, hasPrevious: true));
         if (sharing != Sharing.Loads)
         {
-            Repeat("compactor", load.CompactAsync);
+            load.Repeat("compactor", load.CompactAsync);
         }
 
         return load;
 
-        void Follow(Follower follower) => Repeat("watch", loop => load.FollowAsync(loop, follower));
+        void Follow(Follower follower) => load.Repeat("watch", loop => load.FollowAsync(loop, follower));
+    }
 
-        void Repeat(string name, Func<Loop, Task> round) =>
-            load.loops.Add(load.RepeatAsync(new Loop(name, routes[load.loops.Count % routes.Count], new Prng(random.NextBits())), round));
+    /// <summary>Adds watches of disjoint keys that are rarely written. They have one route to themselves, if there are several.</summary>
+    public void AddQuietWatches()
+    {
+        hasQuietWatches = true;
+        Repeat("quiet-writer", WriteQuietAsync);
+        foreach (var number in Enumerable.Range(1, QuietWatches))
+        {
+            var follower = new Follower($"quiet{number}", Recorder, Requests.Family($"quiet/{number}"), hasPrevious: number % 2 == 0);
+            Repeat("watch", loop => FollowQuietAsync(loop, follower));
+        }
     }
 
     /// <summary>One more write, at once, beside those of the loops.</summary>
@@ -121,6 +133,9 @@ internal sealed partial class ClientLoad : IAsyncDisposable
         finishing.Dispose();
         stopping.Dispose();
     }
+
+    private void Repeat(string name, Func<Loop, Task> round) =>
+        loops.Add(RepeatAsync(new Loop(name, routes[loops.Count % routes.Count], new Prng(random.NextBits())), round));
 
     private Task UntilAsync(string what, int count, TimeSpan issuedSince, Func<StoreCall, bool> counts) => Wait.UntilAsync(
         what,

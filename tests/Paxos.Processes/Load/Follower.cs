@@ -14,8 +14,11 @@ internal sealed class Follower(string name, CallRecorder recorder, RangeOperatio
 
     private long next;
 
-    /// <summary>The first revision that it has not had.</summary>
+    /// <summary>The first revision that it has not had; 0 begins at the present.</summary>
     public long Next { get => Volatile.Read(ref next); set => Volatile.Write(ref next, value); }
+
+    /// <summary>Whether it requests progress. That moves a node's position, which would otherwise stay at the last event.</summary>
+    public bool RequestsProgress { get; set; } = true;
 
     /// <summary>Watches on one stream until its time is up, it breaks or is compacted, or a revision is reached.</summary>
     public async Task WatchAsync(IRoute route, TimeSpan time, long until, CancellationToken cancellationToken)
@@ -34,10 +37,11 @@ internal sealed class Follower(string name, CallRecorder recorder, RangeOperatio
     {
         using var timer = new PeriodicTimer(ProgressInterval);
         await using var ending = cancellationToken.Register(timer.Dispose);
-        while (await timer.WaitForNextTickAsync(CancellationToken.None))
+        do
         {
             await requests.TryWriteAsync(new() { ProgressRequest = new() });
         }
+        while (await timer.WaitForNextTickAsync(CancellationToken.None));
     }
 
     private async Task<long> StreamAsync(CallInvoker invoker, CallOptions options, TimeSpan time, long until)
@@ -50,9 +54,17 @@ internal sealed class Follower(string name, CallRecorder recorder, RangeOperatio
         try
         {
             await stream.RequestStream.TryWriteAsync(new() { CreateRequest = EtcdCalls.ToWire(asked) });
-            asking = AskForProgressAsync(stream.RequestStream, end.Token);
+            asking = RequestsProgress ? AskForProgressAsync(stream.RequestStream, end.Token) : asking;
             while (Next <= until && answers is not [.., { CompactRevision: > 0 }] && await stream.ResponseStream.MoveNext())
             {
+                if (Next == 0 && stream.ResponseStream.Current is { Created: true, Canceled: false, Header.Revision: var created })
+                {
+                    // Go's client resumes behind this revision too.
+                    Next = created + 1;
+                    asked = asked with { From = Next };
+                    answers.Add(new WatchAnswer(begunAt, []) { Progress = created });
+                }
+
                 Receive(stream.ResponseStream.Current, answers);
             }
         }

@@ -10,7 +10,8 @@ namespace Paxos.Processes.Load;
 /// <summary>What the loops of a load ask for, and what they have learned from the answers. May be used from any thread.</summary>
 /// <remarks>
 /// Each family of keys is deleted in its own way, so that the judge can tell whose deletion a watch has seen: <c>group/</c> as a range,
-/// <c>leased/</c> by leases, <c>objects/</c> one by one, <c>records/</c> never. No two writes have the same value.
+/// <c>leased/</c> by leases, <c>objects/</c> one by one, <c>records/</c> and <c>quiet/</c> never. No two writes have the same
+/// value.
 /// </remarks>
 internal sealed class Requests(string prefix)
 {
