@@ -55,6 +55,22 @@ public sealed class SnapshotThreadTests
         Assert.Empty(failures);
     }
 
+    [Theory]
+    [InlineData(5, true, 1)]
+    [InlineData(6, false, 2)]
+    public void Older_snapshots_are_deleted_only_if_the_one_to_keep_is_there(ulong kept, bool isDone, int left)
+    {
+        var disk = new CrashableDisk();
+        disk.Create(SnapshotFile.NameOf(new Slot(3))).Dispose();
+        disk.Create(SnapshotFile.NameOf(new Slot(5))).Dispose();
+        using var thread = Started(disk);
+
+        thread.Enqueue(new DeleteOlderSnapshots(new Slot(kept)));
+
+        Assert.Equal(new OlderSnapshotsDeleted(isDone), Next());
+        Assert.Equal((left, SnapshotFile.NameOf(new Slot(5))), (disk.List().Count, disk.List()[^1]));
+    }
+
     [Fact]
     public void Any_other_failure_of_the_disk_ends_the_process()
     {
