@@ -14,7 +14,7 @@ namespace Paxos.Node.Connections;
 internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meters, LogThrottle throttle, ILogger<CallerLimits> logger)
 {
     public const int ConnectionBytes = 48 << 10;
-    public const int TlsConnectionBytes = 104 << 10;
+    public const int TlsConnectionBytes = 116 << 10;
 
     /// <summary>A call that stays open, which includes a lock or an election that waits.</summary>
     public const int StreamBytes = 32 << 10;
@@ -22,10 +22,16 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
     /// <summary>A watch, apart from its keys.</summary>
     public const int WatchBytes = 1 << 10;
 
+    // OpenSSL's memory is outside the heap, where there is space for a few hundred connections anyway.
+    private const int OpenSslBytes = 92 << 10;
+    private const int OutsideHeapStepBytes = 16 << 20;
+
     private readonly Lock gate = new();
     private readonly CallerBudget budget = new(shares.CallerBytes(storedBytes: 0));
     private readonly ConnectionRefusals refusals = new();
     private long refused;
+    private long openSslBytes;
+    private long outsideHeapBytes;
 
     /// <summary>Connection middleware of a client port, before TLS. <see cref="ConnectionRefusals.Wrap"/> must follow that.</summary>
     public Func<ConnectionDelegate, ConnectionDelegate> Wrap(bool takesTls) => next => async connection =>
@@ -45,11 +51,13 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
 
         try
         {
+            Interlocked.Add(ref openSslBytes, takesTls ? OpenSslBytes : 0);
             connection.Features.Set(account);
             await next(connection);
         }
         finally
         {
+            Interlocked.Add(ref openSslBytes, takesTls ? -OpenSslBytes : 0);
             lock (gate)
             {
                 budget.Close(account);
@@ -98,6 +106,12 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
         foreach (var account in shed)
         {
             ((ConnectionContext)account.Owner).Abort(new ConnectionAbortedException(Refuse("connections", account.Address)));
+        }
+
+        if (Interlocked.Read(ref openSslBytes) is var outside && Math.Abs(outside - outsideHeapBytes) >= OutsideHeapStepBytes)
+        {
+            outsideHeapBytes = outside < OutsideHeapStepBytes ? 0 : outside;
+            ProcessMemory.LeaveOutsideHeap(shares.Limit, outsideHeapBytes);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
-using System.Text.Json.Nodes;
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using Microsoft.AspNetCore.Connections;
 
 namespace Paxos.Node.Connections;
@@ -61,8 +62,8 @@ internal sealed class ConnectionRefusals
 
     private static byte[] FormatUnavailable(string reason)
     {
-        var body = new JsonObject { ["error"] = reason, ["code"] = (int)Grpc.Core.StatusCode.Unavailable, ["message"] = reason }
-            .ToJsonString();
+        var text = JsonEncodedText.Encode(reason, JavaScriptEncoder.UnsafeRelaxedJsonEscaping);
+        var body = $$"""{"error":"{{text}}","code":{{(int)Grpc.Core.StatusCode.Unavailable}},"message":"{{text}}"}""";
         return Encoding.ASCII.GetBytes("HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/json\r\nConnection: close\r\n"
             + $"Content-Length: {body.Length}\r\n\r\n{body}");
     }

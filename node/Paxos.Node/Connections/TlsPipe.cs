@@ -12,6 +12,9 @@ internal sealed class TlsPipe : IDuplexPipe
     /// <summary>The most plaintext in one record (RFC 8446, section 5.1).</summary>
     private const int RecordBytes = 16 << 10;
 
+    // OpenSSL keeps two buffers of the largest record for as long as a connection lasts. These smaller ones leave together.
+    private const int CallerRecordBytes = 8 << 10;
+
     // An idle connection holds no buffer.
     private static readonly StreamPipeReaderOptions Reading = new(bufferSize: RecordBytes, leaveOpen: true, useZeroByteReads: true);
 
@@ -21,17 +24,17 @@ internal sealed class TlsPipe : IDuplexPipe
     private static readonly PipeOptions ToCaller = new(
         pauseWriterThreshold: NodePorts.SendAheadBytes,
         resumeWriterThreshold: NodePorts.SendAheadBytes / 2,
-        minimumSegmentSize: RecordBytes / 2,
+        minimumSegmentSize: CallerRecordBytes,
         useSynchronizationContext: false);
 
     private readonly Pipe output;
     private readonly Task sending;
 
-    public TlsPipe(SslStream stream, bool isPeer)
+    public TlsPipe(SslStream stream, TransportStream transport, bool isPeer)
     {
         output = new Pipe(isPeer ? ToPeer : ToCaller);
         Input = PipeReader.Create(stream, Reading);
-        sending = SendAsync(stream);
+        sending = SendAsync(stream, transport, isPeer ? RecordBytes : CallerRecordBytes);
     }
 
     public PipeReader Input { get; }
@@ -46,7 +49,7 @@ internal sealed class TlsPipe : IDuplexPipe
         await Input.CompleteAsync();
     }
 
-    private async Task SendAsync(SslStream stream)
+    private async Task SendAsync(SslStream stream, TransportStream transport, int recordBytes)
     {
         try
         {
@@ -54,9 +57,16 @@ internal sealed class TlsPipe : IDuplexPipe
             do
             {
                 read = await output.Reader.ReadAsync();
+                var left = read.Buffer.Length;
                 foreach (var segment in read.Buffer)
                 {
-                    await stream.WriteAsync(segment);
+                    for (var start = 0; start < segment.Length; start += recordBytes)
+                    {
+                        var record = segment[start..Math.Min(segment.Length, start + recordBytes)];
+                        left -= record.Length;
+                        transport.IsCorked = left > 0 && recordBytes == CallerRecordBytes;
+                        await stream.WriteAsync(record);
+                    }
                 }
 
                 output.Reader.AdvanceTo(read.Buffer.End);

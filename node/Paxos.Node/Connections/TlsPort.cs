@@ -43,7 +43,8 @@ internal sealed partial class TlsPort(
     public ConnectionDelegate Wrap(ConnectionDelegate next) => async connection =>
     {
         var from = AuditLog.From(AddressOf(connection));
-        await using var stream = listener.TakesTls ? new SslStream(new TransportStream(connection.Transport)) : null;
+        var transport = new TransportStream(connection.Transport);
+        await using var stream = listener.TakesTls ? new SslStream(transport) : null;
         if (stream is not null && !await AdmitAsync(connection, stream, from))
         {
             return;
@@ -52,7 +53,7 @@ internal sealed partial class TlsPort(
         var identity = connection.Features.Get<RemoteIdentity>();
         using var counted = connections.Add(listener.Kind, from, identity);
         var isPeer = listener.Kind == PortKind.Peer;
-        await (identity is null ? next(connection) : ServeAsync(connection, new TlsPipe(stream!, isPeer), identity, next));
+        await (identity is null ? next(connection) : ServeAsync(connection, new TlsPipe(stream!, transport, isPeer), identity, next));
     };
 
     private static IPAddress? AddressOf(ConnectionContext connection) => (connection.RemoteEndPoint as IPEndPoint)?.Address;

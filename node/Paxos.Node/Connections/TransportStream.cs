@@ -7,6 +7,9 @@ namespace Paxos.Node.Connections;
 /// <summary>A connection's pipes as the stream that TLS runs on. Disposing it leaves them open.</summary>
 internal sealed class TransportStream(IDuplexPipe transport) : Stream
 {
+    /// <summary>While this is set, what is written leaves only with the next write after it.</summary>
+    public bool IsCorked { get; set; }
+
     public override bool CanRead => true;
 
     public override bool CanWrite => true;
@@ -34,7 +37,11 @@ internal sealed class TransportStream(IDuplexPipe transport) : Stream
 
     public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        if ((await transport.Output.WriteAsync(buffer, cancellationToken)).IsCompleted)
+        if (IsCorked)
+        {
+            transport.Output.Write(buffer.Span);
+        }
+        else if ((await transport.Output.WriteAsync(buffer, cancellationToken)).IsCompleted)
         {
             throw new IOException("The connection is closed.");
         }

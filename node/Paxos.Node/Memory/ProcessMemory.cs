@@ -25,9 +25,38 @@ internal static class ProcessMemory
     {
         if (limit.Source is MemorySource.Setting or MemorySource.Container)
         {
-            AppContext.SetData("GCHeapHardLimit", (ulong)limit.HeapBytes);
-            GC.RefreshMemoryLimit();
+            SetHeapLimit(limit.HeapBytes);
         }
+    }
+
+    /// <summary>Takes memory off the heap that the process needs beside it, so that garbage does not fill the container.</summary>
+    public static void LeaveOutsideHeap(MemoryLimit limit, long bytes)
+    {
+        if (limit.Source == MemorySource.Container && !TrySetHeapLimit(limit.HeapBytes - bytes))
+        {
+            // The runtime takes no limit below what it has committed, garbage included.
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            TrySetHeapLimit(limit.HeapBytes - bytes);
+        }
+    }
+
+    private static bool TrySetHeapLimit(long bytes)
+    {
+        try
+        {
+            SetHeapLimit(bytes);
+            return true;
+        }
+        catch (InvalidOperationException)
+        {
+            return false;
+        }
+    }
+
+    private static void SetHeapLimit(long bytes)
+    {
+        AppContext.SetData("GCHeapHardLimit", (ulong)bytes);
+        GC.RefreshMemoryLimit();
     }
 
     private static long? MachineBytes() =>

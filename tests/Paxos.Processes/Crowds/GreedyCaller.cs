@@ -28,7 +28,8 @@ internal sealed class GreedyCaller(CrowdedNode node, CancellationToken cancellat
 
     public int Asked { get; private set; }
 
-    public int Admitted => Asked - Volatile.Read(ref refused);
+    /// <summary>How many it had when the refusals began. The web server may break the connection of a long flood later.</summary>
+    public int Admitted { get; private set; }
 
     /// <summary>The node's words in one of the refusals.</summary>
     public string Refusal { get; private set; } = string.Empty;
@@ -37,7 +38,7 @@ internal sealed class GreedyCaller(CrowdedNode node, CancellationToken cancellat
     public async Task AskAsync(Multiplied what, int times)
     {
         var waiter = await HoldLockAsync();
-        for (; Asked <= times * Admitted && node.Node.IsRunning; Asked += Wave)
+        while (node.Node.IsRunning && (Admitted == 0 || Asked < times * Admitted))
         {
             cancellationToken.ThrowIfCancellationRequested();
             await (what switch
@@ -48,6 +49,8 @@ internal sealed class GreedyCaller(CrowdedNode node, CancellationToken cancellat
                 Multiplied.Watches => CreateWatchesAsync(),
                 _ => JoinLockAsync(waiter),
             });
+            Asked += Wave;
+            Admitted = Admitted == 0 && Volatile.Read(ref refused) is > 0 and var first ? Asked - first : Admitted;
         }
 
         // Now the streams also hold what waits for callers that do not read.
@@ -82,19 +85,24 @@ internal sealed class GreedyCaller(CrowdedNode node, CancellationToken cancellat
         }
     }
 
-    private async Task ConnectAsync(Func<RawWatcher, Task> open)
+    private async Task HoldAsync(IDisposable thing, Task opening)
     {
-        var watcher = new RawWatcher(node, WatchTransport.Json);
         try
         {
-            await open(watcher);
-            held.Add(watcher);
+            await opening;
+            held.Add(thing);
         }
         catch
         {
-            watcher.Dispose();
+            thing.Dispose();
             throw;
         }
+    }
+
+    private Task ConnectAsync(Func<RawWatcher, Task> open)
+    {
+        var watcher = new RawWatcher(node, WatchTransport.Json);
+        return HoldAsync(watcher, open(watcher));
     }
 
     private async Task OpenStreamAsync()
@@ -104,8 +112,7 @@ internal sealed class GreedyCaller(CrowdedNode node, CancellationToken cancellat
         // The write fails if the refusal comes first, and the read has the status in either case.
         await call.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = CrowdedNode.Key } })
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await call.ResponseStream.MoveNext();
-        held.Add(call);
+        await HoldAsync(call, call.ResponseStream.MoveNext());
     }
 
     private async Task CreateWatchesAsync()

@@ -28,7 +28,7 @@ internal static class EtcdApi
         // As in etcd, three elections may pass before calls that require a leader are refused.
         var leaderTimeout = TimeSpan.FromMilliseconds(3L * options.Protocol.ElectionMaximumMilliseconds);
         services.AddSingleton(provider => new LeaderRequirement(leaderTimeout, provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton<WatchRegistry>();
+        services.AddSingleton<WatchRegistry>().AddSingleton<PieceBudget>();
         services.AddSingleton<StreamAdmission>().AddHostedService(provider => provider.GetRequiredService<StreamAdmission>());
         services.AddSingleton(provider => new RequestBudget(
             provider.GetRequiredService<MemoryShares>().RequestBytes, provider.GetRequiredService<TimeProvider>()));

@@ -2,7 +2,6 @@ using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Connections;
-using Paxos.Node.Memory;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Users;
 using Paxos.Protocol.FlowControl;
@@ -18,10 +17,8 @@ internal sealed class WatchService(
     ViewOpener views,
     SlowCallers slowCallers,
     CallerLimits limits,
-    MemoryShares shares) : Watch.WatchBase
+    PieceBudget pieces) : Watch.WatchBase
 {
-    private readonly ByteBudget largePieces = new(shares.WatchBytes / 2);
-
     // Responses are written to the web server's pipe, because gRPC's own writer wants a whole message in memory.
     public override Task Watch(
         IAsyncStreamReader<WatchRequest> requestStream, IServerStreamWriter<WatchResponse> responseStream, ServerCallContext context) =>
@@ -31,7 +28,7 @@ internal sealed class WatchService(
             var credentials = Credentials.Of(http);
             using var ending = CancellationTokenSource.CreateLinkedTokenSource(ended);
             using var stream = new WatchStream(watches, credentials, ending.Token);
-            using var writer = new PieceWriter(http.Response.BodyWriter, stream, largePieces, ending.Token);
+            using var writer = new PieceWriter(http.Response.BodyWriter, stream, pieces, ending.Token);
             var sending = new WatchSender(stream, writer, context, store, views).SendAsync(ending.Token);
             var receiving = new WatchReceiver(stream, credentials, limits, http.Features.Get<CallerAccount>())
                 .ReceiveAsync(requestStream, ending.Token);

@@ -1,7 +1,6 @@
 using System.Buffers.Text;
 using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
-using Paxos.Node.ClientApi.Etcd.Answers;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
@@ -9,16 +8,14 @@ namespace Paxos.Node.ClientApi.Etcd.Watching;
 /// Hands bytes to the web server in pieces, each after the caller has taken the one before. So the server's buffers hold a small piece for
 /// each stream, which is a part of the stream's cost, and large pieces only within a budget.
 /// </summary>
-/// <param name="largePieces">The budget of all streams.</param>
-internal sealed class PieceWriter(PipeWriter body, WatchStream stream, ByteBudget largePieces, CancellationToken ended) : IDisposable
+internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudget budget, CancellationToken ended) : IDisposable
 {
     // Both leave space for the framing in buffers whose sizes are powers of two.
     private const int SmallBytes = 8_000;
     private const int LargeBytes = 65_000;
 
-    // A piece passes through the buffers of the stream, of TLS and of the socket.
-    private const int LargeCost = 3 * LargeBytes;
-
+    // A frame of HTTP/2 and a record of TLS.
+    private const int BlockBytes = 16 << 10;
     private const int Base64Quantum = 4;
 
     private int unflushed;
@@ -31,8 +28,16 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, ByteBudge
 
     public void Count(int bytes) => unflushed += bytes;
 
-    public ValueTask WriteAsync(Segment segment) =>
-        Fill(segment) is var rest && rest.Bytes.IsEmpty && Free > 0 ? ValueTask.CompletedTask : WriteRestAsync(rest);
+    public ValueTask WriteAsync(Segment segment)
+    {
+        if (segment.Length + Base64Quantum > Free)
+        {
+            return WriteRestAsync(segment);
+        }
+
+        Fill(segment);
+        return ValueTask.CompletedTask;
+    }
 
     /// <exception cref="OperationCanceledException">The stream has ended.</exception>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
@@ -42,8 +47,9 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, ByteBudge
         {
             await body.FlushAsync(ended);
             unflushed = 0;
-            Dispose();
         }
+
+        Dispose();
     }
 
     public void Dispose()
@@ -51,28 +57,25 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, ByteBudge
         if (isLarge)
         {
             isLarge = false;
-            largePieces.Release(LargeCost);
+            budget.ReleaseLarge();
         }
     }
 
     private async ValueTask WriteRestAsync(Segment rest)
     {
-        do
+        while (true)
         {
-            if (!isLarge && largePieces.TryTake(LargeCost))
+            isLarge = isLarge || await budget.AcquireAsync();
+            rest = Fill(rest);
+            if (rest.Bytes.IsEmpty && Free > 0)
             {
-                isLarge = true;
-            }
-            else
-            {
-                await FlushAsync();
-                ended.ThrowIfCancellationRequested();
-                stream.OnBytesTaken();
+                return;
             }
 
-            rest = Fill(rest);
+            await FlushAsync();
+            ended.ThrowIfCancellationRequested();
+            stream.OnBytesTaken();
         }
-        while (!rest.Bytes.IsEmpty);
     }
 
     /// <returns>What does not fit into the piece.</returns>
@@ -81,7 +84,7 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, ByteBudge
         var bytes = segment.Bytes;
         while (!bytes.IsEmpty && Free >= Base64Quantum)
         {
-            var target = body.GetSpan(Base64Quantum);
+            var target = body.GetSpan(Math.Min(bytes.Length, Free) >= BlockBytes ? BlockBytes : Base64Quantum);
             target = target[..Math.Min(target.Length, Free)];
             var read = Math.Min(bytes.Length, target.Length);
             var written = read;

@@ -60,7 +60,11 @@ internal sealed class WatchStream : IDisposable
     }
 
     /// <inheritdoc cref="WatchHub.OnBytesTaken"/>
-    public void OnBytesTaken() => registry.Run((_, _) => WatchHub.OnBytesTaken(session));
+    public void OnBytesTaken() => registry.Run(session, static (_, session, _) =>
+    {
+        WatchHub.OnBytesTaken(session);
+        return true;
+    });
 
     public void OnSignal(SessionSignal signal) => _ = signal switch
     {
