@@ -19,6 +19,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     private Instant? deadline;
     private Instant preElectionStartedAt;
     private int missedTimeouts;
+    private Instant tickedAt = proposer.Now;
     private bool isSuspected;
     private ulong nonce;
     private ulong nominationNonce;
@@ -59,6 +60,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
 
     public override void OnTick()
     {
+        tickedAt = Proposer.Now;
         deadline ??= Proposer.Now.Plus(NextElectionDelay());
         if (!Proposer.Now.HasReached(deadline.Value))
         {
@@ -143,7 +145,9 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         isSuspected = true;
         var roundTrip = Proposer.FindQuorumRoundTrip();
         var headStarts = Rank() * (Proposer.Options.ResendMilliseconds + roundTrip);
-        deadline = Proposer.Now.Plus(headStarts + roundTrip + Proposer.Random.Next(0, 50));
+
+        // Counted from the last tick, because the wait for the next one is a delay already.
+        deadline = tickedAt.Plus(headStarts + roundTrip + Proposer.Random.Next(0, 50));
     }
 
     private void StartPreElection(string reason)

@@ -8,6 +8,22 @@ namespace Paxos.Protocol.Tests.Roles;
 /// <summary>Elections and leaderships where links, disks or processes are slow.</summary>
 public sealed class SlowElectionTests : ProposerFixture
 {
+    [Theory]
+    [InlineData(0)]
+    [InlineData(49)]
+    public void The_first_standby_campaigns_at_the_tick_after_it_loses_its_link_to_the_leader(int sinceTick)
+    {
+        var proposer = Ready();
+        proposer.Receive(Other, new Heartbeat(Round(1), default));
+        proposer.Tick(new Instant(50));
+
+        proposer.AdvanceClock(new Instant(50 + sinceTick));
+        proposer.Receive(NodeId.Host, new LinkLost(Other.Name));
+        proposer.Tick(new Instant(100));
+
+        Assert.NotEmpty(proposer.Sent<PreElectionRequest>());
+    }
+
     [Fact]
     [Trait("Rule", "Q1")]
     public void Grants_count_after_the_pre_election_was_repeated()
