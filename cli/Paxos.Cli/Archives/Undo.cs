@@ -19,7 +19,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     private readonly UndoCalls calls = new(context, dropsLeases);
     private readonly UndoSpool freeing = new();
     private readonly UndoSpool enlarging = new();
-    private UndoRoom room = new(new());
+    private UndoCapacity capacity = new(new());
     private (UndoStep? Step, int Bytes) largest;
 
     public UndoPlan Plan { get; private set; } = new(0, 0, 0, 0);
@@ -35,7 +35,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         IAsyncEnumerable<KeyValue>? present,
         CancellationToken cancellationToken)
     {
-        room = new UndoRoom(await calls.ReadLimitsAsync(cancellationToken));
+        capacity = new UndoCapacity(await calls.ReadLimitsAsync(cancellationToken));
         using var progress = new SlowProgress(context.Environment, () => $"Comparing: {Plan.Writes} keys differ");
         await foreach (var (key, states) in JoinAsync([seen, wanted, present ?? AsyncEnumerable.Empty<KeyValue>()], cancellationToken))
         {
@@ -58,7 +58,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     /// <summary>Sentences about what would stop the writes; null if nothing would.</summary>
     public async Task<string?> FindObstacleAsync(CancellationToken cancellationToken)
     {
-        if (room.FindExcess() is { } excess)
+        if (capacity.FindExcess() is { } excess)
         {
             return excess;
         }
@@ -79,9 +79,9 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
             }
         }
 
-        if (room.NeedsCompaction)
+        if (capacity.NeedsCompaction)
         {
-            context.WriteWarning("The store compacts its history to make room for these writes. Only an archive has earlier states then.");
+            context.WriteWarning("The store compacts its history to free space for these writes. Only an archive has earlier states then.");
         }
 
         return null;
@@ -94,9 +94,9 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         foreach (var batch in Batches)
         {
             await calls.WriteAsync(batch, cancellationToken);
-            if (room.NeedsCompaction)
+            if (capacity.NeedsCompaction)
             {
-                await calls.WaitForRoomAsync(cancellationToken);
+                await calls.WaitForSpaceAsync(cancellationToken);
             }
 
             progress.Update();
@@ -136,7 +136,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         }
     }
 
-    /// <param name="isOpen">False if its guard will fail, as after an interrupted run. It then neither needs nor frees room.</param>
+    /// <param name="isOpen">False if its guard will fail, as after an interrupted run. It then neither needs nor frees space.</param>
     private void Add(UndoStep step, int? seenBytes, bool isOpen)
     {
         Plan = step.Value is null ? Plan with { Go = Plan.Go + 1 }
@@ -147,7 +147,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         largest = bytes > largest.Bytes ? (step, bytes) : largest;
         if (isOpen)
         {
-            room.Add(step.Key, seenBytes, step.Value?.Length);
+            capacity.Add(step.Key, seenBytes, step.Value?.Length);
         }
     }
 }

@@ -34,7 +34,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         context.QueryAsync(ReadLimitsAsync, cancellationToken);
 
     /// <summary>Waits while the store is beyond a bound. Further writes would outrun the compaction, and so raise the alarm.</summary>
-    public async Task WaitForRoomAsync(CancellationToken cancellationToken)
+    public async Task WaitForSpaceAsync(CancellationToken cancellationToken)
     {
         var time = context.Environment.Time;
         var start = time.GetTimestamp();

@@ -18,7 +18,7 @@ internal sealed class UndoSpool : IDisposable
     private readonly BinaryWriter newest = new(new MemoryStream());
     private FileStream? older;
 
-    /// <exception cref="CommandFailure">There is no room for it.</exception>
+    /// <exception cref="CommandFailure">There is no space for it.</exception>
     public void Add(UndoStep step)
     {
         WriteBytes(step.Key);
@@ -96,7 +96,7 @@ internal sealed class UndoSpool : IDisposable
         {
             throw CommandFailure.Rejected(
                 $"Nothing was written, because the plan cannot be kept in {Path.GetTempPath()}: {failure.Message.TrimEnd('.')}. Set TMPDIR "
-                + "to a folder with room for the earlier values.");
+                + "to a folder with space for the earlier values.");
         }
     }
 }

@@ -6,10 +6,10 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Archives;
 
 /// <summary>
-/// Whether the writes of an undo fit into quotas, memory and disks. Those that free room come first, so the present keys never take more
+/// Whether the writes of an undo fit into quotas, memory and disks. Those that free space come first, so the present keys never take more
 /// than at the start or at the end.
 /// </summary>
-internal sealed class UndoRoom(ListQuotasResponse limits)
+internal sealed class UndoCapacity(ListQuotasResponse limits)
 {
     // What the store counts beside the bytes of a key, and of each of its versions.
     private const int KeyOverheadBytes = 160;
