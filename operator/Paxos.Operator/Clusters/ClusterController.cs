@@ -23,6 +23,7 @@ internal sealed partial class ClusterController(
     BackupKeeper backups,
     TransitionEvents events,
     ClusterHistory history,
+    SummaryPoller summaries,
     PlatformDefaults platform,
     TimeProvider time,
     ILogger<ClusterController> logger)
@@ -42,6 +43,7 @@ internal sealed partial class ClusterController(
     public async Task<ReconciliationResult> ReconcileAsync(ClusterResource entity, CancellationToken cancellationToken)
     {
         var (cluster, result) = entity.Read();
+        summaries.Forget(ObjectKey.Of(entity));
         if (!await DecideManagementAsync(entity, cluster, cancellationToken))
         {
             return ReconciliationResult.Success(StandbyInterval);
@@ -77,6 +79,11 @@ internal sealed partial class ClusterController(
             await UpdateStatusAsync(entity, cluster, StatusReport.Build(view, plan.WithFailures(failures, view)), cancellationToken);
         }
 
+        if (failures.Count == 0 && !plan.IsChanging)
+        {
+            summaries.Follow(ObjectKey.Of(entity), observed);
+        }
+
         return failures.Count == 0
             ? ReconciliationResult.Success(plan.IsChanging || isBackingUp ? ChangingInterval : SettledInterval)
             : await ReportFailureAsync(entity, failures, retryAfter, cancellationToken);
@@ -84,6 +91,7 @@ internal sealed partial class ClusterController(
 
     public Task<ReconciliationResult> DeletedAsync(ClusterResource entity, CancellationToken cancellationToken)
     {
+        summaries.Forget(ObjectKey.Of(entity));
         history.Forget(ObjectKey.Of(entity));
         return Task.FromResult(ReconciliationResult.Success());
     }

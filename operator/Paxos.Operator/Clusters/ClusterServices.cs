@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Paxos.Operator.Api;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Runtime;
+using Paxos.Operator.Runtime.Controllers;
 using Paxos.Operator.Runtime.Hosting;
 
 namespace Paxos.Operator.Clusters;
@@ -28,6 +29,11 @@ internal static class ClusterServices
         services.AddKubernetesOperator(connection, settings);
         services.AddController<ClusterController, ClusterResource>();
         services.AddClusterWatches();
+        services.AddSingleton(provider => new SummaryPoller(
+            provider.GetRequiredService<INodeProbe>(),
+            provider.GetRequiredService<ControllerQueue<ClusterResource>>().Add,
+            provider.GetRequiredService<TimeProvider>()));
+        services.AddHostedService(provider => provider.GetRequiredService<SummaryPoller>());
     }
 }
 

@@ -37,6 +37,24 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_limit_that_a_settled_cluster_reaches_is_in_its_conditions_after_five_seconds()
+    {
+        await using var simulation = await ReadyAsync();
+        simulation.Nodes.Summary = new("Serves", 1, "serves");
+        await Wait.UntilAsync("the leader alone is asked", () =>
+        {
+            simulation.Clock.Advance(TimeSpan.FromSeconds(1));
+            return simulation.Nodes.LoneProbes > 0;
+        });
+
+        simulation.Nodes.Summary = new("ReadsOnly", 1, "serves reads only: the disk of learner1 is nearly full");
+        simulation.Clock.Advance(TimeSpan.FromSeconds(5));
+
+        var degraded = (await simulation.UntilObservedAsync(resource => resource.Is("Degraded"))).Condition("Degraded")!;
+        Assert.Contains("the disk of learner1", (string?)degraded["message"], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_new_version_rolls_every_pod_and_never_takes_a_second_acceptor_down()
     {
         await using var simulation = await ReadyAsync();

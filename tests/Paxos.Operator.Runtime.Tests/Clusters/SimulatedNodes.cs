@@ -33,6 +33,12 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
     /// <summary>Images that do not start.</summary>
     public HashSet<string> BadVersions { get; } = [];
 
+    /// <summary>The health summary; null as in nodes that have none.</summary>
+    public NodeReport.ServiceReport? Summary { get; set; }
+
+    /// <summary>How often one node alone was queried.</summary>
+    public int LoneProbes { get; private set; }
+
     /// <summary>How often the nodes were queried.</summary>
     public int Probes { get; private set; }
 
@@ -85,6 +91,7 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
         lock (gate)
         {
             Probes++;
+            LoneProbes += pods.Count == 1 && isFormed ? 1 : 0;
             nextAsk.SetResult();
             nextAsk = NewSource();
             var names = pods.Where(pod => running.Contains(pod.Metadata.Name)).Select(NodeOf).ToList();
@@ -169,6 +176,7 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
             ClusterId = isFormed ? ClusterId : "0000000000000000",
             Leader = isFormed ? leader : null,
             ChosenSlot = 7,
+            Service = Summary,
             Condition = isFormed ? "Ready" : "Forming",
             Ready = isFormed,
             Proposer = name.StartsWith(NodeNames.Proposer, StringComparison.Ordinal)

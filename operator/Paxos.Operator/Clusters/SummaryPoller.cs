@@ -1,0 +1,60 @@
+using System.Collections.Concurrent;
+using k8s.Models;
+using Microsoft.Extensions.Hosting;
+using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Runtime;
+
+namespace Paxos.Operator.Clusters;
+
+/// <summary>
+/// Asks the leader of each settled cluster for its health summary between two reconciliations. A store that reaches a limit changes no
+/// pod, and reconciling this often would ask every node.
+/// </summary>
+/// <param name="reconcile">Is given a cluster whose summary has changed.</param>
+internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcile, TimeProvider time) : BackgroundService
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    private readonly ConcurrentDictionary<ObjectKey, Followed> clusters = new();
+    private readonly TaskCompletionSource needed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Remembers the summary from which a cluster's status was made.</summary>
+    public void Follow(ObjectKey cluster, ObservedState observed)
+    {
+        if (NodeReport.FindLeader(observed.Reports) is { Service: { } summary } leader
+            && observed.ActivePods.FirstOrDefault(pod => NodeConnection.NodeOf(pod) == leader.Name) is { } leading)
+        {
+            clusters[cluster] = new(leading, observed.Secrets, summary);
+            needed.TrySetResult();
+        }
+    }
+
+    public void Forget(ObjectKey cluster) => clusters.TryRemove(cluster, out _);
+
+    public Task PollAsync(CancellationToken cancellationToken) => Task.WhenAll(clusters.Select(async entry =>
+    {
+        var (leader, secrets, summary) = entry.Value;
+        if (await probe.ReadStatusAsync([leader], secrets, cancellationToken) is [var report] && report.Service != summary
+            && clusters.TryRemove(entry))
+        {
+            reconcile(entry.Key);
+        }
+    }));
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        // An operator that stands by needs no timer.
+        await needed.Task.WaitAsync(stoppingToken);
+        var due = Task.Delay(Interval, time, stoppingToken);
+        while (true)
+        {
+            await due;
+            due = Task.Delay(Interval, time, stoppingToken);
+
+            // A failure only costs time: the next reconciliation sends the same request, and reports it.
+            await PollAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private sealed record Followed(V1Pod Leader, ObservedSecrets Secrets, NodeReport.ServiceReport Summary);
+}
