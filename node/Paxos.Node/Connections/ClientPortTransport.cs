@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Options;
+using Paxos.Node.Memory;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.Connections;
@@ -12,46 +13,67 @@ namespace Paxos.Node.Connections;
 /// responses. So the thread that writes a response does not send it; the sending thread sends all that are ready together.
 /// </summary>
 internal sealed class ClientPortTransport(
-    NodeOptions options, ClientConnections connections, IOptionsFactory<SocketTransportOptions> socketOptions, ILoggerFactory loggers)
-    : IConnectionListenerFactory, IConnectionListenerFactorySelector
+    NodeOptions options,
+    ClientConnections connections,
+    MemoryShares shares,
+    IOptionsFactory<SocketTransportOptions> socketOptions,
+    ILoggerFactory loggers) : IConnectionListenerFactory, IConnectionListenerFactorySelector
 {
-    private const int TcpNotSentLowWater = 25; // TCP_NOTSENT_LOWAT
-    private const int UnsentBytesMax = 32 << 10;
+    private const int MemoryPerLargeBuffers = 8 << 20;
 
-    private readonly SocketTransportFactory sockets = new(Options.Create(CreateOptions(socketOptions)), loggers);
+    private long largeBuffersLeft = shares.LimitBytes / MemoryPerLargeBuffers;
 
     public bool CanBind(EndPoint endpoint) =>
         options.Listeners.Any(listener => listener.EndPoint.Equals(endpoint) && listener.Serves(PortServices.Clients));
 
-    public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
-        connections.Add(await sockets.BindAsync(endpoint, cancellationToken));
-
-    // The factory's options have the web server's memory pool. With `new` ones each request under way would allocate fresh memory.
-    private static SocketTransportOptions CreateOptions(IOptionsFactory<SocketTransportOptions> factory)
+    // The web server's buffers have one size for each listener, so two listeners share the socket.
+    public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
-        var created = factory.Create(Options.DefaultName);
-        created.UnsafePreferInlineScheduling = false;
+        Socket? socket = null;
+        return connections.Add(new Listener(this, await BindWithAsync(SendBuffers.Large), await BindWithAsync(SendBuffers.Small)));
 
-        // What a connection has read ahead is outside the budget of requests. The web server's default is 1 MiB.
-        created.MaxReadBufferSize = 64 << 10;
-        created.MaxWriteBufferSize = NodePorts.SendAheadBytes;
-        created.CreateBoundListenSocket = CreateSocket;
-        return created;
+        ValueTask<IConnectionListener> BindWithAsync(SendBuffers buffers)
+        {
+            // The factory's options have the web server's memory pool. With `new` ones each request would allocate fresh memory.
+            var created = socketOptions.Create(Options.DefaultName);
+            created.UnsafePreferInlineScheduling = false;
+            created.CreateBoundListenSocket = address => socket ??= SocketTransportOptions.CreateDefaultBoundListenSocket(address);
+            created.MaxWriteBufferSize = buffers.AheadBytes;
+
+            // What a connection has read ahead is outside the budget of requests. The web server's default is 1 MiB.
+            created.MaxReadBufferSize = 64 << 10;
+            return new SocketTransportFactory(Options.Create(created), loggers).BindAsync(endpoint, cancellationToken);
+        }
     }
 
-    // The kernel would take megabytes for each caller that does not read, and count them against the container. Connections inherit this.
-    private static Socket CreateSocket(EndPoint endpoint)
+    private sealed class Listener(ClientPortTransport transport, IConnectionListener large, IConnectionListener small) : IConnectionListener
     {
-        var socket = SocketTransportOptions.CreateDefaultBoundListenSocket(endpoint);
-        try
+        public EndPoint EndPoint => large.EndPoint;
+
+        public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
         {
-            socket.SetRawSocketOption((int)ProtocolType.Tcp, TcpNotSentLowWater, BitConverter.GetBytes(UnsentBytesMax));
-        }
-        catch (SocketException)
-        {
-            // A Unix socket has a small buffer anyway, and a sandbox may not know the option.
+            var isLarge = Interlocked.Read(ref transport.largeBuffersLeft) > 0;
+            if (await (isLarge ? large : small).AcceptAsync(cancellationToken) is not { } connection)
+            {
+                return null;
+            }
+
+            (isLarge ? SendBuffers.Large : SendBuffers.Small).ApplyTo(connection);
+            if (isLarge)
+            {
+                Interlocked.Decrement(ref transport.largeBuffersLeft);
+                connection.ConnectionClosed.Register(() => Interlocked.Increment(ref transport.largeBuffersLeft));
+            }
+
+            return connection;
         }
 
-        return socket;
+        public ValueTask UnbindAsync(CancellationToken cancellationToken = default) => large.UnbindAsync(cancellationToken);
+
+        public async ValueTask DisposeAsync()
+        {
+            await large.DisposeAsync();
+            await small.DisposeAsync();
+        }
     }
 }

@@ -38,12 +38,6 @@ internal static class NodePorts
     /// <summary>Bytes that another node may send ahead on its stream; a frame has about 1 MiB.</summary>
     public const int PeerWindowBytes = 4 << 20;
 
-    /// <summary>
-    /// Bytes for an application after which a writer waits, at each step on their way to the socket. The web server's 64 KiB would add up
-    /// to hundreds of megabytes for a few thousand callers, and the kernel's buffer keeps the connection busy meanwhile.
-    /// </summary>
-    public const int SendAheadBytes = 6 << 10;
-
     /// <summary>Opens the ports.</summary>
     public static void Configure(KestrelServerOptions kestrel, NodeOptions options)
     {

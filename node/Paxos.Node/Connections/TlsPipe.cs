@@ -12,29 +12,17 @@ internal sealed class TlsPipe : IDuplexPipe
     /// <summary>The most plaintext in one record (RFC 8446, section 5.1).</summary>
     private const int RecordBytes = 16 << 10;
 
-    // OpenSSL keeps two buffers of the largest record for as long as a connection lasts. These smaller ones leave together.
-    private const int CallerRecordBytes = 8 << 10;
-
     // An idle connection holds no buffer.
     private static readonly StreamPipeReaderOptions Reading = new(bufferSize: RecordBytes, leaveOpen: true, useZeroByteReads: true);
-
-    // Each segment becomes one record. Writers wait while 64 KiB are not encrypted yet.
-    private static readonly PipeOptions ToPeer = new(minimumSegmentSize: RecordBytes, useSynchronizationContext: false);
-
-    private static readonly PipeOptions ToCaller = new(
-        pauseWriterThreshold: NodePorts.SendAheadBytes,
-        resumeWriterThreshold: NodePorts.SendAheadBytes / 2,
-        minimumSegmentSize: CallerRecordBytes,
-        useSynchronizationContext: false);
 
     private readonly Pipe output;
     private readonly Task sending;
 
-    public TlsPipe(SslStream stream, TransportStream transport, bool isPeer)
+    public TlsPipe(SslStream stream, TransportStream transport, SendBuffers buffers)
     {
-        output = new Pipe(isPeer ? ToPeer : ToCaller);
+        output = new Pipe(buffers.Plaintext);
         Input = PipeReader.Create(stream, Reading);
-        sending = SendAsync(stream, transport, isPeer ? RecordBytes : CallerRecordBytes);
+        sending = SendAsync(stream, transport, buffers.RecordBytes);
     }
 
     public PipeReader Input { get; }
@@ -64,7 +52,9 @@ internal sealed class TlsPipe : IDuplexPipe
                     {
                         var record = segment[start..Math.Min(segment.Length, start + recordBytes)];
                         left -= record.Length;
-                        transport.IsCorked = left > 0 && recordBytes == CallerRecordBytes;
+
+                        // With small buffers each record would wait for the socket.
+                        transport.IsCorked = left > 0 && recordBytes < RecordBytes;
                         await stream.WriteAsync(record);
                     }
                 }

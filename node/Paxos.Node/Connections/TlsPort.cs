@@ -52,8 +52,8 @@ internal sealed partial class TlsPort(
 
         var identity = connection.Features.Get<RemoteIdentity>();
         using var counted = connections.Add(listener.Kind, from, identity);
-        var isPeer = listener.Kind == PortKind.Peer;
-        await (identity is null ? next(connection) : ServeAsync(connection, new TlsPipe(stream!, transport, isPeer), identity, next));
+        var buffers = connection.Features.Get<SendBuffers>() ?? SendBuffers.Large;
+        await (identity is null ? next(connection) : ServeAsync(connection, new TlsPipe(stream!, transport, buffers), identity, next));
     };
 
     private static IPAddress? AddressOf(ConnectionContext connection) => (connection.RemoteEndPoint as IPEndPoint)?.Address;
