@@ -57,6 +57,7 @@ internal sealed class DataFolder : IDisposable
     {
         releaser.Dispose();
         handle.Dispose();
+        lockFile.Unlock();
         lockFile.Dispose();
     }
 

@@ -22,6 +22,7 @@ internal static partial class LibC
     public const int CloseOnExec = 0x80000;
 
     public const int LockExclusive = 2;
+    public const int Unlock = 8;
 
     /// <summary>Fail with EAGAIN instead of waiting for the lock.</summary>
     public const int LockWithoutWaiting = 4;

@@ -138,5 +138,14 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
         return true;
     }
 
+    /// <summary>Closing is not enough while another thread starts a process, which shares the lock until it executes.</summary>
+    public void Unlock()
+    {
+        if (!handle.IsClosed)
+        {
+            _ = LibC.Lock(handle, LibC.Unlock);
+        }
+    }
+
     public void Dispose() => handle.Dispose();
 }
