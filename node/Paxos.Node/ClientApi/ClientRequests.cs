@@ -30,6 +30,9 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     private const int AllowedWriteTimes = 4;
     private const long AllowanceSecondsMax = 30;
 
+    // A write takes about 3 s with syncs of 1 s and round trips of 400 ms.
+    private static readonly TimeSpan UnmeasuredAllowance = TimeSpan.FromSeconds(AllowedWriteTimes * 3);
+
     private readonly RequestScheduler scheduler = new(timeProvider);
     private readonly TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentDictionary<ulong, ScheduledRequest> pending = new();
@@ -59,6 +62,13 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     public TimeSpan Allowance => TimeSpan.FromSeconds(
         Math.Min((long)(AllowedWriteTimes * scheduler.WriteTime.TotalSeconds), AllowanceSecondsMax)
         + Math.Max(0, (long)(2 * (ElectionTimeout.TotalSeconds - 1))));
+
+    /// <summary>
+    /// The same for writes. Until one has been measured, a cluster that serves is taken for a slow one: otherwise a limit that is too short
+    /// for the first write would stay so.
+    /// </summary>
+    public TimeSpan WriteAllowance => Allowance
+        + (scheduler.WriteTime == TimeSpan.Zero && Health?.State < ClusterHealthState.ReadsOnly ? UnmeasuredAllowance : TimeSpan.Zero);
 
     /// <summary>How long requests under way may take when the process stops. The whole stop must fit into a pod's grace period.</summary>
     public TimeSpan DrainTimeout => TimeSpan.FromSeconds(Math.Min(2 + Allowance.TotalSeconds, 6));

@@ -67,8 +67,6 @@ internal class StoreGateway(
 
     public TrafficMeter Traffic => requests.Traffic;
 
-    private TimeSpan DefaultDeadline => conventions.DefaultDeadline + requests.Allowance;
-
     /// <summary>Runs an operation for a call, and records the response for <c>paxosctl</c>.</summary>
     /// <exception cref="RpcException">The operation was not done; the status says why and whether it may have happened.</exception>
     public async Task<TResult> RunAsync<TResult>(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
@@ -79,7 +77,8 @@ internal class StoreGateway(
         var (result, outcome) = ((TResult?)null, "ok");
         try
         {
-            return result = Cast<TResult>(await TryRunAsync(credentials, operation, kind, DeadlineOf(context), context.CancellationToken));
+            var deadline = DeadlineOf(context, kind);
+            return result = Cast<TResult>(await TryRunAsync(credentials, operation, kind, deadline, context.CancellationToken));
         }
         catch (RpcException failure)
         {
@@ -111,7 +110,8 @@ internal class StoreGateway(
         where TResult : OperationResult
     {
         credentials.Trace?.AddOperation(RequestSource.Of(credentials, operation).Prefix, RequestSource.BytesOf(operation), 0);
-        return Cast<TResult>(await TryRunAsync(credentials, operation, kind, DefaultDeadline, cancellationToken));
+        var deadline = conventions.DefaultDeadline + AllowanceFor(kind);
+        return Cast<TResult>(await TryRunAsync(credentials, operation, kind, deadline, cancellationToken));
     }
 
     /// <summary>As above, but returns a <see cref="FailedResult"/> when the store refuses the operation.</summary>
@@ -201,11 +201,11 @@ internal class StoreGateway(
 
     /// <summary>How long the store may take for a call.</summary>
     /// <exception cref="RpcException">The caller's time is up.</exception>
-    public TimeSpan DeadlineOf(ServerCallContext context)
+    public TimeSpan DeadlineOf(ServerCallContext context, RequestKind kind = RequestKind.LinearizableRead)
     {
         if (context.Deadline == DateTime.MaxValue)
         {
-            return DefaultDeadline;
+            return conventions.DefaultDeadline + AllowanceFor(kind);
         }
 
         var given = context.Deadline - timeProvider.GetUtcNow().UtcDateTime;
@@ -217,7 +217,7 @@ internal class StoreGateway(
         // In a cluster that serves, a caller with little time left needs all of it, and no reason but its own deadline.
         var left = given < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? given + ResponseMargin
             : given - (given / 5 < ResponseMargin ? given / 5 : ResponseMargin);
-        var (minimum, maximum) = (TimeSpan.FromMilliseconds(1), DeadlineMaximum + requests.Allowance);
+        var (minimum, maximum) = (TimeSpan.FromMilliseconds(1), DeadlineMaximum + AllowanceFor(kind));
         return left > maximum ? maximum : left < minimum ? minimum : left;
     }
 
@@ -330,6 +330,8 @@ internal class StoreGateway(
             ? requests.Writes.OnRefusal(full)
             : result;
     }
+
+    private TimeSpan AllowanceFor(RequestKind kind) => kind == RequestKind.Write ? requests.WriteAllowance : requests.Allowance;
 
     private TimeSpan LeftOf(TimeSpan deadline, long start) =>
         TimeSpan.FromMilliseconds(Math.Max(1, (deadline - timeProvider.GetElapsedTime(start)).TotalMilliseconds));

@@ -6,6 +6,7 @@ using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Scheduling;
 using Paxos.Node.Loop;
 using Paxos.Node.Metering;
+using Paxos.Node.Monitoring;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Monitoring.Pages;
 using Paxos.Protocol;
@@ -33,6 +34,19 @@ public sealed class SlowClusterLimitsTests
 
         Assert.Equal(limitSeconds, LimitOfCall(DateTime.MaxValue));
         Assert.Equal(limitSeconds, LimitOfCall(clock.GetUtcNow().UtcDateTime.AddMinutes(1)));
+    }
+
+    [Fact]
+    public void The_first_writes_get_the_time_of_a_slow_cluster_if_it_serves()
+    {
+        requests.Health = ClusterHealth.Starting;
+        Assert.Equal(0, requests.WriteAllowance.TotalSeconds);
+
+        requests.Health = new(ClusterHealthState.Serves, MayFail: 1, "serves");
+        Assert.Equal((12, 0), (requests.WriteAllowance.TotalSeconds, requests.Allowance.TotalSeconds));
+
+        Write(TimeSpan.FromMilliseconds(5));
+        Assert.Equal(0, requests.WriteAllowance.TotalSeconds);
     }
 
     [Fact]

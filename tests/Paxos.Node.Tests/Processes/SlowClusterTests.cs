@@ -48,9 +48,6 @@ public sealed class SlowClusterTests(ITestOutputHelper output)
 
         foreach (var node in slow.Cluster.Nodes)
         {
-            // A node learns from its own writes how long its calls may take.
-            using var caller = slow.Connect(node);
-            await caller.PutAsync("first");
             await trial.WriteBurstAsync(node);
         }
 

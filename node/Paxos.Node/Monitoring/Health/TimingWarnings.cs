@@ -40,10 +40,7 @@ internal static class TimingWarnings
         ];
     }
 
-    /// <summary>
-    /// A client node's request timeout in milliseconds, before it has measured a write. Only writes that succeed lengthen it, so one that
-    /// is too short for the first write stays so.
-    /// </summary>
+    /// <summary>A client node's request timeout in milliseconds, without what it adds for slow writes.</summary>
     public static double FindBaseRequestTimeout(double electionMilliseconds) =>
         RequestMilliseconds + (1_000 * Math.Max(2, Math.Floor(2 * electionMilliseconds / 1_000)));
 
