@@ -60,8 +60,9 @@ public sealed class MemorySharesTests
         Assert.Equal(
             (small.QueueBytes, small.VoteBytes, small.LogBytes, small.MessageBytes),
             (lowered.QueuedBytesMax, lowered.VoteTailBytesMax, lowered.LogBytesMax, lowered.LearnWindowBytesMax));
-        Assert.Equal(new(small.ViewBytes, small.StoreBytes), lowered.Views);
-        Assert.Equal(options with { Views = options.Views with { StoreBytes = large.StoreBytes } }, large.ApplyTo(options));
+        Assert.Equal(new(small.ViewBytes, small.StoreBytes) { RetainedMilliseconds = 20_000 }, lowered.Views);
+        var views = options.Views with { StoreBytes = large.StoreBytes, RetainedMilliseconds = 20_000 };
+        Assert.Equal(options with { Views = views }, large.ApplyTo(options));
     }
 
     [Theory]

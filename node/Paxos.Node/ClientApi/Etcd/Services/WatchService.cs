@@ -19,6 +19,9 @@ internal sealed class WatchService(
     CallerLimits limits,
     PieceBudget pieces) : Watch.WatchBase
 {
+    // Cancelling a write breaks the stream, and its caller would not get the status that says why it ends.
+    private static readonly TimeSpan LastWriteTime = TimeSpan.FromMilliseconds(500);
+
     // Responses are written to the web server's pipe, because gRPC's own writer wants a whole message in memory.
     public override Task Watch(
         IAsyncStreamReader<WatchRequest> requestStream, IServerStreamWriter<WatchResponse> responseStream, ServerCallContext context) =>
@@ -27,8 +30,10 @@ internal sealed class WatchService(
             var http = context.GetHttpContext();
             var credentials = Credentials.Of(http);
             using var ending = CancellationTokenSource.CreateLinkedTokenSource(ended);
+            using var breaking = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken);
+            await using var onEnding = ending.Token.Register(() => breaking.CancelAfter(LastWriteTime));
             using var stream = new WatchStream(watches, credentials, ending.Token);
-            using var writer = new PieceWriter(http.Response.BodyWriter, stream, pieces, ending.Token);
+            using var writer = new PieceWriter(http.Response.BodyWriter, stream, pieces, breaking.Token);
             var sending = new WatchSender(stream, writer, context, store, views).SendAsync(ending.Token);
             var receiving = new WatchReceiver(stream, credentials, limits, http.Features.Get<CallerAccount>())
                 .ReceiveAsync(requestStream, ending.Token);
