@@ -15,10 +15,20 @@ public sealed record ArchiveListing(
 public static class BackupPlanner
 {
     /// <summary>The slot to ask a backup for: 0 for all that is written; null if no resource waits for one.</summary>
-    public static long? FindRequest(IReadOnlyList<PaxosBackup> present, string clusterId) =>
-        present.Where(IsWaiting).ToList() is not [_, ..] waiting ? null
-        : waiting.TrueForAll(backup => SlotOf(backup, clusterId) is not null) ? waiting.Max(backup => backup.Status.Slot)
-        : 0;
+    public static long? FindRequest(IReadOnlyList<PaxosBackup> present, string clusterId)
+    {
+        if (present.Where(IsWaiting).ToList() is not [_, ..] waiting)
+        {
+            return null;
+        }
+
+        if (waiting.TrueForAll(backup => SlotOf(backup, clusterId) is not null))
+        {
+            return waiting.Max(backup => backup.Status.Slot);
+        }
+
+        return 0;
+    }
 
     /// <summary>The resources that there should be. One that is missing here is deleted.</summary>
     public static IReadOnlyList<PaxosBackup> Plan(string cluster, IReadOnlyList<PaxosBackup> present, ArchiveListing archive)

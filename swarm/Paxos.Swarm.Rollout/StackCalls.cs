@@ -25,7 +25,8 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
         CancellationToken cancellationToken)
     {
         using var members = new StackMembers(context, services, hosts, access);
-        var (clock, progress) = (Stopwatch.StartNew(), new ProgressLine(context.Environment));
+        var clock = Stopwatch.StartNew();
+        var progress = new ProgressLine(context.Environment);
         while (true)
         {
             try

@@ -34,7 +34,12 @@ internal sealed class StackChange(DockerCli docker, StackPlan stack, string imag
         // A dozen variables and labels come and go with the secrets.
         var fields = string.Join(", ", Differences(service).Select(difference => IsOfTls(difference.Field) ? "TLS" : difference.Field)
             .Distinct());
-        return Find(service) is null ? "is removed" : fields.Length > 0 ? fields : "spreading over the hosts";
+        if (Find(service) is null)
+        {
+            return "is removed";
+        }
+
+        return fields.Length > 0 ? fields : "spreading over the hosts";
     }
 
     public Task ChangeAsync(StackService service, IReadOnlyList<string> constraints, CancellationToken cancellationToken)

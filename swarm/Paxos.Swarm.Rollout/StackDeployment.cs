@@ -42,7 +42,8 @@ internal sealed class StackDeployment(
         WarnOfOtherBuild(services, image, pinned);
 
         // The last quotas are removed first, because the deployment removes the label.
-        var (calls, quotas) = (new StackCalls(context, access, hosts, timeout), cluster.Spec.Quotas);
+        var calls = new StackCalls(context, access, hosts, timeout);
+        var quotas = cluster.Spec.Quotas;
         if (!Renews && quotas.Count == 0 && services.Any(service => service.LabelOf(ServicePlan.QuotasLabel) is not null))
         {
             await calls.SetQuotasAsync(services, quotas, cancellationToken);

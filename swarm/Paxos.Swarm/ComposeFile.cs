@@ -135,9 +135,20 @@ internal static class ComposeFile
     private static string? Cores(Quantity? cpu) => cpu?.Value.ToString("0.#########", CultureInfo.InvariantCulture);
 
     // Docker's M is 1,024 squared.
-    private static string? Bytes(Quantity? memory) => memory is null ? null
-        : memory.Whole % (1 << 20) == 0 ? $"{memory.Whole >> 20}M"
-        : $"{memory.Whole}b";
+    private static string? Bytes(Quantity? memory)
+    {
+        if (memory is null)
+        {
+            return null;
+        }
+
+        if (memory.Whole % (1 << 20) == 0)
+        {
+            return $"{memory.Whole >> 20}M";
+        }
+
+        return $"{memory.Whole}b";
+    }
 
     private static JsonObject Volume(ServicePlan service) => new()
     {

@@ -11,7 +11,8 @@ internal static class ServiceBuilder
     /// <param name="webPort">The port of its page on the host; null where none is published.</param>
     public static ServicePlan Build(PaxosCluster cluster, string role, int number, int? webPort)
     {
-        var (spec, roleSpec) = (cluster.Spec, NodeNames.SpecOf(cluster.Spec, role));
+        var spec = cluster.Spec;
+        var roleSpec = NodeNames.SpecOf(cluster.Spec, role);
         var name = NodeNames.NameOf(role, number);
         return new ServicePlan
         {
@@ -92,8 +93,16 @@ internal static class ServiceBuilder
             .Select(label => $"node.labels.{label.Key} == {label.Value}");
 
         // A volume is on one host: a node that moved would start on an empty disk.
-        return !NodeNames.HasDisk(role) ? [.. selectors]
-            : hosts.Count > 0 ? [$"node.hostname == {hosts[number - 1]}", .. selectors]
-            : [$"node.labels.{SwarmRules.PlacementLabel(cluster, NodeNames.NameOf(role, number))} == true", .. selectors];
+        if (!NodeNames.HasDisk(role))
+        {
+            return [.. selectors];
+        }
+
+        if (hosts.Count > 0)
+        {
+            return [$"node.hostname == {hosts[number - 1]}", .. selectors];
+        }
+
+        return [$"node.labels.{SwarmRules.PlacementLabel(cluster, NodeNames.NameOf(role, number))} == true", .. selectors];
     }
 }

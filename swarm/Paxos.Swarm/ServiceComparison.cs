@@ -48,7 +48,8 @@ internal static class ServiceComparison
     /// <param name="running">The service's <c>Spec</c> as <c>docker service inspect</c> shows it.</param>
     public static IReadOnlyList<ServiceDifference> Compare(ServicePlan wanted, JsonNode running)
     {
-        var (expected, found) = (Fields(DockerServiceSpec.FromPlan(wanted)), Fields(running));
+        var expected = Fields(DockerServiceSpec.FromPlan(wanted));
+        var found = Fields(running);
         return
         [
             .. expected.Keys.Union(found.Keys)

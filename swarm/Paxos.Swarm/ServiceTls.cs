@@ -42,8 +42,15 @@ internal static partial class ServiceTls
     private const string EveryPort = "client,peer,web";
     private const string ClientPort = "client";
 
-    public static TlsStage StageOf(TlsSpec tls) =>
-        !tls.IsEnabled ? TlsStage.Off : tls.Clients == ClientTls.Optional ? TlsStage.Optional : TlsStage.Required;
+    public static TlsStage StageOf(TlsSpec tls)
+    {
+        if (!tls.IsEnabled)
+        {
+            return TlsStage.Off;
+        }
+
+        return tls.Clients == ClientTls.Optional ? TlsStage.Optional : TlsStage.Required;
+    }
 
     /// <param name="running">The service's <c>Spec</c> as <c>docker service inspect</c> shows it.</param>
     public static TlsStage StageOf(JsonNode running) => KeptSettings.VariableOf(running, NodeImage.VariableOf(AllowPlain)) switch

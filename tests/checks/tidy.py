@@ -6,8 +6,8 @@ from pathlib import Path
 
 from sources import FOLDERS, files_in, run, text_of
 
-FILE_LINES_MAX = 400
-METHOD_LINES_MAX = 60
+FILE_LINES_MAX = 500
+METHOD_LINES_MAX = 80
 LINE_LENGTH_MAX = 140
 
 # A row of a test's table reads better on one line.

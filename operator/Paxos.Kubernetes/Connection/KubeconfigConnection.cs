@@ -100,7 +100,8 @@ internal static class KubeconfigConnection
         }
 
         SetCertificate(connection, name, user);
-        (connection.Username, connection.Password) = (user.UserName, user.Password ?? "");
+        connection.Username = user.UserName;
+        connection.Password = user.Password ?? "";
         connection.AccessToken = user.Token;
         if ((user as KubeconfigUser)?.TokenFile is { Length: > 0 } file)
         {

@@ -18,7 +18,8 @@ internal sealed class TokenFile : ITokenProvider
     /// <exception cref="FormatException">It is empty.</exception>
     public TokenFile(string path, TimeProvider time)
     {
-        (this.path, this.time) = (path, time);
+        this.path = path;
+        this.time = time;
         token = File.ReadAllText(path).Trim();
         nextRead = time.GetUtcNow() + ReadInterval;
         if (token.Length == 0)

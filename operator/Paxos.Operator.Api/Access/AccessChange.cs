@@ -30,7 +30,8 @@ public abstract record AccessChange(string Text)
 
     private static IEnumerable<AccessChange> ForRole(AuthRole role, IReadOnlyList<KeyGrant>? present)
     {
-        var (wanted, known) = (role.Permissions.Select(KeyGrant.From).ToList(), present ?? []);
+        var wanted = role.Permissions.Select(KeyGrant.From).ToList();
+        var known = present ?? [];
         return
         [
             .. present is null ? new[] { new AddRole(role.Name) } : [],

@@ -33,7 +33,8 @@ public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string
     public async Task<AccessState> ReadAsync(AuthSpec spec, CancellationToken cancellationToken)
     {
         var (isEnabled, _) = await ReadStatusAsync(cancellationToken);
-        var (roles, users) = (new Dictionary<string, IReadOnlyList<KeyGrant>>(), new Dictionary<string, UserState>());
+        var roles = new Dictionary<string, IReadOnlyList<KeyGrant>>();
+        var users = new Dictionary<string, UserState>();
         var allRoles = await auth.RoleListAsync(new(), Options(cancellationToken));
         foreach (var name in spec.Roles.Select(role => role.Name).Append(AuthSpec.Root).Intersect(allRoles.Roles))
         {

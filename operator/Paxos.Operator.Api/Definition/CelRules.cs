@@ -88,7 +88,9 @@ public static class CelRules
                 size, "self.consensus.journalSegmentMebibytes");
 
             // The server also checks the rules when the operator writes the status, so an unchanged size must always be valid.
-            var (now, before, claimed) = ($"self.spec.{storage}.size", $"oldSelf.spec.{storage}.size", $"self.status.{role}.claimed");
+            var now = $"self.spec.{storage}.size";
+            var before = $"oldSelf.spec.{storage}.size";
+            var claimed = $"self.status.{role}.claimed";
             yield return new("storage-grows", "", $"spec.{storage}.size",
                 $"quantity(string({now})).compareTo(quantity(string({before}))) >= 0 || (has(self.status) && has(self.status.{role}) && "
                     + $"has({claimed}) && quantity(string({now})).compareTo(quantity({claimed})) >= 0)",
@@ -109,7 +111,8 @@ public static class CelRules
         foreach (var what in new[] { "cpu", "memory" })
         {
             var path = $"spec.{role}.resources";
-            var (limit, request) = ($"self.{role}.resources.limits.{what}", $"self.{role}.resources.requests.{what}");
+            var limit = $"self.{role}.resources.limits.{what}";
+            var request = $"self.{role}.resources.requests.{what}";
             yield return new("requests-limits", Spec, $"{path}.limits.{what}",
                 $"!has({limit}) || quantity(string({limit})).compareTo(quantity(string({request}))) >= 0",
                 $"{path}.limits.{what} must be at least {path}.requests.{what}, which is reserved.",

@@ -31,7 +31,8 @@ public static partial class NodeArchive
 
     public static IReadOnlyList<ArchiveSecret> SecretsOf(ClusterSpec spec)
     {
-        var (backup, from) = (spec.Backup, spec.Bootstrap?.FromBackup);
+        var backup = spec.Backup;
+        var from = spec.Bootstrap?.FromBackup;
         (string Setting, string? Name, string? Entry)[] secrets =
         [
             ("archive-key-file", backup?.EncryptionSecret, KeysEntry),
@@ -47,7 +48,8 @@ public static partial class NodeArchive
     /// <param name="pathOf">Where the platform puts a secret.</param>
     public static IEnumerable<KeyValuePair<string, string>> Variables(ClusterSpec spec, Func<ArchiveSecret, string> pathOf)
     {
-        var (backup, from) = (spec.Backup, spec.Bootstrap?.FromBackup);
+        var backup = spec.Backup;
+        var from = spec.Bootstrap?.FromBackup;
         (string Setting, string? Value)[] settings =
         [
             ("archive", backup is null ? null : UrlOf(backup.Destination)),

@@ -50,9 +50,15 @@ public static class NodeSettings
             .Select(one => KeyValuePair.Create(NodeImage.VariableOf(one.Setting), one.Value!));
     }
 
-    private static string TextOf(object value) => value is bool truth
-        ? truth ? "true" : "false"
-        : string.Format(CultureInfo.InvariantCulture, "{0}", value);
+    private static string TextOf(object value)
+    {
+        if (value is bool truth)
+        {
+            return truth ? "true" : "false";
+        }
+
+        return string.Format(CultureInfo.InvariantCulture, "{0}", value);
+    }
 
     private static int? ValueOfAbsent(string setting, PaxosCluster cluster) =>
         setting == TrimCopies ? Math.Min(TrimCopiesDefault, cluster.Spec.Learners.Replicas) : null;

@@ -110,10 +110,25 @@ public sealed class FieldSchema
     private string TextRule => LengthMax is null ? PatternRule : $"{LengthRule}: {PatternRule}";
 
     /// <summary>Returns the part of the rule that a text breaks, such as only the length.</summary>
-    public string RuleFor(string text) => Type != FieldType.Text || Values.Count > 0 || LengthMax is not { } length ? Rule
-        : text.Length <= length ? PatternRule
-        : pattern?.IsMatch(text) == true ? LengthRule
-        : TextRule;
+    public string RuleFor(string text)
+    {
+        if (Type != FieldType.Text || Values.Count > 0 || LengthMax is not { } length)
+        {
+            return Rule;
+        }
+
+        if (text.Length <= length)
+        {
+            return PatternRule;
+        }
+
+        if (pattern?.IsMatch(text) == true)
+        {
+            return LengthRule;
+        }
+
+        return TextRule;
+    }
 
     public object? ValueIn(object owner) => Property.GetValue(owner);
 

@@ -14,7 +14,8 @@ internal static class BackupRules
 
     public static void Check(PaxosCluster cluster, FindingList findings)
     {
-        var (backup, from) = (cluster.Spec.Backup, cluster.Spec.Bootstrap?.FromBackup);
+        var backup = cluster.Spec.Backup;
+        var from = cluster.Spec.Bootstrap?.FromBackup;
         var destinations = NodeArchive.DestinationsOf(cluster.Spec);
         foreach (var (path, destination) in destinations.Where(it => (it.Place.S3 is null) == (it.Place.Volume is null)))
         {

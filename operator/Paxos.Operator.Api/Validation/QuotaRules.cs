@@ -41,10 +41,23 @@ internal static class QuotaRules
     private static bool Lies(QuotaSpec inner, QuotaSpec outer) => inner.Prefix.StartsWith(outer.Prefix, StringComparison.Ordinal);
 
     // 256m is a quarter of a byte, which nobody means.
-    private static string? FindFault(QuotaSpec quota, IEnumerable<QuotaSpec> earlier) =>
-        earlier.Any(other => other.Prefix == quota.Prefix) ? $"a prefix of its own. '{quota.Prefix}' is there twice."
-        : Encoding.UTF8.GetByteCount(quota.Prefix) is > PrefixBytesMax and var bytes
-            ? $"a prefix of at most {PrefixBytesMax} bytes. '{quota.Prefix}' has {bytes}."
-        : quota.Size?.Value is < SizeMin or > SizeMax ? $"a size from 1Ki to 1024Ti, such as 256Mi. '{quota.Prefix}' has {quota.Size}."
-        : null;
+    private static string? FindFault(QuotaSpec quota, IEnumerable<QuotaSpec> earlier)
+    {
+        if (earlier.Any(other => other.Prefix == quota.Prefix))
+        {
+            return $"a prefix of its own. '{quota.Prefix}' is there twice.";
+        }
+
+        if (Encoding.UTF8.GetByteCount(quota.Prefix) is > PrefixBytesMax and var bytes)
+        {
+            return $"a prefix of at most {PrefixBytesMax} bytes. '{quota.Prefix}' has {bytes}.";
+        }
+
+        if (quota.Size?.Value is < SizeMin or > SizeMax)
+        {
+            return $"a size from 1Ki to 1024Ti, such as 256Mi. '{quota.Prefix}' has {quota.Size}.";
+        }
+
+        return null;
+    }
 }

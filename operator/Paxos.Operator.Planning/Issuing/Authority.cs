@@ -27,7 +27,9 @@ internal sealed class Authority
     public Authority(ClusterView view, bool isForNodes)
     {
         var secrets = view.Observed.Secrets;
-        (this.view, this.isForNodes, request) = (view, isForNodes, new RenewalRequest(view.Cluster));
+        this.view = view;
+        this.isForNodes = isForNodes;
+        request = new RenewalRequest(view.Cluster);
         name = isForNodes ? secrets.Names.NodesAuthority : secrets.Names.ClientsAuthority;
         secret = secrets.Own(name);
         Current = Find(StoredSecret.MainPair);
@@ -60,7 +62,7 @@ internal sealed class Authority
     private string Side => isForNodes ? RenewalRequest.Nodes : RenewalRequest.Clients;
 
     /// <summary>Returns who does not trust a CA yet, for a message; null if everybody does.</summary>
-    public string? FindDoubter(CertificateFacts authority) => !Trusted.Has(authority)
+    public string? FindMissingTrust(CertificateFacts authority) => !Trusted.Has(authority)
         ? $"Secret/{view.Observed.Secrets.Names.Trust}"
         : view.TlsNodes().FirstOrDefault(node =>
             node.Report?.Tls?.Find(isForNodes)?.Trusted.Contains(authority.Fingerprint) != true)?.Identity.Name;
@@ -98,9 +100,9 @@ internal sealed class Authority
             return isFirst ? null : Step("a new one is created", waitsForNodes: true);
         }
 
-        var doubter = Next is null ? null : FindDoubter(Next.Facts);
+        var withoutTrust = Next is null ? null : FindMissingTrust(Next.Facts);
         var notice = Next is null || Current is null ? null : NoticeUntil(Next);
-        if (Next is not null && doubter is null && notice is null)
+        if (Next is not null && withoutTrust is null && notice is null)
         {
             Write(
                 Reasons.AuthorityChanged,
@@ -111,7 +113,7 @@ internal sealed class Authority
         }
 
         Write(Reasons.AuthorityChanged, [.. current, .. KnownText.Of(NextPair, Next?.Pair)], Previous, PreviousUntil);
-        return doubter is not null ? Step($"{doubter} does not have the new one yet", waitsForNodes: true) : DescribeGrace();
+        return withoutTrust is not null ? Step($"{withoutTrust} does not have the new one yet", waitsForNodes: true) : DescribeGrace();
 
         void Write(string reason, IEnumerable<SecretPart> pairs, IEnumerable<CertificateFacts> previous, DateTimeOffset? until) =>
             writes.Ensure(name, reason,

@@ -14,7 +14,8 @@ public static class SecretNeeds
     /// <summary>Returns the other Secrets, which depend on what the nodes say.</summary>
     public static IEnumerable<string> ForPlan(ClusterView view)
     {
-        var (workloads, auth) = (WorkloadSecret.AllOf(view), view.Cluster.Spec.Auth);
+        var workloads = WorkloadSecret.AllOf(view);
+        var auth = view.Cluster.Spec.Auth;
         IEnumerable<string?> names =
         [
             .. workloads.SelectMany(workload => workload.Wanted.Select(wanted => wanted.Source).Append(workload.Name)),

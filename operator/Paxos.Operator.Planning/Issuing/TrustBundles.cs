@@ -18,7 +18,8 @@ internal static class TrustBundles
         var givenServers = new List<StoredPair>();
         foreach (var (workload, wanted) in workloads.SelectMany(workload => workload.Wanted.Select(wanted => (workload, wanted))))
         {
-            var (present, given) = (workload.Present(wanted), workload.Given(wanted));
+            var present = workload.Present(wanted);
+            var given = workload.Given(wanted);
             if (wanted.IsForPeers)
             {
                 forPeers.AddRange([.. present?.Issuers ?? [], .. given?.Issuers ?? []]);

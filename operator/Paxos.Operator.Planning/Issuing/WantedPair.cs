@@ -30,7 +30,8 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
             return default;
         }
 
-        var (pair, file) = (secrets.Given(Source)?.Pair(SourcePair), $"{SourcePair}.crt of Secret/{Source}");
+        var pair = secrets.Given(Source)?.Pair(SourcePair);
+        var file = $"{SourcePair}.crt of Secret/{Source}";
         var fault = pair?.Facts switch
         {
             null when secrets.Given(Source) is null => IsRequested
@@ -63,7 +64,9 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
     // Only client nodes get the names that applications connect to, so that no other node can collect their passwords.
     private static WantedPair ForServer(PaxosCluster cluster, bool isClient)
     {
-        var (tls, peers, service) = (cluster.Spec.Tls, ObjectNames.PeerService(cluster), ObjectNames.ClientService(cluster));
+        var tls = cluster.Spec.Tls;
+        var peers = ObjectNames.PeerService(cluster);
+        var service = ObjectNames.ClientService(cluster);
         var space = cluster.Metadata.Namespace ?? "default";
         string[] domains = [$".{space}", $".{space}.svc", $".{space}.svc.cluster.local"];
         string[] forApplications = isClient ? [service, .. domains.Select(domain => service + domain), .. tls.ServerNames] : [];

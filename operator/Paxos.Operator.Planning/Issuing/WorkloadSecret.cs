@@ -16,7 +16,9 @@ internal sealed class WorkloadSecret
 
     private WorkloadSecret(ClusterView view, IReadOnlyList<PodIdentity> nodes)
     {
-        (this.view, Workload, Wanted) = (view, nodes[0].Workload, WantedPair.For(view.Cluster, nodes));
+        this.view = view;
+        Workload = nodes[0].Workload;
+        Wanted = WantedPair.For(view.Cluster, nodes);
         secret = view.Observed.Secrets.Own(Name);
     }
 
@@ -54,10 +56,12 @@ internal sealed class WorkloadSecret
     /// <returns>Whether a pair is new.</returns>
     public bool Plan(SecretWrites writes, Authority nodes, Authority clients, bool hasTurn)
     {
-        var (parts, isChanged) = (new List<SecretPart>(), false);
+        var parts = new List<SecretPart>();
+        var isChanged = false;
         foreach (var wanted in Wanted)
         {
-            var (authority, isUrgent) = (wanted.IsForPeers ? nodes : clients, IsUrgent(wanted));
+            var authority = wanted.IsForPeers ? nodes : clients;
+            var isUrgent = IsUrgent(wanted);
             var next = !isUrgent && !hasTurn ? null
                 : wanted.Source is not null ? Copy(wanted, authority)
                 : isUrgent || NeedsIssue(wanted, authority) ? authority.Issue(wanted.Name, wanted.Profile)
@@ -94,7 +98,7 @@ internal sealed class WorkloadSecret
         }
 
         var isTrusted = wanted.IsForPeers
-            ? given.Issuers.All(issuer => authority.FindDoubter(issuer) is null)
+            ? given.Issuers.All(issuer => authority.FindMissingTrust(issuer) is null)
             : view.Observed.Secrets.Trusted(ClusterSecrets.ServersKey).Has(given.Facts);
         // Even a pair near its end serves better than one that others do not trust.
         return isTrusted || Present(wanted)?.Facts.Validity.Contains(view.Now) != true ? KnownText.Of(wanted.Name, given) : null;

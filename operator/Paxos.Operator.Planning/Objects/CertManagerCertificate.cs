@@ -22,7 +22,8 @@ public sealed class CertManagerCertificate : IKubernetesObject<V1ObjectMeta>
 
     internal static CertManagerCertificate Build(PaxosCluster cluster, string name, CertificateProfile profile)
     {
-        var (issuer, hours) = (cluster.Spec.Tls.IssuerRef!, CertificateTimes.LifetimeOf(cluster).TotalHours);
+        var issuer = cluster.Spec.Tls.IssuerRef!;
+        var hours = CertificateTimes.LifetimeOf(cluster).TotalHours;
         var hosts = profile.Hosts.ToLookup(CertificateHosts.IsAddress);
         string[] usages = profile.Usages == CertificateUsages.Both ? ["server auth", "client auth"] : ["server auth"];
         return ObjectJson.WithHash(new CertManagerCertificate

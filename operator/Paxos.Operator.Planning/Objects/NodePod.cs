@@ -56,7 +56,8 @@ internal static class NodePod
         var archive = identity.Role == NodeNames.Learner ? PodArchive.AddTo(pod, cluster.Spec) : [];
         List<V1EnvVar> further = [.. PodTls.Variables(cluster, identity, tls), .. archive, .. extras.Env];
         // The hash is that of the template with which the cluster was formed. What follows it only matters to new pods, and restarts none.
-        var (founders, seeds) = (AcceptorNumbers.First(layout.Founders), layout.SeedsOf(identity));
+        var founders = AcceptorNumbers.First(layout.Founders);
+        var seeds = layout.SeedsOf(identity);
         pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, layout, isForHash: true), .. further];
         template.Metadata.Annotations[ObjectMetadata.TemplateHash] = ObjectJson.Hash(ObjectJson.Serialize(template));
         pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, layout, isForHash: false), .. further];
@@ -84,8 +85,13 @@ internal static class NodePod
         var extras = new PodExtras(cluster.Spec.PodTemplate, cluster.Spec.Learners.PodTemplate);
         var pod = Pod(cluster, new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, 1), extras);
         var container = pod.Containers[0];
-        (pod.RestartPolicy, pod.Affinity, pod.TopologySpreadConstraints) = ("Never", null, null);
-        (container.Ports, container.StartupProbe, container.LivenessProbe, container.ReadinessProbe) = (null, null, null, null);
+        pod.RestartPolicy = "Never";
+        pod.Affinity = null;
+        pod.TopologySpreadConstraints = null;
+        container.Ports = null;
+        container.StartupProbe = null;
+        container.LivenessProbe = null;
+        container.ReadinessProbe = null;
         container.Args = ["--verify-archive", "--cluster-id", clusterId];
         container.VolumeMounts = [.. container.VolumeMounts.Where(mount => mount.Name != DataVolume)];
         container.Env = [.. PodArchive.AddTo(pod, cluster.Spec with { Bootstrap = null }), .. extras.Env];

@@ -36,7 +36,8 @@ public static class PodTls
             return;
         }
 
-        var (names, container) = (new ClusterSecrets(identity.Cluster), template.Spec.Containers[0]);
+        var names = new ClusterSecrets(identity.Cluster);
+        var container = template.Spec.Containers[0];
         template.Metadata.Labels[ClusterLabels.Tls] = stage.ToString().ToLowerInvariant();
         // One volume, so that the kubelet changes all files at once. It would never change one that is mounted by subPath.
         template.Spec.Volumes.Add(new V1Volume
@@ -59,7 +60,8 @@ public static class PodTls
     internal static IEnumerable<V1EnvVar> Variables(PaxosCluster cluster, PodIdentity identity, TlsStage stage)
     {
         const string Folder = NodeImage.TlsFolder;
-        var (node, isClient) = (NodeEnvironment.NameOf(identity), identity.Role == NodeNames.Client);
+        var node = NodeEnvironment.NameOf(identity);
+        var isClient = identity.Role == NodeNames.Client;
         (string Name, string? Value)[] settings =
         [
             ("cluster-name", cluster.Metadata.Name),

@@ -19,7 +19,9 @@ internal sealed class AcceptorMembership
     /// <param name="clusterId">The cluster's id; null before the cluster is formed.</param>
     public AcceptorMembership(PaxosCluster cluster, ObservedState observed, string? clusterId, DateTimeOffset now)
     {
-        (this.cluster, this.observed, this.now) = (cluster, observed, now);
+        this.cluster = cluster;
+        this.observed = observed;
+        this.now = now;
         Hosts = new LostHosts(cluster, observed, now);
         Objects = new AcceptorObjects(cluster.Metadata.Name, observed);
         var recorded = Objects.Claims.MaxBy(claim => claim.Epoch);

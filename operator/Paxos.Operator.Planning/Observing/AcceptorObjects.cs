@@ -13,7 +13,8 @@ internal sealed class AcceptorObjects
 
     public AcceptorObjects(string cluster, ObservedState observed)
     {
-        (this.cluster, this.observed) = (cluster, observed);
+        this.cluster = cluster;
+        this.observed = observed;
         Claims =
         [
             .. from claim in observed.Objects.OfType<V1PersistentVolumeClaim>()

@@ -141,7 +141,8 @@ public sealed class ClusterView
 
     private NodeView Join(PodIdentity identity, string template)
     {
-        var (pod, layout) = (Observed.FindPod(identity.Pod), Membership.Layout);
+        var pod = Observed.FindPod(identity.Pod);
+        var layout = Membership.Layout;
         var seeds = AcceptorNumbers.Parse(pod?.GetAnnotation(ObjectMetadata.SeedsAnnotation)) ?? AcceptorNumbers.First(layout.Founders);
         return new NodeView(
             identity,

@@ -40,9 +40,12 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
 
         var ready = pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == "Ready");
         var overdue = NodeView.ToUtc(pod.Metadata.DeletionTimestamp) + RemovalMax;
-        return ready?.Status == "False" && pod.Status!.ContainerStatuses is [_, ..] containers && containers.All(one => one.Ready)
-            ? NodeView.ToUtc(ready.LastTransitionTime)
-            : now >= overdue ? overdue : null;
+        if (ready?.Status == "False" && pod.Status!.ContainerStatuses is [_, ..] containers && containers.All(one => one.Ready))
+        {
+            return NodeView.ToUtc(ready.LastTransitionTime);
+        }
+
+        return now >= overdue ? overdue : null;
     }
 
     public bool IsLost(PodIdentity identity) => now >= FindLoss(identity) + Delay;

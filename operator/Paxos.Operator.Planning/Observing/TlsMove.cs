@@ -34,10 +34,17 @@ public static class TlsMove
 
         var nodes = observed.Objects.OfType<V1StatefulSet>().Sum(workload => workload.Spec.Replicas ?? 1);
         var ready = observed.Reports.Count(report => report is { Ready: true, Tls: not null });
-        return ready < nodes ? $"{ready} of {nodes} nodes are ready with certificates"
-            : observed.Reports.FirstOrDefault(report => report.Tls?.PlainConnections.Peer > 0) is { } plain
-                ? $"{plain.Name} has a plaintext connection to another node"
-                : null;
+        if (ready < nodes)
+        {
+            return $"{ready} of {nodes} nodes are ready with certificates";
+        }
+
+        if (observed.Reports.FirstOrDefault(report => report.Tls?.PlainConnections.Peer > 0) is { } plain)
+        {
+            return $"{plain.Name} has a plaintext connection to another node";
+        }
+
+        return null;
     }
 
     private static IEnumerable<TlsStage> StagesOf(ObservedState observed) => observed.ActivePods.Select(PodTls.StageOf)

@@ -143,17 +143,57 @@ public static class StatusReport
     {
         bool Is(string type, string status = "True") => conditions.Any(condition => condition.Type == type && condition.Status == status);
 
-        return view.Cluster.Metadata.DeletionTimestamp is not null ? "Deleting"
-            : view.Cluster.Spec.Paused ? "Paused"
-            : Is(ConditionReport.Stalled) ? StalledPhase
-            : Is(ConditionReport.Ready) ? "Ready"
-            : conditions.Any(condition => condition.Reason == Reasons.NotFormed) ? "Forming"
-            : Is(ConditionReport.QuorumAvailable, "False") && ServiceRule.FindReason(view) is null ? "QuorumLost"
-            : Is(ConditionReport.QuorumAvailable, "Unknown") ? "NotHeard"
-            : Is(ConditionReport.Degraded) ? "Degraded"
-            : BuildChange(view, plan) is not null ? "ChangingAcceptors"
-            : view.Nodes.Any(node => node.IsOutdated) || plan.Actions.OfType<DeletePod>().Any() ? "Rolling"
-            : "Reconciling";
+        if (view.Cluster.Metadata.DeletionTimestamp is not null)
+        {
+            return "Deleting";
+        }
+
+        if (view.Cluster.Spec.Paused)
+        {
+            return "Paused";
+        }
+
+        if (Is(ConditionReport.Stalled))
+        {
+            return StalledPhase;
+        }
+
+        if (Is(ConditionReport.Ready))
+        {
+            return "Ready";
+        }
+
+        if (conditions.Any(condition => condition.Reason == Reasons.NotFormed))
+        {
+            return "Forming";
+        }
+
+        if (Is(ConditionReport.QuorumAvailable, "False") && ServiceRule.FindReason(view) is null)
+        {
+            return "QuorumLost";
+        }
+
+        if (Is(ConditionReport.QuorumAvailable, "Unknown"))
+        {
+            return "NotHeard";
+        }
+
+        if (Is(ConditionReport.Degraded))
+        {
+            return "Degraded";
+        }
+
+        if (BuildChange(view, plan) is not null)
+        {
+            return "ChangingAcceptors";
+        }
+
+        if (view.Nodes.Any(node => node.IsOutdated) || plan.Actions.OfType<DeletePod>().Any())
+        {
+            return "Rolling";
+        }
+
+        return "Reconciling";
     }
 }
 

@@ -103,7 +103,8 @@ internal static class AcceptorChangeRule
 
     private static void ReportImpossible(ClusterView view, PlanBuilder plan)
     {
-        var (spec, count) = (view.Cluster.Spec, view.Membership.Layout.Members.Count);
+        var spec = view.Cluster.Spec;
+        var count = view.Membership.Layout.Members.Count;
         var isResized = spec.Acceptors.Replicas != count;
         var moving = view.Acceptors.FirstOrDefault(node => view.Membership.IsAskedToMove(node.Identity.Number));
         if (!isResized && moving is null)

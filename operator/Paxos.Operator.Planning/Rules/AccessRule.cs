@@ -14,7 +14,8 @@ internal static class AccessRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
-        var (auth, secrets) = (view.Cluster.Spec.Auth, view.Observed.Secrets);
+        var auth = view.Cluster.Spec.Auth;
+        var secrets = view.Observed.Secrets;
         var root = secrets.Own(secrets.Names.Root);
         if (auth.Enabled)
         {

@@ -38,7 +38,8 @@ internal static class CapacityRule
 
     public static string DescribeEnd(ClusterView view, NodeView node)
     {
-        var (name, field) = (node.Identity.Name, NodeMemory.FieldOf(node.Identity.Role));
+        var name = node.Identity.Name;
+        var field = NodeMemory.FieldOf(node.Identity.Role);
         var origin = HasOwnLimit(view, node.Identity.Role) ? "" : ", the namespace's default";
         return node.MemoryLimit is not { } limit
             ? $"{name} ran out of memory on its host. Reserve enough with spec.{node.Identity.Role}s.resources.requests.memory, and set "

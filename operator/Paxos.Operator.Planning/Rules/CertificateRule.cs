@@ -20,8 +20,11 @@ internal static class CertificateRule
             return;
         }
 
-        var (secrets, writes, workloads) = (view.Observed.Secrets, new SecretWrites(view, plan), WorkloadSecret.AllOf(view));
-        var (nodes, clients) = (new Authority(view, isForNodes: true), new Authority(view, isForNodes: false));
+        var secrets = view.Observed.Secrets;
+        var writes = new SecretWrites(view, plan);
+        var workloads = WorkloadSecret.AllOf(view);
+        var nodes = new Authority(view, isForNodes: true);
+        var clients = new Authority(view, isForNodes: false);
         List<CertificateState?> steps = [nodes.Plan(writes), clients.Plan(writes)];
         writes.EnsurePassword(secrets.Names.Web, ClusterSecrets.WebUser);
         if ((nodes.Current ?? nodes.Next) is not null && (clients.Current ?? clients.Next) is not null)

@@ -55,7 +55,8 @@ internal static class ClaimRule
     private static void UpdateExisting(
         ClusterView view, NodeView node, V1PersistentVolumeClaim claim, V1PersistentVolumeClaim desired, PlanBuilder plan)
     {
-        var (desiredClass, presentClass) = (desired.Spec.StorageClassName, claim.Spec.StorageClassName);
+        var desiredClass = desired.Spec.StorageClassName;
+        var presentClass = claim.Spec.StorageClassName;
         if (claim.Status?.Phase == "Pending" && desiredClass is not null && presentClass != desiredClass)
         {
             // The operator never deletes claims, not even those without a volume.
@@ -68,7 +69,8 @@ internal static class ClaimRule
                 view.Now));
         }
 
-        var (size, present) = (SizeOf(desired), SizeOf(claim));
+        var size = SizeOf(desired);
+        var present = SizeOf(claim);
 
         // Compared in the present size: a storage class that cannot resize must not prevent other changes, such as that of the owner.
         // A claim's class cannot change, and an apply without it would take it away.

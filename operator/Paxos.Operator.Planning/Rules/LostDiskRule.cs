@@ -47,12 +47,32 @@ internal static class LostDiskRule
     {
         const string Restore = "Restore the volume under this name";
         var others = view.Acceptors.Count(other => other != node && other is { IsVoting: true, HasLostDisk: false });
-        return CanReplace(view, node) ? "The operator replaces it."
-            : !view.Membership.CanChange ? $"{Restore}, or upgrade: nodes from {NodeVersion.Reconfiguration} on replace a lost disk."
-            : others < view.Majority ? $"No empty disk can take its place without a majority of other acceptors. {Restore}."
-            : !view.Membership.ReplacesLosses ? $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace."
-            : node.IsVoting ? $"It still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it."
-            : "The operator replaces it as soon as the leader takes a change.";
+        if (CanReplace(view, node))
+        {
+            return "The operator replaces it.";
+        }
+
+        if (!view.Membership.CanChange)
+        {
+            return $"{Restore}, or upgrade: nodes from {NodeVersion.Reconfiguration} on replace a lost disk.";
+        }
+
+        if (others < view.Majority)
+        {
+            return $"No empty disk can take its place without a majority of other acceptors. {Restore}.";
+        }
+
+        if (!view.Membership.ReplacesLosses)
+        {
+            return $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.";
+        }
+
+        if (node.IsVoting)
+        {
+            return $"It still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.";
+        }
+
+        return "The operator replaces it as soon as the leader takes a change.";
     }
 
     private static bool CanReplace(ClusterView view, NodeView node) =>

@@ -16,7 +16,8 @@ internal static class LostHostRule
         var hosts = view.Membership.Hosts;
         foreach (var node in view.Nodes.Where(node => !node.Identity.IsAcceptor))
         {
-            var (since, hasStandIn) = (hosts.FindLoss(node.Identity), view.Learners.Stranded.Contains(node.Identity.Name));
+            var since = hosts.FindLoss(node.Identity);
+            var hasStandIn = view.Learners.Stranded.Contains(node.Identity.Name);
             if (!node.Identity.HasDisk && hosts.AreReplaced && hosts.IsLost(node.Identity)
                 && node.Pod!.Metadata.DeletionGracePeriodSeconds != 0)
             {
@@ -36,7 +37,8 @@ internal static class LostHostRule
 
     private static string Describe(ClusterView view, NodeView node, bool hasStandIn)
     {
-        var (name, pod) = (node.Identity.Name, node.Identity.Pod);
+        var name = node.Identity.Name;
+        var pod = node.Identity.Pod;
         var what = node.Unschedulable is null
             ? $"{name} is on the host {node.Pod!.Spec?.NodeName}, which does not answer Kubernetes."
             : $"No host takes {name} with its volume.";

@@ -50,7 +50,8 @@ internal static class NodeWaitRule
 
     private static (string Reason, string Message) Describe(ClusterView view, NodeView node)
     {
-        var (name, pod) = (node.Identity.Name, node.Identity.Pod);
+        var name = node.Identity.Name;
+        var pod = node.Identity.Pod;
         var isRecent = view.Now < view.UnreadySinceOf(node) + RestartMax;
         return node switch
         {

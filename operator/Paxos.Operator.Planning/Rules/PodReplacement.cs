@@ -25,12 +25,30 @@ internal static class PodReplacement
     public static DeletePod Delete(NodeView node, string reason) =>
         new(node.Identity.Name, node.Identity.Pod, node.Pod!.Metadata.Uid, reason);
 
-    public static string ReasonOf(NodeView node) =>
-        node.HasFormerClaim ? Reasons.ClaimReplaced
-        : !node.HasDesiredTemplate ? Reasons.TemplateChanged
-        : node.NeedsRestart ? Reasons.RestartAsked
-        : node.NeedsSeeds ? Reasons.SeedsOutdated
-        : Reasons.FileSystemResize;
+    public static string ReasonOf(NodeView node)
+    {
+        if (node.HasFormerClaim)
+        {
+            return Reasons.ClaimReplaced;
+        }
+
+        if (!node.HasDesiredTemplate)
+        {
+            return Reasons.TemplateChanged;
+        }
+
+        if (node.NeedsRestart)
+        {
+            return Reasons.RestartAsked;
+        }
+
+        if (node.NeedsSeeds)
+        {
+            return Reasons.SeedsOutdated;
+        }
+
+        return Reasons.FileSystemResize;
+    }
 
     private static (string? Hash, string? Seeds) MarksOf(V1StatefulSet workload) => (
         workload.Spec?.Template?.GetAnnotation(ObjectMetadata.TemplateHash),

@@ -111,7 +111,9 @@ internal sealed partial class EventRecorder(
             var isDue = message != series.Message || time.GetUtcNow() - series.WrittenAt >= RepeatInterval;
             if (isDue)
             {
-                (series.Message, series.WrittenAt, series.Pending) = (message, time.GetUtcNow(), 0);
+                series.Message = message;
+                series.WrittenAt = time.GetUtcNow();
+                series.Pending = 0;
             }
 
             return isDue;

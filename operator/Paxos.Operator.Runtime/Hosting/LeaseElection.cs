@@ -119,7 +119,8 @@ internal sealed partial class LeaseElection(
         var version = (string)lease["metadata"]!["resourceVersion"]!;
         if (version != observedVersion)
         {
-            (observedVersion, observedAt) = (version, time.GetTimestamp());
+            observedVersion = version;
+            observedAt = time.GetTimestamp();
         }
 
         var holder = HolderOf(lease);

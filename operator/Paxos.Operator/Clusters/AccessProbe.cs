@@ -46,7 +46,8 @@ internal sealed class AccessProbe(ClusterHistory history)
             return null;
         }
 
-        var (auth, metadata) = (view.Cluster.Spec.Auth, view.Cluster.Metadata);
+        var auth = view.Cluster.Spec.Auth;
+        var metadata = view.Cluster.Metadata;
         var passwords = new UserPasswords(auth, secrets).ByUser;
         using var connection = new NodeConnection(pod, NodeImage.ClientPort, secrets);
         var last = history.Access.TryGetValue(cluster, out var known) && known.Passwords.SequenceEqual(passwords) ? known : null;

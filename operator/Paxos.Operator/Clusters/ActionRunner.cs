@@ -95,7 +95,8 @@ internal sealed class ActionRunner(
     // An object with this name may belong to somebody else, and server-side apply would take it over.
     private async Task CreateAsync(PaxosCluster cluster, IKubernetesObject<V1ObjectMeta> target, CancellationToken cancellationToken)
     {
-        var (type, metadata) = (EntityType.Of(target.GetType()), target.Metadata);
+        var type = EntityType.Of(target.GetType());
+        var metadata = target.Metadata;
         var present = await client.GetAsync(type, metadata.Name, metadata.NamespaceProperty, cancellationToken);
         if (present is not null && (string?)present["metadata"]?["labels"]?[ClusterLabels.Cluster] != cluster.Metadata.Name)
         {

@@ -53,7 +53,8 @@ internal sealed class SecretReader(KubernetesClient client, ClusterHistory histo
     private async Task<ObservedSecrets> AddAsync(
         ObjectKey cluster, ObservedSecrets known, IEnumerable<string> names, CancellationToken cancellationToken)
     {
-        var (all, last) = (known.ByName.ToDictionary(), history.Secrets.GetValueOrDefault(cluster));
+        var all = known.ByName.ToDictionary();
+        var last = history.Secrets.GetValueOrDefault(cluster);
         foreach (var secret in await GetAsync<V1Secret>(cluster, names.Except(known.ByName.Keys), cancellationToken))
         {
             secret.Metadata.ManagedFields = null;

@@ -61,9 +61,17 @@ internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All)
     {
         var address = Text(node, "Status", "Addr");
         var manager = Text(node, "ManagerStatus", "Addr");
-        return address is not ("" or "0.0.0.0" or Loopback) ? address
-            : manager.LastIndexOf(':') is > 0 and var colon ? manager[..colon].Trim('[', ']')
-            : Loopback;
+        if (address is not ("" or "0.0.0.0" or Loopback))
+        {
+            return address;
+        }
+
+        if (manager.LastIndexOf(':') is > 0 and var colon)
+        {
+            return manager[..colon].Trim('[', ']');
+        }
+
+        return Loopback;
     }
 
     private static string Text(JsonNode node, string part, string name) => (string?)node[part]?[name] ?? "";
