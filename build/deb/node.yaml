@@ -188,23 +188,23 @@ autoCompactionRetention: 1h
 # folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where needed), and after a #
 # cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, and timeline=ID, with commas
 # between; a moment has a zone. Default: an empty store.
-# beginFrom:
+# restoreFrom:
 
-# Whether the cluster begins with an empty store if the archive in begin-from is empty and no state of it is named.
+# Whether the cluster begins with an empty store if the archive in restore-from is empty and no state of it is named.
 # The option alone means true. Must be true or false.
 # beginAllowEmpty: false
 
-# The keys of the archive in begin-from. Must be a text that is not empty. Default: archive-key-file.
+# The keys of the archive in restore-from. Must be a text that is not empty. Default: archive-key-file.
 # beginKeyFile:
 
-# The credentials of the archive in begin-from. Must be a text that is not empty. Default: archive-credentials.
+# The credentials of the archive in restore-from. Must be a text that is not empty. Default: archive-credentials.
 # beginCredentials:
 
-# The private CA of the archive in begin-from. Must be a text that is not empty. Default: archive-ca-file.
+# The private CA of the archive in restore-from. Must be a text that is not empty. Default: archive-ca-file.
 # beginCaFile:
 
-# How far revisions jump at begin-from, so that none is used twice; 0 keeps the history, and is right only if nothing
-# was written after that state. Must be a whole number from 0 to 2147483647.
+# How far revisions jump at restore-from, so that none is used twice; 0 keeps the history, and is right only if
+# nothing was written after that state. Must be a whole number from 0 to 2147483647.
 # bumpRevision: 1000000000
 
 # The certificate of the client ports and the web port, which then speak TLS: PEM, with any intermediates after it.

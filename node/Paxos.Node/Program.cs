@@ -1,9 +1,7 @@
 using Paxos.Api.Threading;
-using Paxos.Node.Archiving;
-using Paxos.Node.Memory;
-using Paxos.Node.Reporting;
+using Paxos.Node.Backup.Archiving;
+using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
-using Paxos.Node.Starting;
 
 // Work on a socket continues on the thread that saw it become ready, instead of waking another one. That holds for the sockets of libraries
 // too, so none may block there; see docs/internals/architecture.md. The runtime reads this switch when the first socket is created.
@@ -43,9 +41,9 @@ if (HealthCheck.PathFor(args) is { } path)
     return await HealthCheck.RunAsync(path, args, environment, Console.Out, Console.Error);
 }
 
-if (args.Contains(ArchiveDrill.Option))
+if (args.Contains(ArchiveVerification.Option))
 {
-    return ArchiveDrill.Run(args, environment, Console.Out, TimeProvider.System);
+    return ArchiveVerification.Run(args, environment, Console.Out, TimeProvider.System);
 }
 
 YoungGeneration.Resize();

@@ -129,7 +129,8 @@ internal sealed record BenchArguments
     /// <exception cref="FormatException">It is wrong.</exception>
     public static BenchArguments Parse(IReadOnlyList<string> words)
     {
-        var (read, parts) = (new BenchArguments { WritesManual = words.Contains("--manual") }, new List<string>());
+        var read = new BenchArguments { WritesManual = words.Contains("--manual") };
+        var parts = new List<string>();
         for (var index = 0; index < words.Count; index++)
         {
             var word = words[index];

@@ -17,7 +17,8 @@ internal static class Benchmark
     /// <returns>Whether every goal is reached.</returns>
     public static async Task<bool> RunAsync(BenchArguments arguments, TextWriter output, TextWriter progress)
     {
-        var (parts, missesGoal) = (new Parts(arguments, progress), false);
+        var parts = new Parts(arguments, progress);
+        var missesGoal = false;
         Directory.CreateDirectory(arguments.Output);
         foreach (var part in arguments.Parts)
         {

@@ -151,7 +151,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             throw new NotSupportedException($"The part {part} takes some of {string.Join(", ", able)}.");
         }
 
-        var (program, options) = (await PaxosCluster.FindNodeAsync(), arguments.Slowness);
+        var program = await PaxosCluster.FindNodeAsync();
+        var options = arguments.Slowness;
         return await (part switch
         {
             "slow" => new SlowClusters(program, options, Seconds(20), progress).MeasureAsync(systems),

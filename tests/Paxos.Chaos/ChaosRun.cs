@@ -62,7 +62,9 @@ internal sealed class ChaosRun(ChaosArguments arguments, Topology topology, Prog
         var folder = Directory.CreateTempSubdirectory("paxos-chaos-").FullName;
         undo.Add($"the folder {folder}", () => Task.Run(() => Directory.Delete(folder, recursive: true)));
         var testbed = await Testbed.MakeAsync(folder, topology, arguments.IsSignalsOnly, arguments.HasNoCache, undo, progress);
-        var (cluster, random, failedBefore) = (testbed.Cluster, new Prng(arguments.Seed), report.Failed);
+        var cluster = testbed.Cluster;
+        var random = new Prng(arguments.Seed);
+        var failedBefore = report.Failed;
         if (arguments.Workers is { } workers)
         {
             cluster.SetVariables(RuntimeVariables.Workers(workers));

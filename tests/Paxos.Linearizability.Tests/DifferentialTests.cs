@@ -37,7 +37,8 @@ public sealed class DifferentialTests
     [InlineData("an answer withheld")]
     public void Both_checks_say_the_same_of_changed_histories(string change)
     {
-        var (violations, checks) = (0, 0);
+        var violations = 0;
+        var checks = 0;
         for (var seed = 1UL; seed <= Rounds; seed++)
         {
             var calls = Make(seed);

@@ -67,7 +67,8 @@ public sealed class GeneralCheckTests
     [Fact]
     public void Long_histories_of_a_few_processes_take_few_steps()
     {
-        var (random, value) = (new Prng(5), (string?)null);
+        var random = new Prng(5);
+        var value = (string?)null;
         var lines = new List<string>();
         for (var number = 0; number < 5_000; number++)
         {

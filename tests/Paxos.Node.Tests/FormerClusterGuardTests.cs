@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using Paxos.Node.ClientApi;
-using Paxos.Node.Loop;
-using Paxos.Node.Peers;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Clustering;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Node.Starting;
 using Paxos.Node.Tests.Disk;
 using Paxos.Protocol;
 

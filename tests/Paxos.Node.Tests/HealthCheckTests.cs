@@ -1,7 +1,7 @@
 using System.Net;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Reporting;
+using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Monitoring.Pages;
 

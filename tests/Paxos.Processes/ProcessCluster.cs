@@ -143,7 +143,8 @@ internal sealed class ProcessCluster : IAsyncDisposable
     public async Task EnableUsersAsync()
     {
         const string Root = TlsFolder.RootUser;
-        var (auth, deadline) = (new Auth.AuthClient(Clients[0].Channel), DateTime.UtcNow + Timeout);
+        var auth = new Auth.AuthClient(Clients[0].Channel);
+        var deadline = DateTime.UtcNow + Timeout;
         await auth.UserAddAsync(new() { Name = Root, Options = new() { NoPassword = true } }, deadline: deadline);
         await auth.UserGrantRoleAsync(new() { User = Root, Role = Root }, deadline: deadline);
         await auth.AuthEnableAsync(new(), deadline: deadline);

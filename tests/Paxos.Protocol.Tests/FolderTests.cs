@@ -10,6 +10,31 @@ public sealed partial class FolderTests
 {
     private static readonly string[] Products = ["cli", "node", "operator", "swarm"];
 
+    /// <summary>The top-level folders of the node, from the lowest layer to the highest.</summary>
+    private static readonly List<string> NodeLayers =
+    [
+        "Settings", "Telemetry", "Disk", "EventLoop", "Network", "FlowControl", "ClientApi", "Backup", "Clustering", "Observability",
+        "Hosting",
+    ];
+
+    // Unneeded usings are compiler errors, so each one is a real dependency.
+    [Fact]
+    public void Each_feature_of_the_node_uses_only_lower_layers()
+    {
+        var files = Read(Path.Combine(Repository.Root, "node", "Paxos.Node")).Where(file => FeatureOf(file.Home) != "").ToList();
+
+        var upward =
+            from file in files
+            from used in file.Visible
+            where NodeLayers.IndexOf(FeatureOf(used)) > NodeLayers.IndexOf(FeatureOf(file.Home))
+            select $"{file.Path} in {file.Home} uses {used}";
+
+        Assert.Equal(NodeLayers.Order(), files.Select(file => FeatureOf(file.Home)).Distinct().Order());
+        Assert.Empty(upward);
+
+        static string FeatureOf(string name) => name.Split('.') is ["Paxos", "Node", var feature, ..] ? feature : "";
+    }
+
     [Fact]
     public void No_folders_name_each_other_in_a_circle()
     {

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Paxos.Node.Reporting;
+using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;

@@ -21,7 +21,7 @@ check_shell_scripts() {
 }
 
 check_page_scripts() {
-  "$TOOLS/eslint" --config "$HERE/eslint.config.mjs" --max-warnings 0 node/Paxos.Node/Monitoring/Pages/Assets
+  "$TOOLS/eslint" --config "$HERE/eslint.config.mjs" --max-warnings 0 node/Paxos.Node/Observability/Pages/Assets
 }
 
 check_page_types() {

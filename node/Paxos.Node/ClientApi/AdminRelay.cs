@@ -1,9 +1,9 @@
 using System.Net.Sockets;
 using Grpc.Core;
-using Paxos.Node.Metering;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.ClientApi;
 

@@ -1,8 +1,8 @@
 using Grpc.Core;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.ClientApi;
 

@@ -1,6 +1,6 @@
 using Grpc.Core;
 using Grpc.Health.V1;
-using Paxos.Node.Monitoring;
+using Paxos.Node.Telemetry;
 using ServingStatus = Grpc.Health.V1.HealthCheckResponse.Types.ServingStatus;
 
 namespace Paxos.Node.ClientApi;

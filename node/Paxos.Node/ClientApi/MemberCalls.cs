@@ -1,7 +1,7 @@
 using Grpc.Core;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.ClientApi;
 
@@ -41,9 +41,17 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
         {
             try
             {
-                return member.Name == current.Name ? own()
-                    : IsAway(member) ? null
-                    : await AskAsync(member.Name, question, OptionsFor(member.Name));
+                if (member.Name == current.Name)
+                {
+                    return own();
+                }
+
+                if (IsAway(member))
+                {
+                    return null;
+                }
+
+                return await AskAsync(member.Name, question, OptionsFor(member.Name));
             }
             catch (RpcException)
             {

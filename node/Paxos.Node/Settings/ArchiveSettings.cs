@@ -71,14 +71,15 @@ internal static class ArchiveSettings
         SettingRule.Number(0, 1 << 20),
         "How much log waits on the learner's disk for an archive that is away; beyond that, or on a full disk, the archive gets a gap");
 
-    public static Setting BeginFrom { get; } = new(
-        "begin-from",
+    public static Setting RestoreFrom { get; } = new(
+        "restore-from",
         "URL or file",
         null,
         new($"a snapshot file or an archive ({ArchiveLocation.Forms}), and after a # {RestorePoint.Forms}; a moment has a zone", IsSource),
         "The state that a new cluster begins from; a store that has data ignores it")
     {
         DefaultText = "an empty store",
+        Alias = "begin-from",
     };
 
     public static Setting BeginAllowEmpty { get; } = new(
@@ -86,26 +87,26 @@ internal static class ArchiveSettings
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether the cluster begins with an empty store if the archive in begin-from is empty and no state of it is named. The option "
+        "Whether the cluster begins with an empty store if the archive in restore-from is empty and no state of it is named. The option "
             + "alone means true")
     {
         IsSwitch = true,
     };
 
     public static Setting BeginKeyFile { get; } = new(
-        "begin-key-file", "file", null, SettingRule.NotEmpty, "The keys of the archive in begin-from")
+        "begin-key-file", "file", null, SettingRule.NotEmpty, "The keys of the archive in restore-from")
     {
         DefaultText = "archive-key-file",
     };
 
     public static Setting BeginCredentials { get; } = new(
-        "begin-credentials", "file or folder", null, SettingRule.NotEmpty, "The credentials of the archive in begin-from")
+        "begin-credentials", "file or folder", null, SettingRule.NotEmpty, "The credentials of the archive in restore-from")
     {
         DefaultText = "archive-credentials",
     };
 
     public static Setting BeginCaFile { get; } = new(
-        "begin-ca-file", "file", null, SettingRule.NotEmpty, "The private CA of the archive in begin-from")
+        "begin-ca-file", "file", null, SettingRule.NotEmpty, "The private CA of the archive in restore-from")
     {
         DefaultText = "archive-ca-file",
     };
@@ -115,13 +116,13 @@ internal static class ArchiveSettings
         "number",
         $"{OriginSource.BumpDefault}",
         SettingRule.Number(0, int.MaxValue),
-        "How far revisions jump at begin-from, so that none is used twice; 0 keeps the history, and is right only if nothing was written "
+        "How far revisions jump at restore-from, so that none is used twice; 0 keeps the history, and is right only if nothing was written "
             + "after that state");
 
     public static IReadOnlyList<Setting> All { get; } =
     [
         Archive, Interval, Keep, KeyFile, Credentials, CaFile, Rate, Backlog,
-        BeginFrom, BeginAllowEmpty, BeginKeyFile, BeginCredentials, BeginCaFile, Bump,
+        RestoreFrom, BeginAllowEmpty, BeginKeyFile, BeginCredentials, BeginCaFile, Bump,
     ];
 
     public static ArchiveAccess? BindAccess(GivenSettings settings) => settings.Optional(Archive) is not { } url ? null
@@ -133,9 +134,9 @@ internal static class ArchiveSettings
         (long)settings.Number(Rate) << 20,
         (long)settings.Number(Backlog) << 20);
 
-    public static OriginSource? BindOrigin(GivenSettings settings)
+    public static OriginSource? BindRestoreSource(GivenSettings settings)
     {
-        if (ReadForLearner(settings, BeginFrom) is not { } text)
+        if (ReadForLearner(settings, RestoreFrom) is not { } text)
         {
             return null;
         }

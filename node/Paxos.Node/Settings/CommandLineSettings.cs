@@ -21,8 +21,13 @@ internal sealed class CommandLineSettings
         root = new RootCommand();
         root.Options.Clear();
         root.Directives.Clear();
-        foreach (var (_, option) in options)
+        foreach (var (setting, option) in options)
         {
+            if (setting.UnderAlias is { } alias)
+            {
+                option.Aliases.Add(alias.OptionName);
+            }
+
             root.Options.Add(option);
         }
     }

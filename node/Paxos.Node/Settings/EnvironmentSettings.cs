@@ -16,11 +16,18 @@ internal static class EnvironmentSettings
             .Order(StringComparer.Ordinal);
         foreach (var name in names)
         {
-            var setting = SettingTable.All.FirstOrDefault(candidate => candidate.EnvironmentName == name);
+            var setting = SettingTable.All.FirstOrDefault(
+                candidate => candidate.EnvironmentName == name || candidate.UnderAlias?.EnvironmentName == name);
             if (setting is null)
             {
                 var known = SettingTable.All.Select(candidate => candidate.EnvironmentName);
                 errors.AddUnknown("setting", name, known, "environment");
+                continue;
+            }
+
+            if (values.Find(earlier => earlier.Setting == setting) is { } first)
+            {
+                errors.Add($"{setting.Name} must be given once. It is given as {name} and as the {first.Source}; unset one of them.");
                 continue;
             }
 

@@ -84,7 +84,8 @@ internal static class FileSettings
         foreach (var (key, value) in mapping.Entries)
         {
             var name = (key as DocumentScalar)?.Text ?? string.Empty;
-            var setting = SettingTable.All.FirstOrDefault(candidate => candidate.IsInFile && candidate.FileKey == name);
+            var setting = SettingTable.All.FirstOrDefault(
+                candidate => candidate.IsInFile && (candidate.FileKey == name || candidate.UnderAlias?.FileKey == name));
             if (setting is null)
             {
                 var known = SettingTable.All.Where(candidate => candidate.IsInFile).Select(candidate => candidate.FileKey);

@@ -32,9 +32,15 @@ internal sealed class GivenSettings
     public bool TryGet(Setting setting, [NotNullWhen(true)] out SettingValue? value) => values.TryGetValue(setting, out value);
 
     /// <summary>The setting's values; none when there is no default either.</summary>
-    public IReadOnlyList<string> Items(Setting setting) => values.TryGetValue(setting, out var value)
-        ? value.Items
-        : setting.Default is { } fallback ? [fallback] : [];
+    public IReadOnlyList<string> Items(Setting setting)
+    {
+        if (values.TryGetValue(setting, out var value))
+        {
+            return value.Items;
+        }
+
+        return setting.Default is { } fallback ? [fallback] : [];
+    }
 
     /// <summary>The setting's only value, or null.</summary>
     public string? Optional(Setting setting) => Items(setting) is [var text, ..] ? text : null;

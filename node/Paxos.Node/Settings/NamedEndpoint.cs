@@ -25,7 +25,8 @@ internal sealed record NamedEndpoint(string Name, string Host, int Port)
             return false;
         }
 
-        var (name, host) = (text[..equals], text[(equals + 1)..colon]);
+        var name = text[..equals];
+        var host = text[(equals + 1)..colon];
         var isBareIPv6 = host.Contains(':', StringComparison.Ordinal) && !host.StartsWith('[');
         if (!SettingRule.Name.IsValid(name) || !IsHost(host) || isBareIPv6 || !TryParsePort(text[(colon + 1)..], out var port))
         {

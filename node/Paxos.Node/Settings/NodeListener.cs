@@ -9,9 +9,23 @@ internal sealed record NodeListener(EndPoint EndPoint, PortServices Services)
 
     public bool TakesPlaintext { get; init; } = true;
 
-    public PortKind Kind => Serves(PortServices.Peers) ? PortKind.Peer
-        : Serves(PortServices.Grpc | PortServices.Gateway) ? PortKind.Client
-        : PortKind.Web;
+    public PortKind Kind
+    {
+        get
+        {
+            if (Serves(PortServices.Peers))
+            {
+                return PortKind.Peer;
+            }
+
+            if (Serves(PortServices.Grpc | PortServices.Gateway))
+            {
+                return PortKind.Client;
+            }
+
+            return PortKind.Web;
+        }
+    }
 
     /// <summary>A kind's name in settings, metrics and the log.</summary>
     public static string NameOf(PortKind port) => port.ToString().ToLowerInvariant();

@@ -1,6 +1,6 @@
 using System.Net;
 using Paxos.Backup.Origins;
-using Paxos.Node.Memory;
+using Paxos.Node.Settings.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 
@@ -76,7 +76,7 @@ internal sealed record NodeOptions
     public LearnerArchive? Archive { get; init; }
 
     /// <summary>What a blank store begins from; null for nothing, and without the role learner.</summary>
-    public OriginSource? BeginFrom { get; init; }
+    public OriginSource? RestoreFrom { get; init; }
 
     /// <summary>Bytes that the store may take before an alarm stops writes that enlarge it; 0: no limit.</summary>
     public required long QuotaBytes { get; init; }
@@ -159,6 +159,9 @@ internal sealed record NodeOptions
         Role.Client => "client",
         _ => throw new System.Diagnostics.UnreachableException($"A role of number {(int)role}."),
     };
+
+    /// <summary>The address of a role in this process; null if the node does not have the role.</summary>
+    public NodeId? FindRole(Role role) => Roles.Contains(role) ? new NodeId(Name, role) : null;
 }
 
 /// <summary>etcd's <c>--initial-cluster-token</c>, which keeps a new cluster apart from an old one at the same addresses.</summary>

@@ -80,7 +80,7 @@ internal static class NodeOptionsReader
             Listeners = [.. Listeners(settings).Select(listener => listener.SecuredBy(tls))],
             Tls = tls,
             Archive = ArchiveSettings.BindArchive(settings),
-            BeginFrom = ArchiveSettings.BindOrigin(settings),
+            RestoreFrom = ArchiveSettings.BindRestoreSource(settings),
             AuthTokenTimeToLive = TimeSpan.FromSeconds(settings.Number(SecuritySettings.AuthTokenTtl)),
             HasFixedTokens = settings.Text(SecuritySettings.AuthTokenFixed) == "true",
             ListsMembersToAnybody = settings.Text(SecuritySettings.AnonymousMemberList) == "true",
@@ -147,11 +147,20 @@ internal static class NodeOptionsReader
     };
 
     // While plaintext is allowed the list stays as it was: clients that take their endpoints from it may have no CA yet.
-    private static IReadOnlyList<string> ClientUrls(GivenSettings settings, string host, TlsOptions tls) =>
-        settings.Items(SettingTable.AdvertiseClientUrls) is [_, ..] given ? given
-        : settings.HasRole(Role.Client) && tls.Server is not null && !tls.AllowsPlain(PortKind.Client)
-            ? [$"https://{ClientAddress(settings, host)}"]
-            : [];
+    private static IReadOnlyList<string> ClientUrls(GivenSettings settings, string host, TlsOptions tls)
+    {
+        if (settings.Items(SettingTable.AdvertiseClientUrls) is [_, ..] given)
+        {
+            return given;
+        }
+
+        if (settings.HasRole(Role.Client) && tls.Server is not null && !tls.AllowsPlain(PortKind.Client))
+        {
+            return [$"https://{ClientAddress(settings, host)}"];
+        }
+
+        return [];
+    }
 
     private static string ClientAddress(GivenSettings settings, string host) => settings.Items(SettingTable.AdvertiseClientUrls)
         .Select(url => url.Split("://", 2)).Where(url => url[0] is "http" or "https").Select(url => url[1])
@@ -173,9 +182,17 @@ internal static class NodeOptionsReader
     private static TimeSpan RetainedTime(GivenSettings settings)
     {
         var text = settings.Text(SettingTable.AutoCompactionRetention);
-        return RetentionText.TryParseNumber(text, out var hours) ? TimeSpan.FromHours(hours)
-            : RetentionText.TryParseDuration(text, out var duration) ? duration
-            : throw new FormatException(text);
+        if (RetentionText.TryParseNumber(text, out var hours))
+        {
+            return TimeSpan.FromHours(hours);
+        }
+
+        if (RetentionText.TryParseDuration(text, out var duration))
+        {
+            return duration;
+        }
+
+        throw new FormatException(text);
     }
 
     // A node that knows no other node is a cluster by itself, so there is one learner at most. Gossip may find others one day, but how much

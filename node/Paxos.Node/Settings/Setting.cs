@@ -23,6 +23,12 @@ internal sealed record Setting(string Name, string Unit, string? Default, Settin
     /// <summary>Describes the default in the help text where it is no fixed value.</summary>
     public string? DefaultText { get; init; }
 
+    /// <summary>A name from an earlier release, which keeps working in all three forms.</summary>
+    public string? Alias { get; init; }
+
+    /// <summary>The setting under its alias; null if it has none.</summary>
+    public Setting? UnderAlias => Alias is null ? null : this with { Name = Alias, Alias = null };
+
     public string OptionName => $"--{Name}";
 
     public string EnvironmentName => EnvironmentPrefix + Name.ToUpperInvariant().Replace('-', '_');

@@ -20,7 +20,7 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
         CheckDurations();
         CheckRetention();
         CheckRequestSize();
-        CheckOrigin();
+        CheckRestoreSource();
         TlsOptionsReader.Check(settings, errors);
     }
 
@@ -35,11 +35,11 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
         }
     }
 
-    private void CheckOrigin()
+    private void CheckRestoreSource()
     {
-        if (settings.Text(ArchiveSettings.BeginAllowEmpty) == "true" && !settings.Has(ArchiveSettings.BeginFrom))
+        if (settings.Text(ArchiveSettings.BeginAllowEmpty) == "true" && !settings.Has(ArchiveSettings.RestoreFrom))
         {
-            errors.Add("begin-allow-empty is true and begin-from is missing, so nothing would be restored. Give that the archive's URL.");
+            errors.Add("begin-allow-empty is true and restore-from is missing, so nothing would be restored. Give that the archive's URL.");
         }
     }
 

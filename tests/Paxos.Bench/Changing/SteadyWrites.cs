@@ -84,7 +84,8 @@ internal sealed class SteadyWrites : IAsyncDisposable
             if (taken is not null)
             {
                 taken.SetResult(longestPause);
-                (taken, longestPause) = (null, TimeSpan.Zero);
+                taken = null;
+                longestPause = TimeSpan.Zero;
             }
         }
     }

@@ -30,7 +30,8 @@ internal sealed class Archiving(int rounds, TextWriter progress)
     private static async Task<(double Rate, double Memory)> WriteAsync(PaxosCluster system)
     {
         await using var writes = new SteadyWrites(system.Cluster);
-        var (clock, memory) = (Stopwatch.StartNew(), 0.0);
+        var clock = Stopwatch.StartNew();
+        var memory = 0.0;
         for (; clock.Elapsed < Round; await Task.Delay(200))
         {
             memory = Math.Max(memory, ProcessUsage.ResidentMebibytes(system.ProcessIds[0]));
@@ -43,7 +44,8 @@ internal sealed class Archiving(int rounds, TextWriter progress)
     {
         await using var plain = await PaxosCluster.StartCombinedWithAsync();
         await using var archiving = await PaxosCluster.StartCombinedWithAsync($"archive: {folder}");
-        var (shares, extra) = (new List<double>(), new List<double>());
+        var shares = new List<double>();
+        var extra = new List<double>();
         for (var round = 0; round < rounds; round++)
         {
             var first = await WriteAsync(round % 2 == 0 ? plain : archiving);

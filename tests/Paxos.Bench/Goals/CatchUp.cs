@@ -27,7 +27,8 @@ internal sealed class CatchUp(int mebibytes, TextWriter progress)
         // One learner's snapshot must be enough to trim.
         await using var system = await PaxosCluster.StartApartAsync(new ClusterShape(), "trimCopies: 1");
         var cluster = system.Cluster;
-        var (source, late) = (cluster["learner1"], cluster["learner2"]);
+        var source = cluster["learner1"];
+        var late = cluster["learner2"];
         await late.KillAsync();
         await progress.WriteLineAsync($"Writing {mebibytes} MiB.");
         await Load.FillAsync(system, mebibytes, ValueBytes);

@@ -40,16 +40,20 @@ internal sealed class DuringSnapshots(int seconds)
 
     private async Task<(Part Beside, Part Without)> WatchAsync(IReadOnlyList<ClusterNode> learners, SteadyWrites writes)
     {
-        var (beside, without) = (new Part(), new Part());
+        var beside = new Part();
+        var without = new Part();
         var clock = Stopwatch.StartNew();
-        var (lastAt, lastWritten, wasWriting) = (clock.Elapsed, writes.Answered, false);
+        var lastAt = clock.Elapsed;
+        var lastWritten = writes.Answered;
+        var wasWriting = false;
         while (clock.Elapsed.TotalSeconds < seconds
             || (beside.Seconds < BesideSecondsLeast && clock.Elapsed.TotalSeconds < 4 * seconds))
         {
             await Task.Delay(Interval);
             var facts = await Task.WhenAll(learners.Select(learner => learner.LookAsync()));
             var isWriting = facts.Any(fact => fact?.SnapshotState == "Writing");
-            var (now, count) = (clock.Elapsed, writes.Answered);
+            var now = clock.Elapsed;
+            var count = writes.Answered;
 
             // An interval in which a snapshot began or ended belongs to neither part.
             if (isWriting == wasWriting)
@@ -57,7 +61,9 @@ internal sealed class DuringSnapshots(int seconds)
                 (isWriting ? beside : without).Add(now - lastAt, count - lastWritten);
             }
 
-            (lastAt, lastWritten, wasWriting) = (now, count, isWriting);
+            lastAt = now;
+            lastWritten = count;
+            wasWriting = isWriting;
         }
 
         return (beside, without);

@@ -16,6 +16,16 @@ internal sealed record Figure(
     public bool IsMet => !(Value < AtLeast) && !(Value > AtMost);
 
     /// <summary>The goal, for people.</summary>
-    public string Goal => AtLeast is { } least ? Table.Text($"≥ {least:#,0.##} {Unit}").TrimEnd()
-        : AtMost is { } most ? Table.Text($"≤ {most:#,0.##} {Unit}").TrimEnd() : "";
+    public string Goal
+    {
+        get
+        {
+            if (AtLeast is { } least)
+            {
+                return Table.Text($"≥ {least:#,0.##} {Unit}").TrimEnd();
+            }
+
+            return AtMost is { } most ? Table.Text($"≤ {most:#,0.##} {Unit}").TrimEnd() : "";
+        }
+    }
 }

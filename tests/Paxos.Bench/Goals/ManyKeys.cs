@@ -15,7 +15,8 @@ internal static class ManyKeys
     public static async Task<IReadOnlyList<Figure>> MeasureAsync()
     {
         await using var system = await PaxosCluster.StartApartAsync(new ClusterShape());
-        var (cluster, learners) = (system.Cluster, system.Cluster.Of("learner"));
+        var cluster = system.Cluster;
+        var learners = system.Cluster.Of("learner");
         using var stopping = new CancellationTokenSource();
         var watching = Task.WhenAll(learners.Select(learner => LongestSnapshotAsync(learner, stopping.Token)));
         var clock = Stopwatch.StartNew();
@@ -44,7 +45,8 @@ internal static class ManyKeys
 
     private static async Task<TimeSpan> LongestSnapshotAsync(ClusterNode learner, CancellationToken stopping)
     {
-        var (longest, clock) = (TimeSpan.Zero, new Stopwatch());
+        var longest = TimeSpan.Zero;
+        var clock = new Stopwatch();
         while (!stopping.IsCancellationRequested)
         {
             if ((await learner.LookAsync())?.SnapshotState == "Writing")

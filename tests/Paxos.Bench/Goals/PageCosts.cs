@@ -32,7 +32,8 @@ internal static class PageCosts
         var times = await TimeSummariesAsync(nodes);
         await Task.Delay(Span / 2);
         var idle = await MeasureLoadAsync(system, []);
-        var (one, all) = (await MeasureLoadAsync(system, [nodes[0]]) - idle, await MeasureLoadAsync(system, nodes) - idle);
+        var one = await MeasureLoadAsync(system, [nodes[0]]) - idle;
+        var all = await MeasureLoadAsync(system, nodes) - idle;
         return
         [
             new("the summary is on the screen after the first byte", times[Loads / 2], "ms", AtMost: 300,
@@ -67,7 +68,8 @@ internal static class PageCosts
         var pages = Task.WhenAll(Enumerable.Range(0, serving.Count == 0 ? 0 : Pages)
             .Select(page => KeepOpenAsync(serving[page % serving.Count], ending.Token)));
         await Task.Delay(TimeSpan.FromSeconds(6));
-        var (before, clock) = (Used(), Stopwatch.StartNew());
+        var before = Used();
+        var clock = Stopwatch.StartNew();
         await Task.Delay(Span);
         var percent = 100 * (Used() - before) / clock.Elapsed.TotalSeconds;
         await ending.CancelAsync();

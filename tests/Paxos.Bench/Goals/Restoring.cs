@@ -49,7 +49,8 @@ internal sealed class Restoring(int mebibytes, TextWriter progress)
             await Command.RunAsync(".", control, "--endpoints", system.Cluster.Clients[0].Endpoint, "backup", "now", "--wait");
         }
 
-        var (clock, peak) = (Stopwatch.StartNew(), 0.0);
+        var clock = Stopwatch.StartNew();
+        var peak = 0.0;
         using var verify = Process.Start(
             new ProcessStartInfo(control, ["backup", "verify", "--archive", archive, "-o", "json"]) { RedirectStandardOutput = true })!;
         var output = verify.StandardOutput.ReadToEndAsync();
@@ -59,7 +60,8 @@ internal sealed class Restoring(int mebibytes, TextWriter progress)
             peak = Math.Max(peak, ReadMebibytes(verify));
         }
 
-        var (seconds, found) = (clock.Elapsed.TotalSeconds, JsonNode.Parse(await output)!);
+        var seconds = clock.Elapsed.TotalSeconds;
+        var found = JsonNode.Parse(await output)!;
         return !(bool)found["good"]! ? throw new InvalidOperationException($"The archive is damaged: {found}") :
         [
             new(Table.Text($"three nodes serve {keys:#,0} keys from an archive"), await BeginFromAsync(archive), "s", AtMost: 60),

@@ -10,7 +10,8 @@ internal static class StartUp
     public static async Task<Figure> MeasureAsync()
     {
         var root = (await Programs.BuildAsync(Programs.FindRoot())).Root;
-        var (script, folder) = (Path.Combine(root, "run.sh"), Directory.CreateTempSubdirectory("paxos-start-").FullName);
+        var script = Path.Combine(root, "run.sh");
+        var folder = Directory.CreateTempSubdirectory("paxos-start-").FullName;
         try
         {
             var clock = Stopwatch.StartNew();

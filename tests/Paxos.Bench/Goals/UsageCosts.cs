@@ -77,7 +77,8 @@ internal sealed class UsageCosts(int pairs, TextWriter progress)
         while (ratios.Count < count)
         {
             var isFirst = ratios.Count % 2 == 0;
-            var (first, second) = (await measure(isFirst), await measure(!isFirst));
+            var first = await measure(isFirst);
+            var second = await measure(!isFirst);
             ratios.Add(isFirst ? first / second : second / first);
             await progress.WriteLineAsync(Table.Text($"{first:#,0.#} and {second:#,0.#}"));
         }
@@ -147,7 +148,8 @@ internal sealed class UsageCosts(int pairs, TextWriter progress)
     private async Task<Figure> OverrunAsync()
     {
         const int QuotaBytes = 4 << 20;
-        var (value, refused) = (new string('v', 4_096), 0);
+        var value = new string('v', 4_096);
+        var refused = 0;
         await SetAsync("greedy/", QuotaBytes);
         await using var writes = new SteadyWrites(cluster);
         await Parallel.ForAsync(0, 10 * QuotaBytes / value.Length, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (key, it) =>

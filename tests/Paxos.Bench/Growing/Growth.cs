@@ -43,7 +43,9 @@ internal sealed class Growth(IReadOnlyList<Curve> curves, int rounds, int second
         var points = new List<Point>();
         foreach (var workload in curve.Workloads)
         {
-            var (samples, start, receivedBefore) = (new List<Sample>(), Stopwatch.GetTimestamp(), watchers.Received);
+            var samples = new List<Sample>();
+            var start = Stopwatch.GetTimestamp();
+            var receivedBefore = watchers.Received;
             for (var round = 0; round < rounds; round++)
             {
                 var sample = await Sampling.RunAsync(system, load, new Run(workload, setup.Workers), seconds, cancellationToken);

@@ -11,7 +11,8 @@ internal sealed record Axis(IReadOnlyList<(double Place, string Text)> Marks, Fu
     public static Axis Doubling(IEnumerable<double> values, double from, double to)
     {
         var positive = values.Where(value => value > 0).DefaultIfEmpty(1).ToArray();
-        var (low, high) = ((int)Math.Floor(Math.Log2(positive.Min())), (int)Math.Ceiling(Math.Log2(positive.Max()) + 0.01));
+        var low = (int)Math.Floor(Math.Log2(positive.Min()));
+        var high = (int)Math.Ceiling(Math.Log2(positive.Max()) + 0.01);
         var step = high - low > 6 ? 2 : 1;
         var marks = Enumerable.Range(low, high - low + 1).Where(power => (power - low) % step == 0).Select(power => Math.Pow(2, power));
         return new Axis([.. marks.Select(mark => (At(mark), mark.ToString("#,0.###", CultureInfo.InvariantCulture)))], At);

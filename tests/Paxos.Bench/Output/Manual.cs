@@ -35,9 +35,12 @@ internal sealed class Manual(string root)
 
     private void Replace(string page, string name, string content)
     {
-        var (path, opening, closing) = (Path.Combine(root, page), $"<!-- {name} -->", $"<!-- /{name} -->");
+        var path = Path.Combine(root, page);
+        var opening = $"<!-- {name} -->";
+        var closing = $"<!-- /{name} -->";
         var text = Read(page);
-        var (begin, end) = (text.IndexOf(opening, StringComparison.Ordinal), text.IndexOf(closing, StringComparison.Ordinal));
+        var begin = text.IndexOf(opening, StringComparison.Ordinal);
+        var end = text.IndexOf(closing, StringComparison.Ordinal);
         if (begin < 0 || end < begin)
         {
             throw new NotSupportedException($"{page} has no place for '{name}'. Put {opening} and {closing} where it belongs.");

@@ -53,7 +53,8 @@ internal static class OverloadTables
     // Where the first system has no stream, its whole list is what a stream replaces.
     private static string Time(string form, ListResults it, ListResults first)
     {
-        var (own, other) = (it.Times[form], first.Times[first.Times[form].Failure == Lister.NotServed ? ListForm.Whole.Name : form]);
+        var own = it.Times[form];
+        var other = first.Times[first.Times[form].Failure == Lister.NotServed ? ListForm.Whole.Name : form];
         return own.Failure ?? Text($"{own.Seconds:0.00}{Ratio(other.Seconds / own.Seconds)}");
     }
 

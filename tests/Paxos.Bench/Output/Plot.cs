@@ -18,7 +18,8 @@ internal sealed class Plot(IReadOnlyList<Panel> panels)
     /// <summary>Draws it.</summary>
     public string Draw()
     {
-        var (width, height) = (Columns * PanelWidth, (panels.Count + Columns - 1) / Columns * PanelHeight);
+        var width = Columns * PanelWidth;
+        var height = (panels.Count + Columns - 1) / Columns * PanelHeight;
         Add($"<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 {width} {height}' font-family='sans-serif' font-size='12'>");
         Add($"<rect width='{width}' height='{height}' fill='white'/>");
         foreach (var (index, panel) in panels.Index())
@@ -32,8 +33,10 @@ internal sealed class Plot(IReadOnlyList<Panel> panels)
 
     private void DrawPanel(int column, int row, Panel panel)
     {
-        var (left, top) = ((column * PanelWidth) + Margin, (row * PanelHeight) + (Margin / 2));
-        var (right, bottom) = (((column + 1) * PanelWidth) - 20, ((row + 1) * PanelHeight) - (Margin / 2));
+        var left = (column * PanelWidth) + Margin;
+        var top = (row * PanelHeight) + (Margin / 2);
+        var right = ((column + 1) * PanelWidth) - 20;
+        var bottom = ((row + 1) * PanelHeight) - (Margin / 2);
         var all = panel.Lines.SelectMany(line => line.Points).ToArray();
         var across = panel.Steps is { } steps ? Axis.Of(steps, left, right) : Axis.Doubling(all.Select(point => point.X), left, right);
         var up = Axis.Doubling(all.Select(point => point.Y), bottom, top);

@@ -47,22 +47,26 @@ internal sealed class Absence(OverloadOptions options, TextWriter progress)
         await absent.KillAsync();
         using var memory = new MemoryWatch(cluster.Members);
         using Connection first = new(cluster.Endpoints[0].Uri), second = new(cluster.Endpoints[1].Uri);
-        var (keys, value) = (new BenchKeys(Keys), BenchKeys.RandomValue(ValueBytes));
+        var keys = new BenchKeys(Keys);
+        var value = BenchKeys.RandomValue(ValueBytes);
 
         // The absent member may have led, and the election is no part of this.
         await new Writers([first, second]) { Repeats = true }.RunAsync(2, number => number < 2 ? new() { Key = keys[0] } : null);
 
-        var (writers, clock) = (new Writers([first, second]), Stopwatch.StartNew());
+        var writers = new Writers([first, second]);
+        var clock = Stopwatch.StartNew();
         var puts = options.AbsentMegabytes * 1_000_000L / ValueBytes;
         var writing = writers.RunAsync(
             WriterCount, number => number < puts ? new() { Key = keys[(int)(number % Keys)], Value = value } : null);
         await CompactAsync(first, writers, writing);
-        var (seconds, ended) = (clock.Elapsed.TotalSeconds, cluster.Ended.Except([absent.Name]).ToArray());
+        var seconds = clock.Elapsed.TotalSeconds;
+        var ended = cluster.Ended.Except([absent.Name]).ToArray();
 
         var restarts = await RestartAsync(cluster.Members.Where(member => member.Votes && member != absent).ToArray());
         await progress.WriteLineAsync($"{absent.Name} returns");
         var catchUp = await LimitedCluster.StartAsync(absent);
-        var (voterPeak, otherPeak) = (memory.PeakOf(member => member.Votes), memory.PeakOf(_ => true));
+        var voterPeak = memory.PeakOf(member => member.Votes);
+        var otherPeak = memory.PeakOf(_ => true);
         return new(writers.Done * ValueBytes / 1e6, seconds, writers.Failed, ended, voterPeak, otherPeak, restarts, catchUp);
     }
 
@@ -83,7 +87,8 @@ internal sealed class Absence(OverloadOptions options, TextWriter progress)
 
     private async Task CompactAsync(Connection connection, Writers writers, Task writing)
     {
-        var (compacted, told) = (0L, 0L);
+        var compacted = 0L;
+        var told = 0L;
         while (await Task.WhenAny(writing, Task.Delay(TimeSpan.FromMilliseconds(100))) != writing)
         {
             if (writers.Revision >= compacted + PutsBetweenCompactions)

@@ -30,14 +30,18 @@ internal sealed class Flood(OverloadOptions options, int seconds)
         await leases.GrantAsync();
         var renewing = leases.RenewAsync(over.Token);
 
-        var (keys, value, writers) = (new BenchKeys(Load.Keys), BenchKeys.RandomValue(ValueBytes), new Writers([first, second, third]));
+        var keys = new BenchKeys(Load.Keys);
+        var value = BenchKeys.RandomValue(ValueBytes);
+        var writers = new Writers([first, second, third]);
         var writing = writers.RunAsync(
             options.FloodWriters,
             number => over.IsCancellationRequested ? null : new() { Key = keys[(int)(number % keys.Count)], Value = value });
         await Task.Delay(RampTime);
-        var (before, clock) = (writers.Done, Stopwatch.StartNew());
+        var before = writers.Done;
+        var clock = Stopwatch.StartNew();
         var latency = await polite.MeasureAsync(() => Task.Delay(TimeSpan.FromSeconds(seconds)));
-        var (perSecond, lost) = ((writers.Done - before) / clock.Elapsed.TotalSeconds, leases.Lost);
+        var perSecond = (writers.Done - before) / clock.Elapsed.TotalSeconds;
+        var lost = leases.Lost;
         await over.CancelAsync();
         await Task.WhenAll(writing, renewing);
         return new(perSecond, writers.Failed, latency, lost, memory.LargestGain, cluster.Ended);

@@ -99,7 +99,8 @@ internal sealed class LargeStore(BenchArguments arguments, TextWriter progress)
         await progress.WriteLineAsync(Text($"{size:#,0} MiB within {limit:#,0} MiB"));
         using MemoryCgroup first = new(limit, program), second = new(limit, program);
         await using var system = await PaxosCluster.StartAsync("combined", [PaxosCluster.PlaceCombined()[0]], _ => first.Program, Settings);
-        var (member, address) = (system.Members[0], system.Endpoints[0].Uri);
+        var member = system.Members[0];
+        var address = system.Endpoints[0].Uri;
         using var load = new ObjectLoad(address, size, progress);
         using var memory = new MemoryWatch(system.Members);
         var empty = MemoryOf(member);

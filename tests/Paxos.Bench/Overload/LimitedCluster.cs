@@ -74,7 +74,8 @@ internal sealed class LimitedCluster : IAsyncDisposable
     /// <summary>Waits until all processes together take less than a fifth of a core for a second, but not for ever.</summary>
     public async Task UntilIdleAsync()
     {
-        var (clock, second) = (Stopwatch.StartNew(), TimeSpan.FromSeconds(1));
+        var clock = Stopwatch.StartNew();
+        var second = TimeSpan.FromSeconds(1);
         TimeSpan before;
         do
         {

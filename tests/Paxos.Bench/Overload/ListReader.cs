@@ -34,7 +34,10 @@ internal sealed class ListReader
     /// <exception cref="InvalidDataException">They are not the listed keys.</exception>
     public async Task ReadAsync(Stream body, bool isStream, CancellationToken cancellationToken)
     {
-        (start, end, HasMore, Count) = (0, 0, false, 0);
+        start = 0;
+        end = 0;
+        HasMore = false;
+        Count = 0;
         while (await FillAsync(body, PrefixBytes, cancellationToken))
         {
             long left = BinaryPrimitives.ReadUInt32BigEndian(buffer.AsSpan(start + 1));
@@ -47,14 +50,16 @@ internal sealed class ListReader
                 }
 
                 var read = ReadField(buffer.AsSpan(start, end - start), isWrapper);
-                (start, left) = (start + read, left - read);
+                start = start + read;
+                left = left - read;
             }
         }
     }
 
     private static long ReadNumber(ref ReadOnlySpan<byte> bytes)
     {
-        var (number, length) = (0L, 0);
+        var number = 0L;
+        var length = 0;
         do
         {
             number |= (long)(bytes[length] & 0x7F) << (7 * length);
@@ -67,7 +72,8 @@ internal sealed class ListReader
     // These messages have only numbers and fields with a length.
     private static (long Field, long Number) Next(ref ReadOnlySpan<byte> bytes, out ReadOnlySpan<byte> content)
     {
-        var (tag, number) = (ReadNumber(ref bytes), ReadNumber(ref bytes));
+        var tag = ReadNumber(ref bytes);
+        var number = ReadNumber(ref bytes);
         var length = (tag & 7) == 2 ? number : 0;
         content = length <= bytes.Length ? bytes[..(int)length] : throw new InvalidDataException($"A field has {length} bytes.");
         bytes = bytes[content.Length..];

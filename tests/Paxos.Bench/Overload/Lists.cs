@@ -58,7 +58,8 @@ internal sealed class Lists(OverloadOptions options, int rounds, int seconds, Te
 
     private async Task<Dictionary<string, CrowdResult>> MeasureCrowdsAsync(LimitedCluster cluster)
     {
-        var (address, crowds) = (cluster.Endpoints[0].Uri, new Dictionary<string, CrowdResult>());
+        var address = cluster.Endpoints[0].Uri;
+        var crowds = new Dictionary<string, CrowdResult>();
         using var connection = new Connection(address);
         await progress.WriteLineAsync($"{cluster.Name}: {keys} keys are written");
         await new Writers([connection]) { Repeats = true }
@@ -83,7 +84,8 @@ internal sealed class Lists(OverloadOptions options, int rounds, int seconds, Te
     private async Task<CrowdResult> MeasureCrowdAsync(LimitedCluster cluster, PoliteCaller polite, ListForm form)
     {
         using var memory = new MemoryWatch(cluster.Members);
-        var (clock, ends) = (Stopwatch.StartNew(), Array.Empty<string?>());
+        var clock = Stopwatch.StartNew();
+        var ends = Array.Empty<string?>();
         var latency = await polite.MeasureAsync(async () =>
             ends = [.. (await Task.WhenAll(Enumerable.Range(0, Callers).Select(_ => RepeatAsync()))).SelectMany(own => own)]);
         var failures = ends.OfType<string>().ToArray();

@@ -64,7 +64,8 @@ internal sealed class ObjectLoad(Uri address, long mebibytes, TextWriter progres
             }
         }));
         await Task.Delay(span / 5);
-        var (before, clock) = (events.Min(), Stopwatch.StartNew());
+        var before = events.Min();
+        var clock = Stopwatch.StartNew();
         await Task.Delay(span);
         var rate = (events.Min() - before) / clock.Elapsed.TotalSeconds;
         await ending.CancelAsync();
@@ -111,7 +112,8 @@ internal sealed class ObjectLoad(Uri address, long mebibytes, TextWriter progres
 
     private async Task UpdateAsync(int key)
     {
-        var (name, value) = (KeyOf(key), Noise.Memory.Slice(Random.Shared.Next(Noise.Length - ValueBytes), ValueBytes));
+        var name = KeyOf(key);
+        var value = Noise.Memory.Slice(Random.Shared.Next(Noise.Length - ValueBytes), ValueBytes);
         var update = new TxnRequest
         {
             Compare = { new Compare { Key = name, Target = Compare.Types.CompareTarget.Mod, ModRevision = revisions[key] } },
@@ -125,7 +127,8 @@ internal sealed class ObjectLoad(Uri address, long mebibytes, TextWriter progres
     private static async Task WatchAsync(Connection over, long[] events, int index, CancellationToken ending)
     {
         using var stream = over.Etcd.Watches.Watch(cancellationToken: ending);
-        var (first, end) = (ByteString.CopyFromUtf8(Prefix), ByteString.CopyFromUtf8($"{Prefix[..^1]}0"));
+        var first = ByteString.CopyFromUtf8(Prefix);
+        var end = ByteString.CopyFromUtf8($"{Prefix[..^1]}0");
         await stream.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = first, RangeEnd = end, PrevKv = true } }, ending);
         try
         {

@@ -77,7 +77,8 @@ internal sealed class PoliteCaller : IDisposable
     private static async Task<PoliteResult> CallAsync(Connection connection, Func<bool> goesOn, TimeSpan pause)
     {
         var put = new PutRequest { Key = ByteString.CopyFromUtf8("polite"), Value = BenchKeys.RandomValue(Load.ValueBytes) };
-        var (latencies, failed) = (new LatencyHistogram(), 0);
+        var latencies = new LatencyHistogram();
+        var failed = 0;
         while (goesOn())
         {
             var start = Stopwatch.GetTimestamp();

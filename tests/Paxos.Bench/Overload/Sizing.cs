@@ -64,7 +64,10 @@ internal sealed class Sizing(BenchArguments arguments, TextWriter progress)
     {
         using var memory = new MemoryWatch(cluster.Members);
         using var connection = new Connection(cluster.Endpoints[0].Uri);
-        var (value, learnerDisk, acceptorDisk, failed) = (BenchKeys.RandomValue(sized.ValueBytes), 0.0, 0.0, 0L);
+        var value = BenchKeys.RandomValue(sized.ValueBytes);
+        var learnerDisk = 0.0;
+        var acceptorDisk = 0.0;
+        var failed = 0L;
 
         await WriteAsync(sized.Keys + sized.OldVersions);
         await cluster.UntilIdleAsync();

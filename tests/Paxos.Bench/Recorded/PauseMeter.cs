@@ -19,12 +19,18 @@ internal sealed class PauseMeter
     /// <summary>Measures on the caller's thread until it is cancelled.</summary>
     public void Run(Func<long> counter, CancellationToken cancellationToken)
     {
-        var (clock, count, before, pause) = (Stopwatch.StartNew(), counter(), TimeSpan.Zero, TimeSpan.Zero);
+        var clock = Stopwatch.StartNew();
+        var count = counter();
+        var before = TimeSpan.Zero;
+        var pause = TimeSpan.Zero;
         while (!cancellationToken.WaitHandle.WaitOne(LookInterval))
         {
-            var (elapsed, now) = (clock.Elapsed - before, counter());
+            var elapsed = clock.Elapsed - before;
+            var now = counter();
             var counted = elapsed < Step ? elapsed : Step;
-            (before, StoodStill, pause) = (before + elapsed, StoodStill + elapsed - counted, pause + counted);
+            before = before + elapsed;
+            StoodStill = StoodStill + elapsed - counted;
+            pause = pause + counted;
             Longest = pause > Longest ? pause : Longest;
             (count, pause) = (now, now == count ? pause : TimeSpan.Zero);
         }

@@ -66,7 +66,8 @@ internal static class RecordedLoad
         await Task.Factory.StartNew(() => pauses.Run(() => load.AcknowledgedWrites, stopping.Token), TaskCreationOptions.LongRunning);
 
         var verdict = await Audit.CheckAsync(load, route);
-        var (answered, records) = (load.Recorder.Calls.Where(call => call.IsAnswered).ToArray(), load.Requests.Family("records").Key);
+        var answered = load.Recorder.Calls.Where(call => call.IsAnswered).ToArray();
+        var records = load.Requests.Family("records").Key;
         await File.WriteAllLinesAsync(file, answered.Select(call => call.Operation).OfType<PutOperation>()
             .Where(put => put.Key.Span.StartsWith(records.Span)).Select(put => ModelStore.Text(put.Value)));
         Console.WriteLine(Audit.Describe(load));

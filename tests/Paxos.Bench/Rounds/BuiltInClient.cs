@@ -26,9 +26,11 @@ internal sealed class BuiltInClient : IRequestClient
     /// <returns>Puts a second.</returns>
     public static async Task<double> PutAsync(ISystem system, int puts, int keys)
     {
-        var (names, value) = (new BenchKeys(keys), ByteString.CopyFrom(new byte[Load.ValueBytes]));
+        var names = new BenchKeys(keys);
+        var value = ByteString.CopyFrom(new byte[Load.ValueBytes]);
         using var channels = new BenchChannels(system.Endpoints, Load.Writers, Load.Timeout);
-        var (next, clock) = (0, Stopwatch.StartNew());
+        var next = 0;
+        var clock = Stopwatch.StartNew();
         await Task.WhenAll(Enumerable.Range(0, Load.Writers).Select(async writer =>
         {
             var store = channels.ChannelFor(writer, failures: 0).Etcd.Keys;

@@ -24,7 +24,8 @@ internal sealed class GoClient(string program)
             throw new NotSupportedException("etcd's client for Go is not installed. Run: apt-get install golang-go golang-etcd-server-dev");
         }
 
-        var (root, built) = (Programs.FindRoot(), "artifacts/bench/go-client");
+        var root = Programs.FindRoot();
+        var built = "artifacts/bench/go-client";
         await Command.RunAsync(
             root, "bash", "-c", $"source tests/samples/tools.sh && debian_go build -o {built} ./tests/Paxos.Bench/GoClient");
         return new(Path.Combine(root, built));

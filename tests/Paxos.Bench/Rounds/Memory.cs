@@ -33,7 +33,8 @@ internal sealed class Memory(TextWriter progress)
 
         await using var system = await start();
         var (manyKeys, perSecond) = await FillAsync(system, ManyKeys, ManyKeys);
-        var (before, clock) = (system.ProcessIds, new Stopwatch());
+        var before = system.ProcessIds;
+        var clock = new Stopwatch();
         await system.WithoutLeaderAsync(async _ =>
         {
             await Task.Delay(Downtime);

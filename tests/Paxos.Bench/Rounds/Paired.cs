@@ -62,7 +62,8 @@ internal sealed class Paired(BenchArguments arguments, TextWriter progress)
         {
             foreach (var (index, system) in turn % 2 == 0 ? systems.Index() : systems.Index().Reverse())
             {
-                var (all, first) = (system.Endpoints, turn % system.Endpoints.Count);
+                var all = system.Endpoints;
+                var first = turn % system.Endpoints.Count;
                 var load = new EtcdMeasurement([.. all.Skip(first), .. all.Take(first)], Load.Keys, Load.ValueBytes, Load.Timeout);
                 var (counters, elapsed) = await load.RunAsync(run.Workload, run.Workers, Warmup, Turn, CancellationToken.None);
                 rates[index] += counters.Latencies.Count / elapsed.TotalSeconds / Turns;

@@ -50,7 +50,8 @@ internal sealed class Pods(TextWriter progress)
         await kubernetes.Api.CreateAsync(Kind.Namespace, "metadata: {name: load}");
         var api = kubernetes.Api.In("load");
         await api.CreateAsync(Kind.ServiceAccount, "metadata: {name: default}");
-        var (path, next) = (Kind.Pod.PathOf(api.Namespace), string.Empty);
+        var path = Kind.Pod.PathOf(api.Namespace);
+        var next = string.Empty;
         return
         [
             await MeasureAsync(system, "create", Count, Workers, number =>
@@ -74,7 +75,9 @@ internal sealed class Pods(TextWriter progress)
     {
         await progress.WriteLineAsync($"{system.Name}: {name}");
         using var memory = new MemoryWatch(system.Members);
-        var (times, before, clock) = (new ConcurrentBag<double>(), Sampling.ProcessorTimeOf(system), Stopwatch.StartNew());
+        var times = new ConcurrentBag<double>();
+        var before = Sampling.ProcessorTimeOf(system);
+        var clock = Stopwatch.StartNew();
         await Parallel.ForAsync(0, requests, new ParallelOptions { MaxDegreeOfParallelism = workers }, async (number, _) =>
         {
             var begun = clock.Elapsed;

@@ -20,12 +20,14 @@ internal static class Sampling
     /// <summary>Measures a load that returns what it has counted, and for how long.</summary>
     public static async Task<Sample> RunAsync(ISystem system, Func<Task<(BenchCounters Counters, TimeSpan Elapsed)>> load)
     {
-        var (start, before) = (Stopwatch.GetTimestamp(), await SpentAsync(system));
+        var start = Stopwatch.GetTimestamp();
+        var before = await SpentAsync(system);
         var (counters, elapsed) = await load();
 
         // The warm-up costs processor time too, but its requests are not counted. So the cost of a second is divided by the requests of a
         // second.
-        var (after, duration) = (await SpentAsync(system), Stopwatch.GetElapsedTime(start));
+        var after = await SpentAsync(system);
+        var duration = Stopwatch.GetElapsedTime(start);
         var perSecond = counters.Latencies.Count / elapsed.TotalSeconds;
         return new Sample(
             perSecond,

@@ -61,7 +61,8 @@ internal sealed class SecurityCosts(int rounds, int seconds, TextWriter progress
 
     private static async Task AddUserAsync(PaxosCluster system)
     {
-        var (auth, deadline) = (new Auth.AuthClient(system.Cluster.Clients[0].Channel), DateTime.UtcNow + Load.Timeout);
+        var auth = new Auth.AuthClient(system.Cluster.Clients[0].Channel);
+        var deadline = DateTime.UtcNow + Load.Timeout;
         var prefix = ByteString.CopyFromUtf8(BenchKeys.Prefix);
         var permission = new Permission { PermType = Permission.Types.Type.Write, Key = prefix, RangeEnd = StoreKey.EndOfPrefix(prefix) };
         await auth.RoleAddAsync(new() { Name = User }, deadline: deadline);
@@ -91,7 +92,8 @@ internal sealed class SecurityCosts(int rounds, int seconds, TextWriter progress
     // The logins come when the counting begins, and give up when it ends.
     private async Task<Sample> SampleBesideLoginsAsync(PaxosCluster system)
     {
-        var (writing, clients) = (SampleAsync(system), system.Cluster.Clients);
+        var writing = SampleAsync(system);
+        var clients = system.Cluster.Clients;
         await Task.Delay(Sampling.Warmup);
         logins.AddRange(await Task.WhenAll(Enumerable.Range(0, LoginsAtOnce)
             .Select(number => LogInAsync(clients[number % clients.Count].Channel, TimeSpan.FromSeconds(seconds)))));

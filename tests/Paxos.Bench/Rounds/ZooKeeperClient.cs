@@ -47,7 +47,8 @@ internal sealed class ZooKeeperClient : IRequestClient
 
     private async Task<(BenchCounters, TimeSpan)> RunWorkersAsync(ZooKeeperSession[] sessions, Run run, int seconds)
     {
-        var (counters, window) = (new BenchCounters(), new BenchWindow(Sampling.Warmup, TimeSpan.FromSeconds(seconds)));
+        var counters = new BenchCounters();
+        var window = new BenchWindow(Sampling.Warmup, TimeSpan.FromSeconds(seconds));
         await Task.WhenAll(Enumerable.Range(0, run.Workers).Select(number =>
         {
             // A lone worker is faster at the leader, so it visits each server.

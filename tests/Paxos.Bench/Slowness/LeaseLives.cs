@@ -49,10 +49,25 @@ internal sealed class LeaseLives(string program, SlownessOptions options, int ro
         ];
     }
 
-    private static string Judge(Cell cell) => cell.Lives.Any(IsEarly) ? "**early**"
-        : cell.Failure is not null ? $"**failed**: {cell.Failure.Split('\n')[0]}"
-        : cell.Lives.Any(IsTooLate) ? "**late**"
-        : "on time";
+    private static string Judge(Cell cell)
+    {
+        if (cell.Lives.Any(IsEarly))
+        {
+            return "**early**";
+        }
+
+        if (cell.Failure is not null)
+        {
+            return $"**failed**: {cell.Failure.Split('\n')[0]}";
+        }
+
+        if (cell.Lives.Any(IsTooLate))
+        {
+            return "**late**";
+        }
+
+        return "on time";
+    }
 
     private static string Describe(LeaseFault fault) => fault switch
     {
@@ -67,7 +82,9 @@ internal sealed class LeaseLives(string program, SlownessOptions options, int ro
     private async Task<Cell> MeasureAsync(SlowSetup setup, LeaseFault fault)
     {
         await using var slow = new SlowCluster(program, setup);
-        var (trial, lives, failure) = (new LeaseTrial(slow), new List<LeaseLife>(), (string?)null);
+        var trial = new LeaseTrial(slow);
+        var lives = new List<LeaseLife>();
+        var failure = (string?)null;
         try
         {
             await slow.StartAsync();

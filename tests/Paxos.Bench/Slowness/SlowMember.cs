@@ -66,7 +66,8 @@ internal sealed class SlowMember(string program, SlownessOptions options, int ro
         var clock = Stopwatch.StartNew();
         var counts = await Task.WhenAll(Enumerable.Range(0, Workers).Select(async worker =>
         {
-            var (caller, count) = (callers[worker % callers.Length], 0);
+            var caller = callers[worker % callers.Length];
+            var count = 0;
             for (; clock.Elapsed.TotalSeconds < seconds; count++)
             {
                 var key = $"bench/{Random.Shared.Next(Keys)}";

@@ -63,13 +63,16 @@ internal static class StagesAlone
 
     private static Stage StoreAlone()
     {
-        var (store, puts, next) = (new KeyValueStore(), Puts(), 0);
+        var store = new KeyValueStore();
+        var puts = Puts();
+        var next = 0;
         return new Stage("store", CountIn(() => store.Apply(puts[next++ % puts.Length])), "puts applied");
     }
 
     private static Stage StoreWithDecoding()
     {
-        var (store, next) = (new KeyValueStore(), 0);
+        var store = new KeyValueStore();
+        var next = 0;
         var encoded = Puts().Select(put =>
         {
             var writer = new ByteWriter();
@@ -83,7 +86,9 @@ internal static class StagesAlone
     // What the order of a batch's keys is worth. They are sorted before the clock runs.
     private static Stage LargeStore(bool isSorted)
     {
-        var (store, puts, next) = (new KeyValueStore(), Puts(Memory.ManyKeys), 0);
+        var store = new KeyValueStore();
+        var puts = Puts(Memory.ManyKeys);
+        var next = 0;
         Array.ForEach(puts, put => store.Apply(put));
         new Random(1).Shuffle(puts);
         for (var first = 0; isSorted && first < puts.Length; first += PutsInABatch)

@@ -24,7 +24,8 @@ internal sealed class EtcdCluster : IMemberSystem
     {
         this.programs = programs;
         this.flags = flags;
-        (clientPorts, peerPorts) = ([.. programs.Select(_ => FreePorts.Take())], [.. programs.Select(_ => FreePorts.Take())]);
+        clientPorts = [.. programs.Select(_ => FreePorts.Take())];
+        peerPorts = [.. programs.Select(_ => FreePorts.Take())];
         processes = new Process[programs.Length];
         Members = [.. Enumerable.Range(0, programs.Length).Select(index => new Member(this, index))];
     }

@@ -27,8 +27,11 @@ internal sealed class FaultSource(
     public Fault? Next(NodeFacts? leader)
     {
         var kind = NextKind();
-        var (role, first, size) = (Roles[random.Next(0, Roles.Length - 1)], (int)random.Next(0, 4), random.Next(1, 20));
-        var (hitsLeader, strength) = (random.Chance(0.5), random.Next(0, 1_000) / 1_000.0);
+        var role = Roles[random.Next(0, Roles.Length - 1)];
+        var first = (int)random.Next(0, 4);
+        var size = random.Next(1, 20);
+        var hitsLeader = random.Chance(0.5);
+        var strength = random.Next(0, 1_000) / 1_000.0;
         var mask = random.Chance(0.4) ? ulong.MaxValue : random.NextBits();
         var free = targets.Where(target => target.Fault is null).ToArray();
         if (kind is FaultKind.FullDisk or FaultKind.SlowDisk or FaultKind.FailingDisk)

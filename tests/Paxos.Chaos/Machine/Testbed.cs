@@ -106,7 +106,8 @@ internal sealed class Testbed
     // The node's program is a script that becomes it, in its network and within its memory limit.
     private static async Task<NodePlace> PlaceAsync(string folder, LocalNode node, NodeNetwork? network, bool hasCgroup, Undo undo)
     {
-        var (script, address) = (Path.Combine(folder, $"{node.Name}.sh"), network?.Address ?? "127.0.0.1");
+        var script = Path.Combine(folder, $"{node.Name}.sh");
+        var address = network?.Address ?? "127.0.0.1";
         var mebibytes = node.Roles.Contains("learner", StringComparison.Ordinal) ? LearnerMebibytes : OtherMebibytes;
         var options = $"--listen-address {address}{(hasCgroup ? "" : $" --memory-mebibytes {mebibytes}")}";
         var enter = string.Join(' ', network?.Enter ?? []);

@@ -66,10 +66,12 @@ internal static class PlantedBugs
 
     private static async Task<string> BuildAsync(string root)
     {
-        var (node, folder) = (Path.Combine(root, "node", "Paxos.Node"), Path.Combine(root, "artifacts", "planted"));
+        var node = Path.Combine(root, "node", "Paxos.Node");
+        var folder = Path.Combine(root, "artifacts", "planted");
         foreach (var file in Changes.GroupBy(change => change.File))
         {
-            var (project, name) = (Path.GetDirectoryName(file.Key)!, Path.GetFileName(file.Key));
+            var project = Path.GetDirectoryName(file.Key)!;
+            var name = Path.GetFileName(file.Key);
             var original = Directory.GetFiles(Path.Combine(root, "node", project), name, SearchOption.AllDirectories).Single();
             var text = file.Aggregate(
                 await File.ReadAllTextAsync(original),

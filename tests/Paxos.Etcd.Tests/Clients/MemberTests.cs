@@ -18,7 +18,9 @@ public sealed class MemberTests(ITestOutputHelper output)
     {
         await using var server = await PaxosServer.StartAsync();
         var cluster = server.Cluster;
-        var (first, second, third) = (cluster["node1"], cluster.Newcomer(PaxosServer.Place(2)), cluster.Newcomer(PaxosServer.Place(3)));
+        var first = cluster["node1"];
+        var second = cluster.Newcomer(PaxosServer.Place(2));
+        var third = cluster.Newcomer(PaxosServer.Place(3));
         using var admin = new AcceptorsAdmin(cluster, first);
         await RunAsync(first, "put before 1");
         var firstId = await IdOfAsync(first, "node1");
@@ -57,7 +59,8 @@ public sealed class MemberTests(ITestOutputHelper output)
         await using var server = await PaxosServer.StartAsync(processes: 3);
         var cluster = server.Cluster;
         var failed = await cluster.LeaderAsync();
-        var (asked, other) = (cluster.Nodes.First(node => node != failed), cluster.Nodes.Last(node => node != failed));
+        var asked = cluster.Nodes.First(node => node != failed);
+        var other = cluster.Nodes.Last(node => node != failed);
         using var admin = new AcceptorsAdmin(cluster, asked);
         await RunAsync(asked, "put before 1");
         var oldId = await IdOfAsync(asked, failed.Name);
@@ -112,7 +115,9 @@ public sealed class MemberTests(ITestOutputHelper output)
     {
         await using var server = await PaxosServer.StartAsync();
         var cluster = server.Cluster;
-        var (node, lost, found) = (cluster["node1"], cluster.Newcomer(PaxosServer.Place(2)), cluster.Newcomer(PaxosServer.Place(3)));
+        var node = cluster["node1"];
+        var lost = cluster.Newcomer(PaxosServer.Place(2));
+        var found = cluster.Newcomer(PaxosServer.Place(3));
         using var admin = new AcceptorsAdmin(cluster, node);
         var id = await AddAsync(node, lost, " --learner");
         lost.Start();

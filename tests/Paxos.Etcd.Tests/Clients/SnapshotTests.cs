@@ -83,7 +83,8 @@ public sealed class SnapshotTests : IDisposable
 
         // etcdctl repeats a read until the node serves.
         await EtcdctlAsync("--endpoints", node.Endpoint, "--command-timeout=60s", "get", "leased");
-        var (ours, theirs) = (await ReadAllAsync(node), await ReadAllAsync(source));
+        var ours = await ReadAllAsync(node);
+        var theirs = await ReadAllAsync(source);
         Assert.Equal(theirs.Header.Revision, ours.Header.Revision);
         Assert.Equal(theirs.Kvs, ours.Kvs);
         Assert.False(Directory.Exists($"{data}/member"));
@@ -227,7 +228,8 @@ public sealed class SnapshotTests : IDisposable
         var target = await EtcdServer.StartAsync(await RestoreFolderAsync(server.Endpoint));
         try
         {
-            var (ours, theirs) = (await ReadAllAsync(server), await ReadAllAsync(target));
+            var ours = await ReadAllAsync(server);
+            var theirs = await ReadAllAsync(target);
             Assert.Equal(ours.Header.Revision, theirs.Header.Revision);
             Assert.Equal(ours.Kvs, theirs.Kvs);
             return target;

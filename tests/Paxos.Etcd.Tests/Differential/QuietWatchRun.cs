@@ -55,7 +55,9 @@ internal sealed class QuietWatchRun(int seed, EtcdConnection reference, EtcdConn
 
     private async Task CreateAsync(int key)
     {
-        var (request, expected, actual) = (new WatchCreateRequest { Key = KeyOf(key) }, reference.OpenWatches(), subject.OpenWatches());
+        var request = new WatchCreateRequest { Key = KeyOf(key) };
+        var expected = reference.OpenWatches();
+        var actual = subject.OpenWatches();
         var logs = await Task.WhenAll(expected.CreateAsync(request), actual.CreateAsync(request));
         watches[key] = new QuietWatch(expected, actual, new WatchPair(request, revision, logs[0], logs[1]));
         if (random.Next(2) == 0)

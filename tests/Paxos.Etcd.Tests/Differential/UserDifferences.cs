@@ -58,7 +58,8 @@ internal static class UserDifferences
         var copy = request.Descriptor.Parser.ParseFrom(request.ToByteArray());
         foreach (var part in Parts(copy).Where(part => part is RangeRequest or DeleteRangeRequest or Compare or WatchCreateRequest))
         {
-            var (key, end) = (part.Descriptor.Fields["key"].Accessor, part.Descriptor.Fields["range_end"].Accessor);
+            var key = part.Descriptor.Fields["key"].Accessor;
+            var end = part.Descriptor.Fields["range_end"].Accessor;
             end.SetValue(part, change((ByteString)key.GetValue(part), (ByteString)end.GetValue(part)));
         }
 

@@ -73,12 +73,20 @@ internal sealed class UserRequestGenerator(Random random, World world)
         }
     }
 
-    private (string, IMessage) LogIn(string name) =>
-        passwords.GetValueOrDefault(name) is { } password && (name == Root || random.Next(10) > 0)
-            ? (name, new AuthenticateRequest { Name = name, Password = password })
-            : (failedLogins[name] = failedLogins.GetValueOrDefault(name) + 1) <= FailedLoginsMax
-                ? (name, new AuthenticateRequest { Name = name, Password = "wrong" })
-                : (name, Query());
+    private (string, IMessage) LogIn(string name)
+    {
+        if (passwords.GetValueOrDefault(name) is { } password && (name == Root || random.Next(10) > 0))
+        {
+            return (name, new AuthenticateRequest { Name = name, Password = password });
+        }
+
+        if ((failedLogins[name] = failedLogins.GetValueOrDefault(name) + 1) <= FailedLoginsMax)
+        {
+            return (name, new AuthenticateRequest { Name = name, Password = "wrong" });
+        }
+
+        return (name, Query());
+    }
 
     private string Caller() => random.Next(20) switch
     {
@@ -112,9 +120,11 @@ internal sealed class UserRequestGenerator(Random random, World world)
     private AuthRoleGrantPermissionRequest Grant()
     {
         // A role has one end for each first key: of two such permissions etcd replaces only the first, and repeats the second.
-        var (role, from) = (Role(), random.Next(Bounds.Length - 1));
+        var role = Role();
+        var from = random.Next(Bounds.Length - 1);
         ends.TryAdd((role, from), Any(["", "\0", .. Bounds[(from + 1)..]]));
-        var (key, end) = (ByteString.CopyFromUtf8(Bounds[from]), ByteString.CopyFromUtf8(ends[(role, from)]));
+        var key = ByteString.CopyFromUtf8(Bounds[from]);
+        var end = ByteString.CopyFromUtf8(ends[(role, from)]);
         return new() { Name = role, Perm = new() { PermType = (Permission.Types.Type)random.Next(3), Key = key, RangeEnd = end } };
     }
 

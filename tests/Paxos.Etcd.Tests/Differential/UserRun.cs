@@ -32,7 +32,8 @@ internal sealed class UserRun(int seed, EtcdConnection reference, EtcdConnection
         var generator = new UserRequestGenerator(new Random(seed), world);
         foreach (var (caller, drawn) in generator.Draw().Take(requests).TakeWhile(_ => differences.Count < DifferencesMax))
         {
-            var (request, before) = (WithoutInvertedRanges(drawn), world.Revision);
+            var request = WithoutInvertedRanges(drawn);
+            var before = world.Revision;
             (reference.Token, subject.Token) = request is AuthenticateRequest ? default : tokens.GetValueOrDefault(caller);
 
             // While authentication is disabled, 3.4 refuses tokens and later versions ignore them.

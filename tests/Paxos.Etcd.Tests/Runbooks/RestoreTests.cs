@@ -126,7 +126,8 @@ public sealed class RestoreTests : IDisposable
     {
         await using var etcd = await EtcdServer.StartForUsersAsync(isNode: false);
         using var source = GrpcChannel.ForAddress($"http://{etcd.Endpoint}", new() { MaxReceiveMessageSize = null });
-        var (keys, random) = (new KV.KVClient(source), new Random(34));
+        var keys = new KV.KVClient(source);
+        var random = new Random(34);
         await new Lease.LeaseClient(source).LeaseGrantAsync(new() { ID = 7, TTL = 3_600 });
         await new Auth.AuthClient(source).UserAddAsync(new() { Name = "ann", Password = "secret" });
         foreach (var names in Enumerable.Range(0, 100_000).Concat(Enumerable.Range(0, 3_000).Select(it => it * 31)).Chunk(125))
@@ -145,7 +146,8 @@ public sealed class RestoreTests : IDisposable
         await members.UntilServingAsync(All);
         using var target = GrpcChannel.ForAddress($"http://{members.Endpoint(2)}", new() { MaxReceiveMessageSize = null });
         var everything = new RangeRequest { Key = ByteString.CopyFrom(0), RangeEnd = ByteString.CopyFrom(0) };
-        var (expected, found) = (await keys.RangeAsync(everything), await new KV.KVClient(target).RangeAsync(everything));
+        var expected = await keys.RangeAsync(everything);
+        var found = await new KV.KVClient(target).RangeAsync(everything);
         Assert.Equal((expected.Header.Revision, expected.Count), (found.Header.Revision, found.Count));
         Assert.True(expected.Count > 99_000 && expected.Kvs.Equals(found.Kvs));
         Assert.Equal(await WatchAsync(source), await WatchAsync(target));

@@ -16,9 +16,11 @@ public sealed class LeaseSampleTests : IClassFixture<SampleLanguages>, IAsyncLif
     public async Task InitializeAsync()
     {
         cluster = await SampleCluster.StartAsync();
-        (leaders, lockers) = (cluster.StartEach("election", "*-office", "first"), cluster.StartEach("lock", "*-lock"));
+        leaders = cluster.StartEach("election", "*-office", "first");
+        lockers = cluster.StartEach("lock", "*-lock");
         await cluster.UntilSaidAsync(leaders, "leading");
-        (followers, rivals) = (cluster.StartEach("election", "*-office", "second"), cluster.StartEach("lock", "*-lock"));
+        followers = cluster.StartEach("election", "*-office", "second");
+        rivals = cluster.StartEach("lock", "*-lock");
         instances = cluster.StartEach("register", "*-service/a", "10.0.0.1:80");
         await cluster.UntilSaidAsync(instances, "registered");
         await cluster.UntilAsync(followers, "two campaign", async one => (await cluster.ListAsync($"{one.Language}-office/")).Count == 2);

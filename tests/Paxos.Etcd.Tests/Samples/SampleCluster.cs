@@ -99,7 +99,8 @@ internal sealed class SampleCluster : IAsyncDisposable
     /// <summary>All puts to the keys of a prefix, none of which has been deleted.</summary>
     public async Task<IReadOnlyList<KeyValue>> HistoryAsync(string prefix)
     {
-        var (last, puts) = ((await ListAsync(prefix)).Max(pair => pair.ModRevision), new List<KeyValue>());
+        var last = (await ListAsync(prefix)).Max(pair => pair.ModRevision);
+        var puts = new List<KeyValue>();
         using var call = new Watch.WatchClient(Client.Channel).Watch(deadline: DateTime.UtcNow + ProcessCluster.Timeout);
         var watch = new WatchCreateRequest { Key = Text(prefix), RangeEnd = End(prefix), StartRevision = 1 };
         await call.RequestStream.WriteAsync(new() { CreateRequest = watch });

@@ -94,7 +94,8 @@ public sealed class WatchSampleTests : IClassFixture<SampleLanguages>
     {
         var auth = new Auth.AuthClient(cluster.Client.Channel);
         await auth.RoleAddAsync(new() { Name = "shop" });
-        var (key, end) = (ByteString.CopyFromUtf8("data/"), ByteString.CopyFromUtf8("data0"));
+        var key = ByteString.CopyFromUtf8("data/");
+        var end = ByteString.CopyFromUtf8("data0");
         await auth.RoleGrantPermissionAsync(
             new() { Name = "shop", Perm = new() { PermType = Permission.Types.Type.Readwrite, Key = key, RangeEnd = end } });
         await auth.UserAddAsync(new() { Name = "shop", Password = "secret" });

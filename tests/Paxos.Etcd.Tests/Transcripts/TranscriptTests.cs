@@ -78,7 +78,8 @@ public sealed partial class TranscriptTests
             Transcript.RunAsync(script, reference.Program, reference.Endpoint),
             Transcript.RunAsync(script, subject.Program, subject.Endpoint));
 
-        var (expected, actual) = (comparable(transcripts[0]), comparable(transcripts[1]));
+        var expected = comparable(transcripts[0]);
+        var actual = comparable(transcripts[1]);
         Assert.True(expected == actual, Difference.Describe(expected, actual));
     }
 

@@ -40,9 +40,11 @@ public sealed class EndpointResolverTests : IDisposable
             ProgramPath = program,
             ReadVariable = variables.GetValueOrDefault,
         };
-        var (globals, root) = (new GlobalOptions(), new RootCommand());
+        var globals = new GlobalOptions();
+        var root = new RootCommand();
         globals.All.ToList().ForEach(root.Add);
-        var (resolver, parsed) = (new EndpointResolver(environment, globals, new PlainLocalCluster(isLocalRunning)), root.Parse(line));
+        var resolver = new EndpointResolver(environment, globals, new PlainLocalCluster(isLocalRunning));
+        var parsed = root.Parse(line);
 
         var (endpoints, _) = await resolver.ResolveAsync(parsed, resolver.FindNamed(parsed), CancellationToken.None);
 

@@ -31,7 +31,9 @@ public sealed class MirrorVerbTests(BothStores stores)
     [Fact]
     public async Task Large_values_are_copied_and_a_stopped_mirror_continues_at_the_revision_that_it_names()
     {
-        var (source, destination, large) = (stores["etcd"], stores["paxos"], new string('v', 900_000));
+        var source = stores["etcd"];
+        var destination = stores["paxos"];
+        var large = new string('v', 900_000);
         await OutputOfAsync(source, $"put big/1 {large}");
         await OutputOfAsync(source, $"put big/2 {large}");
         await using var first = new RunningVerb(source, $"make-mirror {destination} --prefix big/");

@@ -70,7 +70,9 @@ public sealed class TlsConnectionTests(SecuredNode node) : IClassFixture<Secured
     [Fact]
     public async Task A_new_connection_takes_a_renewed_pair_and_never_half_of_one()
     {
-        var (files, expired, renewed) = (node.Folder.User("alice"), Issue(-2), Issue(0));
+        var files = node.Folder.User("alice");
+        var expired = Issue(-2);
+        var renewed = Issue(0);
         SecretFile.WriteAll((files.CertificateFile, expired.Certificate), (files.KeyFile, expired.Key));
         var tls = node.Folder.ConnectAs("alice");
 

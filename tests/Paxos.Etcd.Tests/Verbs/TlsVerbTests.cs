@@ -51,7 +51,8 @@ public sealed class TlsVerbTests : IDisposable
 
         foreach (var (step, wrong) in new[] { ("trust", "issue"), ("issue", "drop"), ("drop", "trust") })
         {
-            var (certificate, trusted) = (pair.Facts, Trusted());
+            var certificate = pair.Facts;
+            var trusted = Trusted();
             Assert.EndsWith($"--step {step}\n", await RunAsync($"renew --ca {name} --step {wrong}", 1), StringComparison.Ordinal);
 
             await RunAsync($"renew --ca {name} --step {step}");

@@ -45,7 +45,8 @@ internal sealed class DecidedOrder
         foreach (var call in decided)
         {
             wrong ??= replay.Pass(call.ExecutedAt, lease => PlaceEnd(lease, replay.Store.Revision));
-            var (before, compacted) = (replay.Store.Revision, replay.Store.CompactRevision);
+            var before = replay.Store.Revision;
+            var compacted = replay.Store.CompactRevision;
             wrong ??= replay.Execute(call);
             if (replay.Store.Revision != before)
             {

@@ -53,7 +53,8 @@ internal sealed class Evidence
         }
 
         // The last span that begins below the revision is the only one that can hold it: spans of one key do not overlap.
-        var (low, high) = (0, spans.Count);
+        var low = 0;
+        var high = spans.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

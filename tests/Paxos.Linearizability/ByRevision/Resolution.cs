@@ -123,7 +123,8 @@ internal sealed class Resolution
     // Whatever stands at a revision was called before anything at it or after it returned.
     private long LatestInvocation(long revision)
     {
-        var (low, high) = (0, earliestReturns.Count);
+        var low = 0;
+        var high = earliestReturns.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;
@@ -176,7 +177,8 @@ internal sealed class Resolution
         }
 
         Steps++;
-        var (call, revision) = (frame.Take(), replay.Store.Revision + 1);
+        var call = frame.Take();
+        var revision = replay.Store.Revision + 1;
         var wrong = replay.Execute(call);
         if (replay.Store.Revision < revision)
         {

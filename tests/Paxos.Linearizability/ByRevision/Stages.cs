@@ -94,7 +94,8 @@ internal sealed class Stages
     // Revisions and levels never fall from one stage to the next.
     private int FirstWith(Func<(long Revision, long Level), bool> holds)
     {
-        var (low, high) = (0, stages.Count);
+        var low = 0;
+        var high = stages.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

@@ -41,7 +41,8 @@ internal sealed class UnansweredWrites
     /// <summary>Those that may have left a key as somebody saw it, the one called first first.</summary>
     public IEnumerable<StoreCall> ThatWrote(KeyValue shown)
     {
-        var (key, value) = (ModelStore.Text(shown.Key), ModelStore.Text(shown.Value));
+        var key = ModelStore.Text(shown.Key);
+        var value = ModelStore.Text(shown.Value);
         var appended = key == ModelStore.AppendedKey(shown.ModRevision) ? appends.GetValueOrDefault(value) : null;
         return (writes.GetValueOrDefault((key, value)) ?? []).Concat(appended ?? []).OrderBy(call => call.InvokedAt);
     }

@@ -50,7 +50,9 @@ internal sealed record Arguments(IReadOnlyList<string> Files, int BenchCalls, bo
     private static Arguments ParseCheck(IReadOnlyList<string> words)
     {
         var files = new List<string>();
-        var (isGeneral, steps, watches) = (false, (long?)null, WatchPromise.Basic);
+        var isGeneral = false;
+        var steps = (long?)null;
+        var watches = WatchPromise.Basic;
         for (var index = 0; index < words.Count; index++)
         {
             switch (words[index])

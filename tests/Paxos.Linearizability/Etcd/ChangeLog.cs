@@ -150,9 +150,17 @@ internal sealed class ChangeLog
         }
 
         var maker = claims[revision].FirstOrDefault() ?? FindMaker(seen.Event, knownAt);
-        return claims[revision].Skip(1).FirstOrDefault() is { } second ? Wrong($"two writes made revision {revision}: {maker} and {second}")
-            : maker is null ? Wrong($"no call can have made revision {revision}, in which a watch saw {StoreText.Format(seen.Event)}")
-            : Execute(maker, revision);
+        if (claims[revision].Skip(1).FirstOrDefault() is { } second)
+        {
+            return Wrong($"two writes made revision {revision}: {maker} and {second}");
+        }
+
+        if (maker is null)
+        {
+            return Wrong($"no call can have made revision {revision}, in which a watch saw {StoreText.Format(seen.Event)}");
+        }
+
+        return Execute(maker, revision);
     }
 
     private StoreCall? FindMaker(KeyValue seen, long knownAt)

@@ -15,7 +15,8 @@ internal sealed class WatchRules(ChangeLog log, IEnumerable<StoreCall> calls, Wa
     public Verdict? Check(WatchCall watch)
     {
         var received = new HashSet<(string, long)>();
-        var (next, progress) = (watch.Asked.From, 0L);
+        var next = watch.Asked.From;
+        var progress = 0L;
         foreach (var answer in watch.Answers)
         {
             var last = answer.Events is [.., var newest] ? newest.Current.ModRevision : answer.Progress;
@@ -30,7 +31,8 @@ internal sealed class WatchRules(ChangeLog log, IEnumerable<StoreCall> calls, Wa
                 return Verdict.Violation(rule, $"{watch with { Answers = [] }} at {answer.At}: {text}");
             }
 
-            (next, progress) = (Math.Max(next, last + 1), Math.Max(progress, answer.Progress));
+            next = Math.Max(next, last + 1);
+            progress = Math.Max(progress, answer.Progress);
         }
 
         return null;
@@ -105,12 +107,20 @@ internal sealed class WatchRules(ChangeLog log, IEnumerable<StoreCall> calls, Wa
             ? null
             : (Rule.NoGap, $"it ends as compacted at {answer.CompactRevision}, but no such compaction has given up revision {next}");
 
-    private (string Rule, string Text)? CheckPromise(WatchCall watch, WatchAnswer answer, long next) =>
-        promise >= WatchPromise.Monotonic && answer.Progress > 0 && answer.Progress < next - 1
-            ? (Rule.MonotonicProgress, $"it is told progress {answer.Progress} where revision {next - 1} was reached")
-        : promise >= WatchPromise.Uninterrupted && answer.CompactRevision > 0 && watch.BeginsAtPresent
-            ? (Rule.UninterruptedWatch, $"it ends as compacted at {answer.CompactRevision}, although it asked for no history")
-        : null;
+    private (string Rule, string Text)? CheckPromise(WatchCall watch, WatchAnswer answer, long next)
+    {
+        if (promise >= WatchPromise.Monotonic && answer.Progress > 0 && answer.Progress < next - 1)
+        {
+            return (Rule.MonotonicProgress, $"it is told progress {answer.Progress} where revision {next - 1} was reached");
+        }
+
+        if (promise >= WatchPromise.Uninterrupted && answer.CompactRevision > 0 && watch.BeginsAtPresent)
+        {
+            return (Rule.UninterruptedWatch, $"it ends as compacted at {answer.CompactRevision}, although it asked for no history");
+        }
+
+        return null;
+    }
 
     private IEnumerable<long> CompactedBy(long time) =>
         compactions.Where(call => call.InvokedAt <= time).Select(call => ((CompactOperation)call.Operation).Revision);

@@ -33,7 +33,8 @@ internal sealed class ModelKeys
     /// <summary>The keys of a range, deleted ones too.</summary>
     public IEnumerable<ModelKey> Between(ReadOnlyMemory<byte> first, ReadOnlyMemory<byte> end)
     {
-        var (from, to) = (ModelStore.Text(first), ModelStore.Text(end));
+        var from = ModelStore.Text(first);
+        var to = ModelStore.Text(end);
         var index = IndexOf(from);
         if (to.Length == 0)
         {
@@ -49,7 +50,9 @@ internal sealed class ModelKeys
     public RangeResult Read(RangeOperation range, long at, long current)
     {
         var taken = new List<KeyValue>();
-        var (count, bytes, more) = (0L, 0, false);
+        var count = 0L;
+        var bytes = 0;
+        var more = false;
         foreach (var key in Between(range.Key, range.RangeEnd))
         {
             if (key.At(at) is not { IsTombstone: false } version)
@@ -106,7 +109,8 @@ internal sealed class ModelKeys
     // Where the key is, or the complement of where it belongs.
     private int IndexOf(string name)
     {
-        var (low, high) = (0, keys.Count - 1);
+        var low = 0;
+        var high = keys.Count - 1;
         while (low <= high)
         {
             var middle = (low + high) / 2;

@@ -23,8 +23,10 @@ internal static partial class StoreText
     /// <exception cref="HistoryFormatException">It is wrong.</exception>
     public static WatchCall ParseWatch(Words words, int number)
     {
-        var (process, at) = (words.Word("a process"), words.Number("the time of the call", 0));
-        var (key, end) = (Bytes(words, "the key"), ParseEnd(words));
+        var process = words.Word("a process");
+        var at = words.Number("the time of the call", 0);
+        var key = Bytes(words, "the key");
+        var end = ParseEnd(words);
         words.Expect("from");
         var asked = new ChangesOperation(key, end, words.Number("the revision", 1)) { ReturnsPrevious = words.Take("previous") };
         var answers = Each("|", words, _ => new WatchAnswer(words.Number("the time of the answer", at), [])
@@ -121,7 +123,10 @@ internal static partial class StoreText
 
     private static Comparison ParseComparison(Words words)
     {
-        var (key, end, field, relation) = (Bytes(words, "the key"), ParseEnd(words), Name<KeyField>(words), Name<Relation>(words));
+        var key = Bytes(words, "the key");
+        var end = ParseEnd(words);
+        var field = Name<KeyField>(words);
+        var relation = Name<Relation>(words);
         return field == KeyField.Value
             ? new Comparison(key, end, field, relation, 0, Bytes(words, "the value"))
             : new Comparison(key, end, field, relation, words.Number("the number", 0), default);

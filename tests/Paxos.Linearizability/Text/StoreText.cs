@@ -108,7 +108,8 @@ internal static partial class StoreText
             case "delete":
                 return new DeleteRangeOperation(Bytes(words, "the key"), ParseEnd(words)) { ReturnsPrevious = words.Take("previous") };
             case "cas":
-                var (key, value) = (Bytes(words, "the key"), Bytes(words, "the value"));
+                var key = Bytes(words, "the key");
+                var value = Bytes(words, "the value");
                 words.Expect("if");
                 return new CompareAndSetOperation(key, value, words.Number("the expected revision", 0));
             case "compact":
@@ -122,7 +123,8 @@ internal static partial class StoreText
 
     private static RangeOperation ParseRange(Words words)
     {
-        var (key, end) = (Bytes(words, "the key"), ParseEnd(words));
+        var key = Bytes(words, "the key");
+        var end = ParseEnd(words);
         return new RangeOperation(key, end, Option(words, "limit"), Option(words, "at"), Option(words, "since"));
     }
 

@@ -47,7 +47,7 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
         await Task.WhenAll(cluster.Nodes.Select(node => node.KillAsync()));
         Directory.Delete(cluster.Nodes[2].DataFolder, recursive: true);
         cluster.StartMissing();
-        await cluster.UntilLoggedAsync(cluster.Nodes[0], "begin-from is ignored");
+        await cluster.UntilLoggedAsync(cluster.Nodes[0], "restore-from is ignored");
         await cluster.UntilReadyAsync(cluster.Nodes[0]);
         Assert.Equal([.. restored, new StoredValue(next, "after the restore")], await cluster.Clients[0].ReadValuesAsync());
     }

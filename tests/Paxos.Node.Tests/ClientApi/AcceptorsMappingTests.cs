@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Reconfiguring;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Messages;
 

@@ -10,10 +10,10 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Services;
-using Paxos.Node.Metering;
-using Paxos.Node.Monitoring;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Metering;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Monitoring.Pages;
 

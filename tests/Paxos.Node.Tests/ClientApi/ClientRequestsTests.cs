@@ -1,6 +1,6 @@
-using Paxos.Node.ClientApi;
-using Paxos.Node.ClientApi.Scheduling;
-using Paxos.Node.Loop;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.EventLoop;
+using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 

@@ -1,5 +1,5 @@
-using Paxos.Node.ClientApi;
-using Paxos.Node.Loop;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.EventLoop;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 

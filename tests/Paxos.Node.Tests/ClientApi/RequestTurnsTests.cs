@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.ClientApi;
-using Paxos.Node.ClientApi.Scheduling;
-using Paxos.Node.Connections;
-using Paxos.Node.Loop;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.EventLoop;
+using Paxos.Node.FlowControl.Scheduling;
+using Paxos.Node.Network.Connections;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;

@@ -5,11 +5,12 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.ClientApi;
-using Paxos.Node.ClientApi.Etcd.Answers;
-using Paxos.Node.Logging;
-using Paxos.Node.Loop;
-using Paxos.Node.Memory;
+using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.EventLoop;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Settings.Memory;
+using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Users;
 using Paxos.Protocol;
@@ -130,11 +131,11 @@ public sealed class SlowCallLogTests : IDisposable
     {
         await using var port = await StartAsync();
         await port.PutAsync("k", new string('v', 1_200_000));
-        var budget = port.Services.GetRequiredService<AnswerBudget>();
+        var budget = port.Services.GetRequiredService<ResponseBudget>();
         var everything = new RangeOperation("k"u8.ToArray(), "l"u8.ToArray(), 0, 0, 0);
         var context = new HttpCallContext(new Microsoft.AspNetCore.Http.DefaultHttpContext(), DateTime.MaxValue);
         var bytes = port.Services.GetRequiredService<MemoryShares>().AnswerBytes;
-        using var held = await budget.TakeWholeAsync(everything, bytes, port.Services.GetRequiredService<StoreGateway>(), context);
+        using var held = await budget.ReserveBufferedAsync(everything, bytes, port.Services.GetRequiredService<StoreGateway>(), context);
         using var call = port.Kv.DeleteRangeAsync(new() { Key = Bytes("k"), RangeEnd = Bytes("l"), PrevKv = true });
 
         await Wait.UntilAsync("the node refuses the call", () =>

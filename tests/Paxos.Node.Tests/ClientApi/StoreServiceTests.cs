@@ -2,8 +2,10 @@ using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Node.ClientApi;
-using Paxos.Node.Monitoring;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Network;
 using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -154,7 +156,7 @@ public sealed class StoreServiceTests
         var failure = await Assert.ThrowsAsync<RpcException>(async () => await port.Store.AppendAsync(new AppendRequest()));
 
         Assert.Contains($"the cluster {Sentence}. ", failure.Status.Detail, StringComparison.Ordinal);
-        Assert.Equal(Sentence, failure.Trailers.GetValue(StoreGateway.ServiceTrailer));
+        Assert.Equal(Sentence, failure.Trailers.GetValue(GrpcHeaders.ServiceTrailer));
     }
 
     [Fact]
@@ -167,7 +169,7 @@ public sealed class StoreServiceTests
         var failure = await Assert.ThrowsAsync<RpcException>(async () => await port.Store.AppendAsync(new AppendRequest()));
 
         Assert.Equal("Not in time: this node stops. Nothing was stored.", failure.Status.Detail);
-        Assert.Null(failure.Trailers.GetValue(StoreGateway.ServiceTrailer));
+        Assert.Null(failure.Trailers.GetValue(GrpcHeaders.ServiceTrailer));
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-using Paxos.Node.Connections;
+using Paxos.Node.Network.Connections;
 
 namespace Paxos.Node.Tests.Connections;
 

@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using Paxos.Node.Connections;
+using Paxos.Node.Network.Connections;
 
 namespace Paxos.Node.Tests.Connections;
 
@@ -22,7 +22,8 @@ public sealed class GrowingWriterTests
 
         await writer.FlushAsync();
 
-        var (written, sizes) = ((await pipe.Reader.ReadAsync()).Buffer, new List<int>());
+        var written = (await pipe.Reader.ReadAsync()).Buffer;
+        var sizes = new List<int>();
         foreach (var segment in written)
         {
             sizes.Add(segment.Length);

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using Paxos.Node.Connections;
+using Paxos.Node.Network.Connections;
 using Paxos.Node.Tests.ClientApi.Etcd;
 
 namespace Paxos.Node.Tests.Connections;

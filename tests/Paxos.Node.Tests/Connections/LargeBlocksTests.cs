@@ -1,6 +1,6 @@
 using System.Buffers;
 using Microsoft.AspNetCore.Connections;
-using Paxos.Node.Connections;
+using Paxos.Node.Network.Connections;
 
 namespace Paxos.Node.Tests.Connections;
 

@@ -1,4 +1,4 @@
-using Paxos.Node.Discovery;
+using Paxos.Node.Clustering.Discovery;
 using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.Disk.Journals;
 using Paxos.Node.Disk.Threads;
-using Paxos.Node.Logging;
+using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Tests.Disk;
 

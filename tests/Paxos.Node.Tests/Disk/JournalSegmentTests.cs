@@ -19,7 +19,8 @@ public sealed class JournalSegmentTests
     {
         var disk = new CrashableDisk { Reserves = reserves };
         var options = Options() with { SegmentBytes = 2 << 20, GroupBytesMax = 1 << 19 };
-        var (groups, writes) = (8_000_000 / length, 0);
+        var groups = 8_000_000 / length;
+        var writes = 0;
         using (var journal = Open(disk, options).Journal)
         {
             for (var number = 1; number <= groups; number++)

@@ -4,7 +4,7 @@ using Paxos.Node.Disk.Linux;
 using Paxos.Node.Disk.Segments;
 using Paxos.Node.Disk.Storage;
 using Paxos.Node.Disk.Threads;
-using Paxos.Node.Logging;
+using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 

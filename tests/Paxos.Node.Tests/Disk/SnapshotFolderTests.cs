@@ -239,7 +239,8 @@ public sealed class SnapshotFolderTests
                 switch (record)
                 {
                     case SnapshotRecord snapshot:
-                        (current, chunks) = (snapshot.Manifest, 0);
+                        current = snapshot.Manifest;
+                        chunks = 0;
                         break;
                     case SnapshotChunkRecord chunk:
                         current!.Check(chunks++, chunk.Chunk);

@@ -188,7 +188,8 @@ public sealed class SuperblockFileTests
     {
         for (var attempt = 0; attempt < 6 * 6 * 16; attempt++)
         {
-            var (disk, subset) = (new CrashableDisk(), attempt / 36);
+            var disk = new CrashableDisk();
+            var subset = attempt / 36;
             new SuperblockFile(disk).Create(Sample(1));
             WriteUntil(disk, Sample(2), changes: attempt % 6);
             WriteUntil(disk, Sample(3), changes: attempt / 6 % 6);

@@ -30,7 +30,8 @@ public sealed class WakeSignalTests
     {
         const int Rounds = 20_000;
         var other = new WakeSignal();
-        var (asked, answered) = (0, 0);
+        var asked = 0;
+        var answered = 0;
         var answering = new Thread(() =>
         {
             for (var round = 1; round <= Rounds; round++)

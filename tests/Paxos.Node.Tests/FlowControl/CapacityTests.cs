@@ -1,7 +1,7 @@
 using Paxos.Node.FlowControl;
-using Paxos.Node.Memory;
-using Paxos.Node.Monitoring.Health;
-using Paxos.Node.Reporting;
+using Paxos.Node.Settings.Memory;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;

@@ -1,5 +1,6 @@
 using Paxos.Node.FlowControl;
-using Paxos.Node.Memory;
+using Paxos.Node.Settings.Memory;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Logging;
+using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Tests.Logging;
 

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
-using Paxos.Node.Logging;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Tests.Logging;
 

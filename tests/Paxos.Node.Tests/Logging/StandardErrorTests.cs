@@ -1,5 +1,5 @@
 using System.IO.Pipes;
-using Paxos.Node.Logging;
+using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Tests.Logging;
 

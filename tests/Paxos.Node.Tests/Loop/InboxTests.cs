@@ -1,4 +1,4 @@
-using Paxos.Node.Loop;
+using Paxos.Node.EventLoop;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 
@@ -51,7 +51,8 @@ public sealed class InboxTests
             inbox.TryPost(Sample with { ClusterId = number }, 1);
         }
 
-        var (first, second) = (Take(inbox, 3), Take(inbox, 3));
+        var first = Take(inbox, 3);
+        var second = Take(inbox, 3);
 
         Assert.Equal([0, 1, 2], first.Select(envelope => envelope.ClusterId));
         Assert.Equal([3, 4], second.Select(envelope => envelope.ClusterId));

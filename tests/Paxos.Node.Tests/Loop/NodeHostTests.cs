@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Loop;
+using Paxos.Node.EventLoop;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
@@ -17,8 +17,7 @@ public sealed class NodeHostTests
 
     private readonly RecordingSender peers = new();
     private readonly Inbox inbox = new(100, 10_000);
-    private readonly List<ClientResponse> replies = [];
-    private readonly List<Event> events = [];
+    private readonly RecordingHooks hooks = new();
     private readonly FakeTimeProvider clock = new();
     private readonly HeldJournal journal;
     private readonly FakeRole acceptor;
@@ -32,18 +31,10 @@ public sealed class NodeHostTests
         var context = new NodeContext("n1", 1, new DiskId(1, 1), ["n1"], 0, membership, new ProtocolOptions());
         acceptor = new FakeRole(context, Role.Acceptor, carriesGossip: true);
         learner = new FakeRole(context, Role.Learner, carriesGossip: false);
-        var router = new MessageRouter("n1", inbox, peers, replies.Add);
+        var router = new MessageRouter("n1", inbox, peers, [hooks]);
         journal = new HeldJournal(router.Deliver, router.FlushFromDisk);
-        host = new NodeHost(
-            [
-                new HostedRole(acceptor, journal.Writer, null),
-                new HostedRole(learner, new NoDiskBarrier(router.Deliver), null),
-            ],
-            inbox,
-            router,
-            (_, fact) => events.Add(fact),
-            TimeSpan.FromMilliseconds(100),
-            clock);
+        HostedRole[] roles = [new(acceptor, journal.Writer, null), new(learner, new NoDiskBarrier(router.Deliver), null)];
+        host = new NodeHost(new(roles, membership), inbox, router, [hooks], [hooks], TimeSpan.FromMilliseconds(100), clock);
     }
 
     // Rule D1.
@@ -136,8 +127,8 @@ public sealed class NodeHostTests
 
         Round(new IdentityRequest(1));
 
-        Assert.Equal([reply], replies);
-        Assert.Contains(new MemberLeft("x"), events);
+        Assert.Equal([reply], hooks.Responses);
+        Assert.Contains(new MemberLeft("x"), hooks.Events);
     }
 
     [Fact]
@@ -156,8 +147,7 @@ public sealed class NodeHostTests
     [Fact]
     public void Time_in_which_the_process_stood_still_does_not_count()
     {
-        var clocks = new List<Instant>();
-        host.AfterTick = clocks.Add;
+        var clocks = hooks.Ticks;
         host.RunOnce();
 
         clock.Advance(TimeSpan.FromSeconds(10));

@@ -1,10 +1,9 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Paxos.Node.Disk.Threads;
-using Paxos.Node.Logging;
-using Paxos.Node.Loop;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
-using Paxos.Node.Starting;
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Gossip;
@@ -35,15 +34,15 @@ public sealed class OneProcessTests : IDisposable
     private OperationResult RunProcess(Operation operation, RequestKind kind)
     {
         var inbox = new Inbox(Inbox.EnvelopesMax, Inbox.BytesMax);
-        var replies = new List<ClientResponse>();
-        var router = new MessageRouter("one", inbox, new NoPeers(), replies.Add);
-        var roles = new RoleFactory(
-            Options(), new(), TimeProvider.System, new LogThrottle(TimeProvider.System), NullLogger<DiskStallMonitor>.Instance).Create(
-            router, failure => throw new InvalidOperationException("The disk failed.", failure));
-        var host = new NodeHost(roles, inbox, router, (_, _) => { }, TimeSpan.FromMilliseconds(100), TimeProvider.System);
-        foreach (var hosted in roles)
+        var hooks = new RecordingHooks();
+        var replies = hooks.Responses;
+        var router = new MessageRouter("one", inbox, new NoPeers(), [hooks]);
+        var time = TimeProvider.System;
+        var factory = new RoleFactory(Options(), hasRestoreSource: false, new(), time, new(time), NullLogger<DiskStallMonitor>.Instance);
+        var roles = factory.Create(router, failure => throw new InvalidOperationException("The disk failed.", failure));
+        var host = new NodeHost(roles, inbox, router, [], [], TimeSpan.FromMilliseconds(100), time);
+        foreach (var hosted in roles.All)
         {
-            JournalReplay.Run(hosted.Role, hosted.Disk?.JournalRecords ?? []);
             hosted.Disk?.Start();
         }
 
@@ -57,7 +56,7 @@ public sealed class OneProcessTests : IDisposable
             inbox.Wait(TimeSpan.FromMilliseconds(10));
         }
 
-        foreach (var hosted in roles)
+        foreach (var hosted in roles.All)
         {
             hosted.Disk?.Dispose();
         }

@@ -1,4 +1,4 @@
-using Paxos.Node.Loop;
+using Paxos.Node.EventLoop;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 

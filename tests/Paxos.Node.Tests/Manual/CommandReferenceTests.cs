@@ -36,7 +36,8 @@ public sealed partial class CommandReferenceTests
 
     private static IEnumerable<string> OptionsOf(string call)
     {
-        var (command, options) = (Root, Root.Options.ToList());
+        var command = Root;
+        var options = Root.Options.ToList();
         foreach (var word in call.Split(' '))
         {
             command = command.Subcommands.FirstOrDefault(verb => verb.Name == word) ?? command;
@@ -66,10 +67,20 @@ public sealed partial class CommandReferenceTests
     private static string Usage(Option option) => Code(
         $"{string.Join(", ", option.Aliases.Append(option.Name).OrderBy(name => name.Length))} {option.HelpName}".TrimEnd());
 
-    private static string Default(Option option) => option.Required ? " Required."
-        : option.HasDefaultValue && option.GetDefaultValue() is (string { Length: > 0 } or long or int or true) and var value
-            ? string.Create(CultureInfo.InvariantCulture, $" Default: `{value}`.")
-            : "";
+    private static string Default(Option option)
+    {
+        if (option.Required)
+        {
+            return " Required.";
+        }
+
+        if (option.HasDefaultValue && option.GetDefaultValue() is (string { Length: > 0 } or long or int or true) and var value)
+        {
+            return string.Create(CultureInfo.InvariantCulture, $" Default: `{value}`.");
+        }
+
+        return "";
+    }
 
     // As a line of a block, or between backticks.
     [GeneratedRegex(@"(?:^ {4,}|^\$ |`)(?:\./)?paxosctl ([^`#|\n]+)", RegexOptions.Multiline)]

@@ -1,4 +1,4 @@
-using Paxos.Node.Memory;
+using Paxos.Node.Settings.Memory;
 using Paxos.Protocol;
 
 namespace Paxos.Node.Tests.Memory;

@@ -1,4 +1,4 @@
-using Paxos.Node.Memory;
+using Paxos.Node.Hosting;
 
 namespace Paxos.Node.Tests.Memory;
 

@@ -3,9 +3,9 @@ using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Logging;
-using Paxos.Node.Metering;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.Tests.Metering;
 

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Metering;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.Tests.Metering;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Monitoring.Collecting;
-using Paxos.Node.Monitoring.Events;
+using Paxos.Node.ClientApi.Traffic;
+using Paxos.Node.Observability.Collecting;
 using Paxos.Node.Protos;
-using Paxos.Node.Traffic;
+using Paxos.Node.Telemetry.Events;
 using Paxos.Protocol.Gossip;
 using static Paxos.Testing.Store.StoreTexts;
 
@@ -62,7 +62,9 @@ public sealed class ActivityTests
     [Fact]
     public void Rates_are_added_and_the_p99_is_that_of_all_writes_together()
     {
-        var (fast, slow, now) = (new PeriodHistory(), new PeriodHistory(), Start.AddSeconds(5));
+        var fast = new PeriodHistory();
+        var slow = new PeriodHistory();
+        var now = Start.AddSeconds(5);
         fast.Add(Start.AddMinutes(-10), isWrite: true, isDone: true, TimeSpan.Zero);
         for (var write = 0; write < 1_000; write++)
         {

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Logging;
-using Paxos.Node.Monitoring.Events;
+using Paxos.Node.Telemetry.Events;
 
 namespace Paxos.Node.Tests.Monitoring;
 

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
-using Paxos.Node.Logging;
-using Paxos.Node.Monitoring.Events;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 

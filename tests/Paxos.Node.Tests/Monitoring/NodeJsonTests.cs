@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
-using Paxos.Node.Logging;
-using Paxos.Node.Monitoring;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.Monitoring.Pages;
 
 namespace Paxos.Node.Tests.Monitoring;

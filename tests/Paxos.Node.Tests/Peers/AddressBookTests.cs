@@ -1,4 +1,4 @@
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.Tests.Peers;

@@ -18,7 +18,8 @@ public sealed class CertificateChangeTests(ITestOutputHelper output)
         var files = cluster.Tls!.Files;
         await using var load = ClientLoad.Start("load", cluster.Clients, writers: 4, readers: 2, TimeSpan.FromMilliseconds(10));
         await load.UntilAcknowledgedAsync(100, TimeSpan.Zero);
-        var (start, ballot) = (load.Now, (await cluster.LookAsync(cluster["acceptor1"])).Promised);
+        var start = load.Now;
+        var ballot = (await cluster.LookAsync(cluster["acceptor1"])).Promised;
 
         files.Renew(files.Pairs, TlsFolder.DefaultLifetime);
         await UntilTakenAsync(cluster);
@@ -49,7 +50,9 @@ public sealed class CertificateChangeTests(ITestOutputHelper output)
     {
         await using var cluster = Start(new ClusterShape(Proposers: 1, Learners: 1, Clients: 1));
         await cluster.UntilReadyAsync();
-        var (files, behind, leader) = (cluster.Tls!.Files, cluster["acceptor3"], cluster["proposer1"]);
+        var files = cluster.Tls!.Files;
+        var behind = cluster["acceptor3"];
+        var leader = cluster["proposer1"];
         var pair = files.Node(behind.Name);
         var old = pair.Read();
         files.Replace(files.NodesAuthority, ReplacementStep.Trust, TlsFolder.DefaultLifetime);

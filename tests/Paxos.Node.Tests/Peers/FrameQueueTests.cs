@@ -1,4 +1,4 @@
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
@@ -30,7 +30,8 @@ public sealed class FrameQueueTests
         queue.TryAdd(To(Role.Acceptor), new byte[] { 1 });
         queue.TryAdd(To(Role.Acceptor) with { ClusterId = 9 }, new byte[] { 2 });
 
-        var (first, second) = (queue.TakeFrame()!, queue.TakeFrame()!);
+        var first = queue.TakeFrame()!;
+        var second = queue.TakeFrame()!;
 
         Assert.Equal((0ul, 9ul), (first.ClusterId, second.ClusterId));
     }
@@ -44,7 +45,8 @@ public sealed class FrameQueueTests
             queue.TryAdd(To(Role.Acceptor), new byte[(FrameQueue.FrameBytesTarget / 2) - 1]);
         }
 
-        var (first, second) = (queue.TakeFrame()!, queue.TakeFrame()!);
+        var first = queue.TakeFrame()!;
+        var second = queue.TakeFrame()!;
 
         Assert.Equal((2, 1), (first.Parcels.Count, second.Parcels.Count));
     }

@@ -1,5 +1,5 @@
-using Paxos.Node.Loop;
-using Paxos.Node.Peers;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Peers;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
@@ -77,7 +77,7 @@ public sealed class LinkFeaturesTests
         Assert.Equal(hasFeatures ? request : new ReadIndexRequest(1), peers.Message);
     }
 
-    private static MessageRouter CreateRouter(IPeerSender peers) => new("p1", new Inbox(1, 1), peers, _ => { });
+    private static MessageRouter CreateRouter(IPeerSender peers) => new("p1", new Inbox(1, 1), peers, []);
 
     private static Envelope To(string name, Message message) =>
         new(new NodeId("p1", Role.Proposer), new NodeId(name, message is Learn ? Role.Learner : Role.Acceptor), 0, 0, message);

@@ -4,7 +4,7 @@ using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Grpc.Core;
 using Grpc.Net.Client;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Processes;
@@ -136,7 +136,8 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     [Fact]
     public async Task A_certificate_that_names_a_node_is_not_the_user_of_its_common_name()
     {
-        var (client, profile) = (cluster.Clients[0], CertificateProfile.Node(Orders, "root", "client"));
+        var client = cluster.Clients[0];
+        var profile = CertificateProfile.Node(Orders, "root", "client");
         using var ofNodes = nodes.Connect(client.Endpoint, profile);
         using var ofApplications = nodes.Connect(client.Endpoint, profile, nodes.Files.ClientsAuthority);
         var append = Store.Descriptor.FindMethodByName("Append");
@@ -192,7 +193,8 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     {
         await using var mixed = new ProcessCluster(
             NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), hasTls: true, "journalSegmentMebibytes: 4");
-        var (acceptor, client) = (mixed["acceptor1"], mixed["client1"]);
+        var acceptor = mixed["acceptor1"];
+        var client = mixed["client1"];
         var sentence = $"acceptor1 at {acceptor.PeerAddress} answers in plaintext, and client1 takes TLS only.";
         mixed.Configure(acceptor, certificates: null);
 

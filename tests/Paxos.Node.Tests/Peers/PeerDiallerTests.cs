@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Paxos.Api.Network;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 
 namespace Paxos.Node.Tests.Peers;
 

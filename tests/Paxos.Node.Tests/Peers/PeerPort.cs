@@ -6,12 +6,12 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
-using Paxos.Node.Logging;
-using Paxos.Node.Loop;
-using Paxos.Node.Metering;
-using Paxos.Node.Monitoring.Events;
-using Paxos.Node.Peers;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
 
 namespace Paxos.Node.Tests.Peers;

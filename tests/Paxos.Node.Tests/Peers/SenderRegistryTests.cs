@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 
 namespace Paxos.Node.Tests.Peers;
 

@@ -1,9 +1,9 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Paxos.Api.Network;
-using Paxos.Node.Logging;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
+using Paxos.Node.Network.Tls;
 using Paxos.Node.Settings;
-using Paxos.Node.Tls;
+using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Tests.Peers;
 

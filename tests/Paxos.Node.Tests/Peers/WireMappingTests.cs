@@ -1,6 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;

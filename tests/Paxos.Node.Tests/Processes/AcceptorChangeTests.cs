@@ -50,7 +50,8 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output)
     public async Task Paxosctl_replaces_grows_shrinks_and_moves_and_all_of_it_outlasts_a_restart()
     {
         await using var cluster = Place(replaceAfterSeconds: 0);
-        var (fourth, fifth) = (cluster.NewAcceptor("acceptor4"), cluster.NewAcceptor("acceptor5"));
+        var fourth = cluster.NewAcceptor("acceptor4");
+        var fifth = cluster.NewAcceptor("acceptor5");
         await using var load = await StartAsync(cluster);
         using var admin = new AcceptorsAdmin(cluster, cluster["client1"]);
 

@@ -25,6 +25,25 @@ public sealed class CrowdTests
         Assert.Equal(300, complete);
     }
 
+    // The pause is the subject: the web server has a timer of its own for responses that are not read.
+    [LongFact]
+    public async Task A_watcher_that_pauses_and_holds_nobody_back_receives_everything_afterwards()
+    {
+        const int puts = 8;
+        await using var node = new CrowdedNode(NodeUnderTest.Path, hasTls: false);
+        await node.StartAsync();
+        using var timeout = new CancellationTokenSource(TimeLimits.Procedure);
+
+        var watchers = Enum.GetValues<WatchTransport>().Select(transport => new RawWatcher(node, transport)).ToList();
+        await Task.WhenAll(watchers.Select(watcher => watcher.OpenAsync(timeout.Token)));
+        await node.PutAsync(puts);
+        await Task.Delay(TimeSpan.FromSeconds(45));
+        var hasAll = await Task.WhenAll(watchers.Select(watcher => watcher.TryReadAsync(puts, timeout.Token)));
+        watchers.ForEach(watcher => watcher.Dispose());
+
+        Assert.All(hasAll, Assert.True);
+    }
+
     [Theory]
     [InlineData(nameof(Multiplied.Streams), "streams")]
     [InlineData(nameof(Multiplied.Watches), "watches")]

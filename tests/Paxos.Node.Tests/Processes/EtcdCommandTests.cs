@@ -52,7 +52,8 @@ public sealed class EtcdCommandTests : IDisposable
     [Fact]
     public async Task A_member_serves_on_each_URL_once_it_says_so()
     {
-        var (client, metrics) = (places[0].ClientPort, places[0].WebPort);
+        var client = places[0].ClientPort;
+        var metrics = places[0].WebPort;
 
         await StartAsync(0, $"--listen-metrics-urls=http://127.0.0.1:{metrics}");
 

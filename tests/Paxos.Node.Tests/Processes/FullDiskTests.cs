@@ -48,7 +48,8 @@ public sealed class FullDiskTests
     /// </summary>
     private static async Task<(int Written, int Unknown, Status Refusal)> FillAsync(StoreClient client)
     {
-        var (written, unknown) = (0, 0);
+        var written = 0;
+        var unknown = 0;
         while (written <= DiskKibibytes * 1024L / ValueBytes && unknown < UnknownMax)
         {
             try

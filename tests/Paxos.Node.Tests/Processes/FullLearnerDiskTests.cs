@@ -141,7 +141,9 @@ public sealed class FullLearnerDiskTests(ITestOutputHelper output) : IDisposable
     /// <returns>The least MiB that were seen free meanwhile.</returns>
     private async Task<long> AssertGoesOnAsync(ProcessCluster cluster)
     {
-        var (clock, least, before) = (Stopwatch.StartNew(), FreeMebibytes, keys);
+        var clock = Stopwatch.StartNew();
+        var least = FreeMebibytes;
+        var before = keys;
         await cluster.UntilAsync("writes go on", () =>
         {
             least = Math.Min(least, FreeMebibytes);

@@ -51,7 +51,8 @@ public sealed class LargeStoreTests : IDisposable
     public async Task A_value_that_nobody_has_is_named_with_its_key_until_that_is_written_again()
     {
         await using var cluster = await CombinedCluster.StartAsync(1, "valueCacheMebibytes: 0");
-        var (node, keys) = (cluster.Nodes[0], KeysOf(cluster));
+        var node = cluster.Nodes[0];
+        var keys = KeysOf(cluster);
         await WriteAsync(cluster.Clients[0], count: 1, round: 1);
         await UntilSavedAsync(cluster, node);
         await keys.PutAsync(new() { Key = KeyOf(1), Value = ValueOf(1, 1) });
@@ -102,7 +103,8 @@ public sealed class LargeStoreTests : IDisposable
     {
         const int Count = 6_000;
         using var saved = new ScratchFolder();
-        var (file, settings) = (Path.Combine(saved.Path, "saved.db"), new[] { "memoryMebibytes: 256", "archiveMebibytesPerSecond: 1000" });
+        var file = Path.Combine(saved.Path, "saved.db");
+        var settings = new[] { "memoryMebibytes: 256", "archiveMebibytesPerSecond: 1000" };
         await using (var first = await ArchivingCluster.StartAsync(1, archive.Path, settings))
         {
             await WriteAsync(first.Clients[0], Count, round: 1);

@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Net.Sockets;
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Node.ClientApi;
-using Paxos.Node.Connections;
+using Paxos.Node.Network;
+using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;
 
@@ -20,7 +20,8 @@ public sealed class OverloadTests
         const int Flood = 1_000;
         await using var cluster = await StartAsync();
         using var other = cluster.Clients[0].Another(ProcessCluster.Timeout);
-        var (flooder, polite) = (new KV.KVClient(cluster.Clients[0].Channel), new KV.KVClient(other.Channel));
+        var flooder = new KV.KVClient(cluster.Clients[0].Channel);
+        var polite = new KV.KVClient(other.Channel);
 
         var before = (await polite.PutAsync(Put("old", 1))).Header.Revision;
 
@@ -46,7 +47,8 @@ public sealed class OverloadTests
         await using var cluster = await StartAsync("memoryMebibytes: 256");
         var connections = Enumerable.Range(0, 100).Select(_ => cluster.Clients[0].Another(ProcessCluster.Timeout)).ToList();
         var keys = new KV.KVClient(cluster.Clients[0].Channel);
-        var (before, put) = ((await keys.PutAsync(Put("key", 1))).Header.Revision, Put("key", 1_400_000));
+        var before = (await keys.PutAsync(Put("key", 1))).Header.Revision;
+        var put = Put("key", 1_400_000);
 
         // The large value is in the branch that is not taken, or the store would be the limit.
         var flood = Task.WhenAll(connections.SelectMany(connection =>
@@ -59,7 +61,7 @@ public sealed class OverloadTests
         Assert.All(refusals, refusal =>
         {
             Assert.Equal("etcdserver: too many requests", refusal.Status.Detail);
-            Assert.Matches("; send (fewer|it faster)", refusal.Trailers.GetValue(StoreGateway.ServiceTrailer));
+            Assert.Matches("; send (fewer|it faster)", refusal.Trailers.GetValue(GrpcHeaders.ServiceTrailer));
         });
         Assert.Equal(500 - refusals.Length, (await keys.RangeAsync(new RangeRequest { Key = put.Key })).Header.Revision - before);
     }
@@ -104,7 +106,8 @@ public sealed class OverloadTests
     {
         using var client = new TcpClient();
         await client.ConnectAsync(System.Net.IPEndPoint.Parse(address));
-        var (stream, header) = (client.GetStream(), new byte[9]);
+        var stream = client.GetStream();
+        var header = new byte[9];
         await stream.WriteAsync("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8.ToArray());
         await stream.ReadExactlyAsync(header);
         var settings = new byte[header[2]];

@@ -51,7 +51,8 @@ public sealed class TlsChangeTests : IDisposable
     [LongFact]
     public async Task Files_change_without_a_restart_and_a_dropped_CA_ends_its_watches_and_sessions()
     {
-        var (files, next) = (node.Files, TlsFiles.CreateAuthority("next"));
+        var files = node.Files;
+        var next = TlsFiles.CreateAuthority("next");
         files.Write("clients.crt", files.Clients.Certificate + next.Certificate);
         await node.StartAsync([.. node.Arguments, "--client-cert-auth"]);
 

@@ -4,8 +4,8 @@ using System.Security.Authentication;
 using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Net.Client;
+using Paxos.Node.Hosting;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Reporting;
 using Paxos.Node.Tests.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
@@ -110,7 +110,8 @@ public sealed class TlsPortTests(TlsNode node) : IClassFixture<TlsNode>, IAsyncL
     public async Task TLS_1_2_is_for_listed_suites_and_not_for_nodes(string port, TlsCipherSuite suite, bool isTaken)
     {
         var options = node.Options(port, port == "peer" ? node.Files.Nodes.Issue(TlsFiles.Node, Valid) : node.Files.User("alice"));
-        (options.EnabledSslProtocols, options.CipherSuitesPolicy) = (SslProtocols.Tls12, new CipherSuitesPolicy([suite]));
+        options.EnabledSslProtocols = SslProtocols.Tls12;
+        options.CipherSuitesPolicy = new CipherSuitesPolicy([suite]);
         using var http = node.Connect(port, options);
 
         Assert.Equal(isTaken, await TlsNode.GetAsync(http, "version") != "closed");

@@ -5,7 +5,7 @@ using Google.Protobuf.Reflection;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Node.ClientApi.Guarding;
-using Paxos.Node.Monitoring.Pages;
+using Paxos.Node.Observability.Pages;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Users;
 using Paxos.Processes;
@@ -62,7 +62,8 @@ public sealed class UserTests
     {
         await using var cluster = await StartAsync();
         using GrpcChannel first = Connect(cluster, 0), second = Connect(cluster, 1);
-        var (users, other) = (await EnableAsync(first), new SampleUsers(second));
+        var users = await EnableAsync(first);
+        var other = new SampleUsers(second);
         await other.PutAsync(users.Alice, "a");
 
         // The second client node still has the key that signed the old token.
@@ -110,7 +111,9 @@ public sealed class UserTests
         await using var cluster = await StartAsync();
         using var channel = Connect(cluster, 0);
         var users = await EnableAsync(channel);
-        var (keys, leases, alice) = (new KV.KVClient(channel), new Lease.LeaseClient(channel), users.Alice);
+        var keys = new KV.KVClient(channel);
+        var leases = new Lease.LeaseClient(channel);
+        var alice = users.Alice;
         var writeOnly = new Permission { PermType = Permission.Types.Type.Write, Key = Bytes("w") };
         await users.Auth.RoleGrantPermissionAsync(new() { Name = "app", Perm = writeOnly }, users.Root);
         await leases.LeaseGrantAsync(new() { ID = 7, TTL = 3_600 }, users.Root);

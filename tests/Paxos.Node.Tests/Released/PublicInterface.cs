@@ -7,11 +7,11 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Logging;
 using Paxos.Cli;
 using Paxos.Cli.Streams;
-using Paxos.Node.Logging;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Monitoring.Events;
-using Paxos.Node.Monitoring.Pages;
+using Paxos.Node.Observability.Pages;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Monitoring.Pages;
 

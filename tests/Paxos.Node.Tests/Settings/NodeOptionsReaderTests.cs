@@ -41,6 +41,23 @@ public sealed class NodeOptionsReaderTests
         Assert.Equal("127.0.0.1:6001", options.ClientAddress);
     }
 
+    [Theory]
+    [InlineData("--restore-from /a", "", true)]
+    [InlineData("--begin-from /a", "", true)]
+    [InlineData("", "PAXOS_RESTORE_FROM", true)]
+    [InlineData("", "PAXOS_BEGIN_FROM", true)]
+    [InlineData("--restore-from /a --begin-from /b", "", false)]
+    [InlineData("", "PAXOS_RESTORE_FROM PAXOS_BEGIN_FROM", false)]
+    public void The_restore_source_is_given_under_one_of_its_two_names(string flags, string variables, bool isValid)
+    {
+        var arguments = Split($"--name l1 --role learner --data /d --acceptors {Acceptors} {flags}");
+
+        var options = NodeOptionsReader.Read(arguments, Split(variables).ToDictionary(name => name, _ => "/a"), out var errors);
+
+        Assert.Equal(isValid ? "/a" : null, options?.RestoreFrom?.Access.Location.Path);
+        Assert.Equal(isValid ? 0 : 1, errors.Count(error => error.Contains("must be given once", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Roles_are_ordered_whatever_the_order_given()
     {

@@ -7,8 +7,8 @@ using System.Security.Cryptography.X509Certificates;
 using DnsClient;
 using Paxos.Api.Certificates;
 using Paxos.Cli.Security;
+using Paxos.Node.Network.Tls;
 using Paxos.Node.Settings;
-using Paxos.Node.Tls;
 using Paxos.Operator.Api.Certificates;
 
 namespace Paxos.Node.Tests.Tls;
@@ -35,7 +35,8 @@ public sealed class CertificateChainTests : IDisposable
     {
         X509Certificate2Collection trusted = [.. names.Split(' ').Select(name => name == "root" ? Root : name == "team" ? Team : Namesake)];
         X509Certificate2Collection sent = names == "root" ? [Namesake, Team] : [];
-        var (pem, kubernetes) = (trusted.ExportCertificatePems(), new SslClientAuthenticationOptions());
+        var pem = trusted.ExportCertificatePems();
+        var kubernetes = new SslClientAuthenticationOptions();
         CertificateChain.TrustOnly(kubernetes, trusted, TimeProvider.System);
         using var chain = new X509Chain();
         chain.ChainPolicy.ExtraStore.AddRange(sent);

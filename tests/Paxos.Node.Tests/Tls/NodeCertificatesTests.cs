@@ -5,13 +5,14 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Logging;
-using Paxos.Node.Monitoring;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Observability.Reporting;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.Monitoring.Pages;
-using Paxos.Node.Tls;
-using Paxos.Node.Users;
 using Paxos.Operator.Api.Certificates;
 using static Paxos.Node.Tests.Tls.TlsFiles;
 using Pair = Paxos.Operator.Api.Certificates.CertificatePair;
@@ -67,7 +68,8 @@ public sealed class NodeCertificatesTests : IDisposable
     [Fact]
     public void A_new_pair_is_taken_once_its_CA_is_trusted_and_its_time_has_come()
     {
-        var (node, next) = (Load(), CreateAuthority("next"));
+        var node = Load();
+        var next = CreateAuthority("next");
         var pair = next.Issue(TlsFiles.Node, Days(1, 90));
 
         files.Write("peer", pair);
@@ -118,7 +120,8 @@ public sealed class NodeCertificatesTests : IDisposable
     [Fact]
     public void An_open_connection_ends_when_it_is_revoked_or_expires_and_a_link_only_with_its_CA()
     {
-        var (node, stolen) = (Load(), files.User("stolen"));
+        var node = Load();
+        var stolen = files.User("stolen");
         (PortKind Port, Pair Pair)[] callers =
             [(PortKind.Client, stolen), (PortKind.Client, files.User("alice")), (PortKind.Peer, files.Nodes.Issue(TlsFiles.Node, Valid))];
         var open = Array.ConvertAll(callers, caller =>
@@ -170,7 +173,8 @@ public sealed class NodeCertificatesTests : IDisposable
     {
         var ca = isRoot ? files.Clients : files.Clients.CreateIntermediate("team", Valid);
         files.Write("clients.crt", ca.Certificate);
-        var (node, pair) = (Load(), ca.Issue(CertificateProfile.User("alice"), Valid));
+        var node = Load();
+        var pair = ca.Issue(CertificateProfile.User("alice"), Valid);
         using var leaf = pair.Load();
         var changed = leaf.RawData;
         changed[changed.AsSpan().IndexOf("alice"u8)] = (byte)'A';
@@ -204,7 +208,8 @@ public sealed class NodeCertificatesTests : IDisposable
         Dictionary<string, string> none = [];
         var node = Load(EtcdOptionsReader.Read(new([.. files.Flags, "--listen-peer-urls=https://127.0.0.1:1", flag], none), none)!);
 
-        var (call, dial) = (Call(node, PortKind.Peer, pair.Certificate), node.Dial("n2", "127.0.0.1")!);
+        var call = Call(node, PortKind.Peer, pair.Certificate);
+        var dial = node.Dial("n2", "127.0.0.1")!;
         Show(dial.Options.RemoteCertificateValidationCallback!, pair.Certificate);
 
         Assert.Equal(mayCall, (call.Fault ?? await call.CheckAddressAsync(IPAddress.Loopback.MapToIPv6(), CancellationToken.None)) is null);

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using Grpc.Core;
-using Paxos.Node.Users;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
@@ -20,7 +20,8 @@ public sealed class AuthServiceTests
         var auth = new SampleUsers(port.Channel).Auth;
         var older = port.Reports.Current.Members[0] with { Name = "x", Version = "0.3.0" };
         port.Reports.Current = port.Reports.Current with { Members = [older] };
-        var (writes, malformed) = (0, OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, "An unknown kind.")));
+        var writes = 0;
+        var malformed = OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, "An unknown kind."));
         port.Role.Instead = (request, operation) =>
         {
             writes += request.Kind == RequestKind.Write ? 1 : 0;
@@ -107,7 +108,8 @@ public sealed class AuthServiceTests
     {
         var hashes = 0;
         var hasher = new PasswordHasher(cost: 4, isBusy: () => Interlocked.Increment(ref hashes) > 0, TimeProvider.System);
-        var (logins, hash) = (new LoginCheck(hasher, TimeProvider.System), await hasher.HashAsync(Password, string.Empty));
+        var logins = new LoginCheck(hasher, TimeProvider.System);
+        var hash = await hasher.HashAsync(Password, string.Empty);
 
         var answers = await Task.WhenAll(Enumerable.Range(0, 1_000).Select(_ => logins.IsRightAsync("a", Password, hash, null)));
 

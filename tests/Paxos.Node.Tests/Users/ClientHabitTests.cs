@@ -3,9 +3,9 @@ using System.Net.WebSockets;
 using System.Text;
 using Grpc.Core;
 using Microsoft.Extensions.Time.Testing;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
-using Paxos.Node.Users;
 using static Paxos.Node.Tests.Users.SampleUsers;
 
 namespace Paxos.Node.Tests.Users;

@@ -1,5 +1,5 @@
-using Paxos.Node.Loop;
-using Paxos.Node.Memory;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Settings.Memory;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Tests.Api;

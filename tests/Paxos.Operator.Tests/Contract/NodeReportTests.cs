@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Paxos.Node.Monitoring;
+using Paxos.Node.Telemetry;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Tests.Contract;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using Paxos.Api.Yaml;
-using Paxos.Node.Reporting;
+using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;

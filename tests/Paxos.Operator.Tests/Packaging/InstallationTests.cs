@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Paxos.ControlPlane.Client;
-using Paxos.Node.Logging;
-using Paxos.Node.Monitoring.Events;
-using Paxos.Node.Monitoring.Pages;
+using Paxos.Node.Observability.Pages;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Operator.Tests.Packaging;
 

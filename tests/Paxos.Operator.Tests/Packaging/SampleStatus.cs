@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Paxos.Node.Monitoring;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Operator.Tests.Packaging;
 

@@ -1,5 +1,5 @@
 using Google.Protobuf;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Parsers.Tests.Inputs;
 using Paxos.Protocol;

@@ -95,7 +95,7 @@ internal sealed class RawWatcher(CrowdedNode node, WatchTransport transport) : I
             : throw new HttpRequestException(await response.Content.ReadAsStringAsync(cancellationToken));
     }
 
-    private async Task<bool> TryReadAsync(int values, CancellationToken cancellationToken)
+    public async Task<bool> TryReadAsync(int values, CancellationToken cancellationToken)
     {
         // A value's bits are all set, which is a slash in base64.
         var (mark, each) = transport == WatchTransport.Grpc

@@ -72,7 +72,8 @@ internal static class Networks
         var networks = new List<NodeNetwork>();
         for (var number = 1; number <= count; number++)
         {
-            var (name, outside) = (Name($"n{run}.{number}"), Name($"v{run}.{number}"));
+            var name = Name($"n{run}.{number}");
+            var outside = Name($"v{run}.{number}");
             var network = new NodeNetwork(name, $"{subnet}.{number}", gateway);
             await Shell.RunAsync("ip", "netns", "add", name);
             undo.Add($"the network namespace {name}", () => Shell.RunAsync("ip", "netns", "del", name));

@@ -30,7 +30,8 @@ internal static class Shell
         {
             using var process = Process.Start(start)!;
             process.StandardInput.Close();
-            var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+            var output = process.StandardOutput.ReadToEndAsync();
+            var error = process.StandardError.ReadToEndAsync();
             using var limit = new CancellationTokenSource(TimeLimits.Process);
             try
             {

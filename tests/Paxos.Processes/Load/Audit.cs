@@ -53,7 +53,8 @@ internal static class Audit
     public static string Describe(ClientLoad load)
     {
         var history = load.Recorder.History;
-        var (calls, watches) = (load.Recorder.Calls.CountBy(call => call.Outcome).ToDictionary(), history.OfType<WatchCall>().ToArray());
+        var calls = load.Recorder.Calls.CountBy(call => call.Outcome).ToDictionary();
+        var watches = history.OfType<WatchCall>().ToArray();
         var answers = watches.SelectMany(watch => watch.Answers).ToArray();
         return $"{calls.GetValueOrDefault(Outcome.Answered)} calls answered, {calls.GetValueOrDefault(Outcome.Unknown)} unknown, "
             + $"{calls.GetValueOrDefault(Outcome.Refused)} refused; {watches.Length} watches got "

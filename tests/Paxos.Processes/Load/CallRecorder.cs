@@ -93,7 +93,18 @@ internal sealed class CallRecorder
         or RpcException { Status.DebugException: SocketException { SocketErrorCode: SocketError.ConnectionRefused } }
         or CommandFailure { MayHaveHappened: false };
 
-    private static string NameOf(Exception failure) => failure is not RpcException { Status: var status } ? failure.Message
-        : status is { DebugException: null, Detail.Length: > 0 } ? status.Detail
-        : $"{status.StatusCode} by the caller";
+    private static string NameOf(Exception failure)
+    {
+        if (failure is not RpcException { Status: var status })
+        {
+            return failure.Message;
+        }
+
+        if (status is { DebugException: null, Detail.Length: > 0 })
+        {
+            return status.Detail;
+        }
+
+        return $"{status.StatusCode} by the caller";
+    }
 }

@@ -78,7 +78,8 @@ internal sealed partial class ClientLoad
     // Half of the leases are left to run out. A later lease may take over their keys.
     private async Task LeaseAsync(Loop loop)
     {
-        var (lease, folder) = (Random.Shared.NextInt64(1, long.MaxValue), loop.Random.Next(1, 4));
+        var lease = Random.Shared.NextInt64(1, long.MaxValue);
+        var folder = loop.Random.Next(1, 4);
         if (await CallAsync(loop, new GrantLeaseOperation(lease, LeaseSeconds)) is null)
         {
             return;

@@ -26,7 +26,10 @@ internal sealed partial class ClientLoad : IAsyncDisposable
     private ClientLoad(string prefix, IReadOnlyList<IRoute> routes, TimeSpan pause, ulong seed, bool isAlone)
     {
         random = new Prng(seed);
-        (Prefix, Requests, this.routes, this.pause) = (prefix, new Requests(prefix), routes, pause);
+        Prefix = prefix;
+        Requests = new Requests(prefix);
+        this.routes = routes;
+        this.pause = pause;
         Keys = isAlone ? StoreCalls.Everything : Requests.All;
         Witness = new Follower("witness", Recorder, Keys, hasPrevious: true);
         begun = BeginAsync();
@@ -70,7 +73,8 @@ internal sealed partial class ClientLoad : IAsyncDisposable
         string prefix, IReadOnlyList<IRoute> routes, int writers, int readers, TimeSpan pause, ulong seed = 1, Sharing sharing = default)
     {
         var load = new ClientLoad(prefix, routes, pause, seed, sharing == Sharing.Nobody);
-        var (objects, group) = (load.Requests.Family("objects"), load.Requests.Family("group"));
+        var objects = load.Requests.Family("objects");
+        var group = load.Requests.Family("group");
         Enumerable.Range(1, writers).ToList().ForEach(number => load.Repeat($"writer{number}", load.WriteAsync));
         Enumerable.Range(1, readers).ToList().ForEach(number => load.Repeat($"reader{number}", load.ReadAsync));
         load.Repeat("leases", load.LeaseAsync);

@@ -27,7 +27,8 @@ internal static class EtcdCalls
     /// <exception cref="RpcException">It was not answered.</exception>
     public static async Task<OperationResult> RunAsync(CallInvoker invoker, CallOptions options, Operation operation, bool isSerializable)
     {
-        var (keys, leases) = (new Wire.KV.KVClient(invoker), new Wire.Lease.LeaseClient(invoker));
+        var keys = new Wire.KV.KVClient(invoker);
+        var leases = new Wire.Lease.LeaseClient(invoker);
         try
         {
             return operation switch

@@ -47,7 +47,9 @@ internal sealed class Follower(string name, CallRecorder recorder, RangeOperatio
     private async Task<long> StreamAsync(CallInvoker invoker, CallOptions options, TimeSpan time, long until)
     {
         var asked = new ChangesOperation(keys.Key, keys.RangeEnd, Next) { ReturnsPrevious = hasPrevious };
-        var (begunAt, answers, asking) = (recorder.Microseconds, new List<WatchAnswer>(), Task.CompletedTask);
+        var begunAt = recorder.Microseconds;
+        var answers = new List<WatchAnswer>();
+        var asking = Task.CompletedTask;
         using var end = CancellationTokenSource.CreateLinkedTokenSource(options.CancellationToken);
         end.CancelAfter(time);
         using var stream = new Wire.Watch.WatchClient(invoker).Watch(options.WithCancellationToken(end.Token));

@@ -64,7 +64,9 @@ internal sealed class Requests(string prefix)
             return Put(name, LargeBytes);
         }
 
-        var (bytes, hasPrevious, group) = (random.Chance(0.02) ? MediumBytes : 0, random.Chance(0.5), Family("group"));
+        var bytes = random.Chance(0.02) ? MediumBytes : 0;
+        var hasPrevious = random.Chance(0.5);
+        var group = Family("group");
         return random.Next(1, 20) switch
         {
             <= 5 => Record(),
@@ -80,7 +82,8 @@ internal sealed class Requests(string prefix)
     /// <summary>A read, which is the first page of a list if it has a limit.</summary>
     public (RangeOperation Range, bool IsSerializable) Read(Prng random)
     {
-        var (one, list) = (Get($"objects/{random.Next(1, Objects)}"), Family("objects") with { Key = Key("group/") });
+        var one = Get($"objects/{random.Next(1, Objects)}");
+        var list = Family("objects") with { Key = Key("group/") };
         return random.Next(1, 10) switch
         {
             <= 3 => (one, false),

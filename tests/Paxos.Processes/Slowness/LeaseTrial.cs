@@ -47,7 +47,8 @@ internal sealed class LeaseTrial(SlowCluster slow)
     public async Task<LeaseLife> MeasureAsync(LeaseFault fault, TimeSpan? faultAfter)
     {
         await slow.StartAsync();
-        var (leader, observer) = (await cluster.LeaderAsync(), await slow.FindFollowingClientAsync());
+        var leader = await cluster.LeaderAsync();
+        var observer = await slow.FindFollowingClientAsync();
         using var caller = slow.Connect(observer);
         var renewedAt = clock.Elapsed;
         var lease = await caller.GrantAsync((long)TimeToLive.TotalSeconds);

@@ -68,7 +68,8 @@ internal sealed class ProgressTrial(SlowCluster slow)
     {
         var leader = (await cluster.Nodes[0].LookAsync())?.Leader;
         using var caller = slow.Connect(cluster.Of("client").First(node => node.Name != leader));
-        var (lease, held) = (0L, Google.Protobuf.ByteString.Empty);
+        var lease = 0L;
+        var held = Google.Protobuf.ByteString.Empty;
         await StepAsync("put", () => caller.PutAsync(Key));
         await StepAsync("get", async () => Expect((await caller.GetAsync(Key)).Count == 1, "The key is missing."));
         await StepAsync("serializable get", () => caller.GetAsync(Key, isSerializable: true));
@@ -109,7 +110,8 @@ internal sealed class ProgressTrial(SlowCluster slow)
     {
         using var caller = slow.Connect(await slow.FindFollowingClientAsync());
         var leader = await cluster.LeaderAsync();
-        var (before, clock) = ((await cluster.LookAsync(leader)).Ballot, Stopwatch.StartNew());
+        var before = (await cluster.LookAsync(leader)).Ballot;
+        var clock = Stopwatch.StartNew();
         await Task.Delay(observation / 2);
         while (clock.Elapsed < observation)
         {

@@ -312,7 +312,9 @@ public sealed class NaiveStore
 
     private static bool IsWithin(ReadOnlyMemory<byte> tested, ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd)
     {
-        var (candidate, from, end) = (Text(tested), Text(key), Text(rangeEnd));
+        var candidate = Text(tested);
+        var from = Text(key);
+        var end = Text(rangeEnd);
         return end switch
         {
             "" => candidate == from,

@@ -1,8 +1,8 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
-using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Views;
@@ -19,7 +19,8 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
 
     public async Task<ListKeysResponse> ListAsync(ListKeysRequest request, Credentials caller, CancellationToken cancellationToken)
     {
-        var (response, limit) = (new ListKeysResponse(), request.Limit == 0 ? DefaultLimit : request.Limit);
+        var response = new ListKeysResponse();
+        var limit = request.Limit == 0 ? DefaultLimit : request.Limit;
         var survey = new SurveyOperation(request.Search.IsEmpty ? SurveyKind.Level : SurveyKind.Search, request.Prefix.Memory, limit)
         {
             From = request.From.Memory,

@@ -1,11 +1,11 @@
 using Grpc.Core;
 using Paxos.Backup.Etcd;
 using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Traffic;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Node.Traffic;
-using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -55,7 +55,8 @@ internal sealed class UsageService(
 
     public override async Task<SetQuotaResponse> SetQuota(SetQuotaRequest request, ServerCallContext context)
     {
-        var (caller, wanted) = (Credentials.Of(context), (request.Quota ?? new()).FromWire());
+        var caller = Credentials.Of(context);
+        var wanted = (request.Quota ?? new()).FromWire();
         var change = new SetQuotaOperation(wanted);
         if (OperationRules.Check(change) is { } violation)
         {

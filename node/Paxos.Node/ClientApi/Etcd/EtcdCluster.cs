@@ -1,5 +1,5 @@
-using Paxos.Node.Monitoring;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.ClientApi.Etcd;
 

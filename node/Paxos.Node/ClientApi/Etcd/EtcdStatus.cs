@@ -1,4 +1,6 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.FlowControl.Admission;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 
@@ -27,9 +29,6 @@ internal static class EtcdStatus
 
     /// <summary>There is no leader, or none was found; nothing was done.</summary>
     public static Status NoLeader { get; } = new(StatusCode.Unavailable, "etcdserver: no leader");
-
-    /// <summary>The node has no room for the request. Nothing was stored.</summary>
-    public static Status TooManyRequests { get; } = Exhausted("too many requests");
 
     /// <summary>The node stops; clients open their streams again at another one.</summary>
     public static Status Stopped { get; } = new(StatusCode.Unavailable, "etcdserver: server stopped");
@@ -85,7 +84,7 @@ internal static class EtcdStatus
 
     private static Status From(ClientResponse response) => response.Kind switch
     {
-        ClientResponseKind.Overloaded => TooManyRequests,
+        ClientResponseKind.Overloaded => RequestBudget.TooManyRequests,
         ClientResponseKind.NoSpace => Exhausted("mvcc: database space exceeded"),
 
         // Nothing was done: clients that know this text repeat the request at another node.

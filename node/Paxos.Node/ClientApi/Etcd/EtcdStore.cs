@@ -1,8 +1,9 @@
 using Grpc.Core;
-using Paxos.Node.Monitoring;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Node.Users;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -55,10 +56,6 @@ internal sealed class EtcdStore(
             return last.Cluster;
         }
     }
-
-    /// <summary>Bytes of a gRPC message. As in etcd it may exceed the limit of writes, so that callers get etcd's error.</summary>
-    public static int MessageBytesMax(NodeOptions options) =>
-        Math.Max(options.MaxRequestBytes, NodeOptions.DefaultMaxRequestBytes) + (512 << 10);
 
     /// <summary>A header for a response at a revision.</summary>
     public ResponseHeader HeaderAt(long revision) => Cluster.HeaderAt(revision);

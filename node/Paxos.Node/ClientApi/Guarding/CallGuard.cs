@@ -1,8 +1,10 @@
 using Grpc.AspNetCore.Server;
 using Grpc.Core;
-using Paxos.Node.Metering;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network;
 using Paxos.Node.Settings;
-using Paxos.Node.Users;
+using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 
@@ -90,7 +92,7 @@ internal sealed class CallGuard(
         var setting = SecuritySettings.AnonymousMemberList;
         var advice = $"the member list needs a login; for clients that ask before it, set {setting.Name} ({setting.EnvironmentName}=true)";
         audit.RecordRefusal(credentials, new Status(refusal.StatusCode, advice), user: "a client without a login");
-        return new RpcException(refusal, new Metadata { { StoreGateway.ServiceTrailer, advice } });
+        return new RpcException(refusal, new Metadata { { GrpcHeaders.ServiceTrailer, advice } });
     }
 
     // gRPC reads the caller's time only in the handler. A fifth is left, so that the caller gets the reason of a failure.

@@ -1,7 +1,8 @@
 using Grpc.AspNetCore.Server;
 using Grpc.Core;
-using Paxos.Node.Connections;
-using Paxos.Node.Monitoring;
+using Paxos.Node.Network;
+using Paxos.Node.Network.Connections;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.ClientApi.Guarding;

@@ -2,14 +2,15 @@ using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
-using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Guarding;
-using Paxos.Node.Connections;
-using Paxos.Node.Metering;
+using Paxos.Node.FlowControl.Admission;
+using Paxos.Node.Network;
+using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Metering;
 using ServiceDescriptor = Google.Protobuf.Reflection.ServiceDescriptor;
 
 namespace Paxos.Node.ClientApi.Http;
@@ -76,7 +77,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
     };
 
     // The largest request of gRPC with its keys and values in base64.
-    private int BodyBytesMax => EtcdStore.MessageBytesMax(routes.ServiceProvider.GetRequiredService<NodeOptions>()) / 3 * 4;
+    private int BodyBytesMax => NodePorts.MessageBytesMax(routes.ServiceProvider.GetRequiredService<NodeOptions>()) / 3 * 4;
 
     /// <summary>Serves every path on the client ports.</summary>
     public static void Map(IEndpointRouteBuilder endpoints, ServedPorts clientPorts)
@@ -174,7 +175,8 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
     private static async Task RespondAsync(
         HttpContext http, CallMeter meter, Func<Status, string> formatError, Func<ServerCallContext, Task> call)
     {
-        var (begunAt, code) = (meter.Begin(), StatusCode.Cancelled);
+        var begunAt = meter.Begin();
+        var code = StatusCode.Cancelled;
         http.Response.ContentType = "application/json";
         try
         {

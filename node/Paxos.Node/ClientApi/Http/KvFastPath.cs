@@ -3,12 +3,13 @@ using System.Buffers.Binary;
 using System.IO.Pipelines;
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Node.ClientApi.Admission;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Guarding;
-using Paxos.Node.Metering;
+using Paxos.Node.FlowControl.Admission;
+using Paxos.Node.Network;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.ClientApi.Http;
 
@@ -41,7 +42,8 @@ internal sealed class KvFastPath(
     {
         if (CallRules.ByMethod[method.FullName] == CallRule.ByStore)
         {
-            var (parser, meter) = (KV.Descriptor.FindMethodByName(method.Name).InputType.Parser, meters.ForCall(method));
+            var parser = KV.Descriptor.FindMethodByName(method.Name).InputType.Parser;
+            var meter = meters.ForCall(method);
             calls[method.FullName] = (http, next) => ServeAsync(http, next, parser, handler!, meter);
         }
     }
@@ -57,7 +59,7 @@ internal sealed class KvFastPath(
         && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false && GrpcHeaders.CheckTimeout(http) is null;
 
     // An admitted request has arrived whole, unless it is malformed.
-    private static IMessage? TryRead(PipeReader body, MessageParser parser, RequestRoom room)
+    private static IMessage? TryRead(PipeReader body, MessageParser parser, CallReservation room)
     {
         if (room.LargeBytes > 0 || room.SmallBytes > RequestBytesMax || !body.TryRead(out var read))
         {
@@ -91,7 +93,8 @@ internal sealed class KvFastPath(
     // Nothing is flushed, so headers, message and trailers leave together when the request ends.
     private static void Write(HttpResponse response, IMessage message)
     {
-        var (body, length) = (response.BodyWriter, message.CalculateSize());
+        var body = response.BodyWriter;
+        var length = message.CalculateSize();
         var bytes = body.GetSpan(PrefixBytes + (length <= RequestBytesMax ? length : 0));
         bytes[0] = 0;
         BinaryPrimitives.WriteInt32BigEndian(bytes[1..], length);
@@ -113,7 +116,7 @@ internal sealed class KvFastPath(
         where TResponse : class
     {
         using var traced = slowCalls.Begin(http, meter.Method);
-        RequestRoom admitted;
+        CallReservation admitted;
         try
         {
             admitted = await admission.AdmitAsync(http, meter.Method);
@@ -135,7 +138,8 @@ internal sealed class KvFastPath(
 
         // No timer is needed: the client role ends each request at its deadline.
         var deadline = GrpcHeaders.FindTimeout(http) is { } timeout ? timeProvider.GetUtcNow().UtcDateTime + timeout : DateTime.MaxValue;
-        var (begunAt, code) = (meter.Begin(), StatusCode.Unknown);
+        var begunAt = meter.Begin();
+        var code = StatusCode.Unknown;
         try
         {
             // The service writes a large response itself.

@@ -1,7 +1,7 @@
 using System.IO.Pipelines;
 using System.Net.WebSockets;
 using Microsoft.AspNetCore.Http.Features;
-using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.Etcd.Responses;
 
 namespace Paxos.Node.ClientApi.Http;
 
@@ -40,7 +40,8 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
 
     private static Task RefuseAsync(HttpContext http)
     {
-        (http.Response.StatusCode, http.Response.Headers.Allow) = (StatusCodes.Status405MethodNotAllowed, HttpMethods.Post);
+        http.Response.StatusCode = StatusCodes.Status405MethodNotAllowed;
+        http.Response.Headers.Allow = HttpMethods.Post;
         http.Response.ContentType = "text/plain; charset=utf-8";
         return http.Response.WriteAsync("This path takes POST, or a WebSocket. The request was a plain GET.\n", http.RequestAborted);
     }
@@ -60,7 +61,7 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
         }
         finally
         {
-            ending.CancelAfter(CallerPace.Patience);
+            ending.CancelAfter(SendDeadline.Patience);
             await UntilBrokenAsync(body.CloseAsync(), ending);
             await receiving;
         }

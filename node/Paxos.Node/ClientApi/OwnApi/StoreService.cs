@@ -1,10 +1,11 @@
 using System.Diagnostics;
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Node.ClientApi.Etcd.Answers;
-using Paxos.Node.Monitoring.Health;
+using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
-using Paxos.Node.Users;
+using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Wire = Paxos.Node.Protos.KeyValue;
@@ -17,7 +18,7 @@ internal sealed class StoreService(
     ResponseLog responses,
     KnownAccess access,
     CallAudit audit,
-    AnswerBudget budget,
+    ResponseBudget budget,
     SlowCallers callers,
     TimeProvider timeProvider) : Store.StoreBase
 {
@@ -78,7 +79,7 @@ internal sealed class StoreService(
         };
         var operation = new RangeOperation(
             request.Key.Memory, request.RangeEnd.Memory, request.Limit, request.Revision, request.MinModRevision);
-        using var room = await budget.TakeWholeAsync(operation, StoreLimits.ResponseBytesMax, gateway, context);
+        using var room = await budget.ReserveBufferedAsync(operation, StoreLimits.ResponseBytesMax, gateway, context);
         var result = await gateway.RunAsync<RangeResult>(operation, kind, new RequestSummary("read", request.Key.Memory), context);
         var response = new RangeResponse { Revision = result.Revision, More = result.More, Count = result.Count };
         response.Kvs.AddRange(result.KeyValues.Select(ToWire));
@@ -88,7 +89,7 @@ internal sealed class StoreService(
         }
 
         budget.Settle(room, result);
-        return await new AnswerWriter(context, callers, context.CancellationToken).WriteIfLargeAsync(response);
+        return await new ResponseWriter(context, callers, context.CancellationToken).WriteIfLargeAsync(response);
     }
 
     private static WriteResponse ToWire(WrittenResult written) => new()

@@ -197,7 +197,8 @@ internal sealed class Journal : IDisposable
             segments.Add(content);
         }
 
-        var (chain, end) = (scan.Chain, scan.TailEnd);
+        var chain = scan.Chain;
+        var end = scan.TailEnd;
         var isRewritten = options.SyncEachGroup && scan.Segments.Count > 0;
         if (isRewritten)
         {

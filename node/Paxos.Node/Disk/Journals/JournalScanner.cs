@@ -44,10 +44,22 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
             }
 
             damage ??= ScanTail(segment);
-            return damage is null ? Result(names)
-                : options.SyncEachGroup ? new JournalScan { QuarantineReason = damage }
-                : contents.Count == 0 ? EmptyScan() with { Dropped = names }
-                : Result(names);
+            if (damage is null)
+            {
+                return Result(names);
+            }
+
+            if (options.SyncEachGroup)
+            {
+                return new JournalScan { QuarantineReason = damage };
+            }
+
+            if (contents.Count == 0)
+            {
+                return EmptyScan() with { Dropped = names };
+            }
+
+            return Result(names);
         }
         finally
         {

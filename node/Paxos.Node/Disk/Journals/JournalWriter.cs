@@ -173,7 +173,8 @@ internal sealed class JournalWriter(
             var start = timeProvider.GetTimestamp();
             if (!journal.TryAppend(encoded.ConvertAll(record => record.Memory), new GroupSummary(slots, highest), group.IsEssential))
             {
-                (isOutOfSpace, wasEssentialTried) = (true, group.IsEssential);
+                isOutOfSpace = true;
+                wasEssentialTried = group.IsEssential;
                 statistics = JournalStatistics.FromJournal(journal, statistics);
                 return false;
             }

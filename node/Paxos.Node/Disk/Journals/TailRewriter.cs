@@ -57,7 +57,8 @@ internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
     private static (long End, ChainEnd Chain) Copy(
         SegmentFile tail, IDiskFile target, bool isZeroed, JournalScan scan)
     {
-        var (end, chain) = (scan.TailEnd, scan.Chain);
+        var end = scan.TailEnd;
+        var chain = scan.Chain;
         target.Write(0, tail.Header!.Encode());
         foreach (var (offset, bytes) in tail.Chunks(SegmentHeader.DataOffset, end))
         {

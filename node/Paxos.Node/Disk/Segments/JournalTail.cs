@@ -144,7 +144,10 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
     private void Use(IDiskFile segment, ulong segmentSalt, long nextGroup)
     {
         file?.Dispose();
-        (file, salt, length, end) = (segment, segmentSalt, Blocks.RoundDown(segment.Length), nextGroup);
+        file = segment;
+        salt = segmentSalt;
+        length = Blocks.RoundDown(segment.Length);
+        end = nextGroup;
         partialWriteEnd = nextGroup;
     }
 

@@ -124,7 +124,8 @@ internal sealed class SnapshotFile : IDisposable
         }
 
         var end = file.Length - TrailerBytes - Manifest.Bytes.Length - HashBytes;
-        var (hash, stated) = (new XxHash128(), new byte[HashBytes]);
+        var hash = new XxHash128();
+        var stated = new byte[HashBytes];
         var numbers = new long[Math.Max(0, end - Manifest.Length) / sizeof(long)];
         var isRead = numbers.Length > 0 && file.TryRead(end, stated);
         for (var first = 0; isRead && first < numbers.Length; first += AddressesPerPart)

@@ -102,7 +102,8 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
     {
         try
         {
-            var (names, name) = (Names(), SnapshotFile.NameOf(slot));
+            var names = Names();
+            var name = SnapshotFile.NameOf(slot);
             Delete(names.Take(names.IndexOf(name)), isGradual: false);
             disk.SyncFolder();
             return Names().IndexOf(name) == 0;

@@ -130,11 +130,13 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
             {
                 var count = Math.Min(rest.Length, BufferBytes - filled);
                 rest[..count].CopyTo(buffer.AsMemory(filled));
-                (rest, filled) = (rest[count..], filled + count);
+                rest = rest[count..];
+                filled = filled + count;
                 if (filled == BufferBytes)
                 {
                     file.Write(offset, buffer);
-                    (offset, filled) = (offset + BufferBytes, 0);
+                    offset = offset + BufferBytes;
+                    filled = 0;
                 }
             }
         }

@@ -1,5 +1,5 @@
-using Paxos.Node.Logging;
-using Paxos.Node.Metering;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.Disk.Threads;
 

@@ -137,6 +137,27 @@ internal sealed class RoleDisk : IDisposable
         Votes?.Start();
     }
 
+    /// <summary>Queues a role's request for file I/O on the thread that serves it.</summary>
+    /// <returns>False if the message is no such request.</returns>
+    public bool TryEnqueue(Message message)
+    {
+        switch (message)
+        {
+            case ValueWork work when Values is not null:
+                Values.Enqueue(work);
+                return true;
+            case JournalReadRequest request when Votes is not null:
+                Votes.Enqueue(request);
+                return true;
+            case BeginSnapshotFile or WriteSnapshotChunk or SealSnapshotFile or DropSnapshotFile or ReadSnapshotChunk
+                or DeleteOlderSnapshots when Snapshots is not null:
+                Snapshots.Enqueue(message);
+                return true;
+            default:
+                return false;
+        }
+    }
+
     /// <summary>Writes what waits, seals the journal and closes the folder.</summary>
     public void Dispose()
     {

@@ -1,7 +1,6 @@
 using System.IO.Hashing;
 using System.Net;
 using System.Text;
-using Paxos.Node.Restoration;
 
 namespace Paxos.Node.Settings.Etcd;
 
@@ -121,7 +120,8 @@ internal sealed class EtcdMembers
         List<(string Name, string Url)> restored, List<NamedEndpoint> listed, string name, string data)
     {
         const string Step = "Restore each member's folder with its --name, its --initial-advertise-peer-urls and one --initial-cluster";
-        var (folder, names) = ($"{data}/{EtcdFolder.Name}", string.Join(", ", restored.Select(member => member.Name)));
+        var folder = $"{data}/{EtcdFolder.Name}";
+        var names = string.Join(", ", restored.Select(member => member.Name));
         var isAlone = listed.TrueForAll(node => node.Name == name);
         if (restored is [] or [("default", "http://localhost:2380")] || (restored.Count == 1 && isAlone))
         {

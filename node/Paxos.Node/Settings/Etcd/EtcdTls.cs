@@ -36,7 +36,8 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
     private PairOptions? ReadPair(string prefix, string[] urlFlags, IReadOnlyList<EtcdUrl> listenUrls)
     {
         var side = prefix == PeerPrefix ? "peer" : "client";
-        var (cas, auto) = ($"{prefix}trusted-ca-file", $"{prefix}auto-tls");
+        var cas = $"{prefix}trusted-ca-file";
+        var auto = $"{prefix}auto-tls";
         string[] rules = [$"{prefix}client-cert-auth", $"{side}-crl-file", $"{side}-cert-allowed-cn", $"{side}-cert-allowed-hostname"];
         if (urlFlags.FirstOrDefault(flag => flags.Text(flag).Contains("s://", StringComparison.OrdinalIgnoreCase)) is not { } secured)
         {
@@ -89,7 +90,8 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
 
     private PairOptions? ReadFiles(string prefix)
     {
-        var (certificateFlag, keyFlag) = ($"{prefix}cert-file", $"{prefix}key-file");
+        var certificateFlag = $"{prefix}cert-file";
+        var keyFlag = $"{prefix}key-file";
         Require(certificateFlag, keyFlag);
         Require(keyFlag, certificateFlag);
         return (File(certificateFlag), File(keyFlag)) is ({ } certificate, { } key) ? new PairOptions(certificate, key) : null;

@@ -44,12 +44,35 @@ internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
     }
 
     /// <summary>What to listen on; null for a host name. As in Go, 0.0.0.0 stands for the addresses of IPv6 too.</summary>
-    public EndPoint? ToEndPoint() => Port is not { } port ? new UnixDomainSocketEndPoint(Host)
-        : IsPeerSocket ? new UnixDomainSocketEndPoint(Address)
-        : Host == "localhost" ? new IPEndPoint(IPAddress.Loopback, port)
-        : SettingRule.IsUnspecified(Host) ? new IPEndPoint(Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any, port)
-        : IPAddress.TryParse(Host, out var address) ? new IPEndPoint(address, port)
-        : null;
+    public EndPoint? ToEndPoint()
+    {
+        if (Port is not { } port)
+        {
+            return new UnixDomainSocketEndPoint(Host);
+        }
+
+        if (IsPeerSocket)
+        {
+            return new UnixDomainSocketEndPoint(Address);
+        }
+
+        if (Host == "localhost")
+        {
+            return new IPEndPoint(IPAddress.Loopback, port);
+        }
+
+        if (SettingRule.IsUnspecified(Host))
+        {
+            return new IPEndPoint(Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any, port);
+        }
+
+        if (IPAddress.TryParse(Host, out var address))
+        {
+            return new IPEndPoint(address, port);
+        }
+
+        return null;
+    }
 
     /// <summary>The URL with <paramref name="host"/> in the place of 0.0.0.0 or [::], to which nobody can connect.</summary>
     public EtcdUrl ReachedAt(string host) =>

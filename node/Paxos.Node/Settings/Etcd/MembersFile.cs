@@ -19,10 +19,18 @@ internal static class MembersFile
         var path = Path.Combine(data, Name);
         try
         {
-            return !File.Exists(path) ? []
-                : new FileInfo(path).Length > BytesMax ? throw new FormatException($"It has more than {BytesMax} bytes.")
-                : [.. File.ReadLines(path).Where(line => line.Length > 0).Select(line =>
-                    NamedEndpoint.TryParse(line, out var node) ? node : throw new FormatException("A line is not name=host:port."))];
+            if (!File.Exists(path))
+            {
+                return [];
+            }
+
+            if (new FileInfo(path).Length > BytesMax)
+            {
+                throw new FormatException($"It has more than {BytesMax} bytes.");
+            }
+
+            return [.. File.ReadLines(path).Where(line => line.Length > 0).Select(line =>
+                NamedEndpoint.TryParse(line, out var node) ? node : throw new FormatException("A line is not name=host:port."))];
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or FormatException)
         {

@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using Paxos.Node.ClientApi.Admission;
+using Paxos.Node.FlowControl.Admission;
 
 namespace Paxos.Node.Tests.ClientApi.Admission;
 
@@ -72,5 +72,5 @@ public sealed class ArrivingBodyTests : IDisposable
     }
 
     private Task<bool> ReceiveAsync() =>
-        new ArrivingBody(pipe.Reader).TryReceiveSmallAsync(new RequestRoom(budget, new(), default), budget, tick.Token).AsTask();
+        new ArrivingBody(pipe.Reader).TryReceiveSmallAsync(new CallReservation(budget, new(), default), budget, tick.Token).AsTask();
 }

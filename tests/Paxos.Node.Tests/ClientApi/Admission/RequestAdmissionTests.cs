@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using Paxos.Node.ClientApi;
-using Paxos.Node.ClientApi.Admission;
+using Paxos.Node.FlowControl.Admission;
+using Paxos.Node.Network;
 using Paxos.Node.Tests.ClientApi.Etcd;
 
 namespace Paxos.Node.Tests.ClientApi.Admission;
@@ -38,13 +38,13 @@ public sealed class RequestAdmissionTests
         await Wait.UntilAsync("the stalled request is ended", async () =>
         {
             await port.PutAsync("modest", "is served");
-            Assert.Throws<Grpc.Core.RpcException>(() => budget.Resize(new RequestRoom(budget, new(), default), 8 << 20));
+            Assert.Throws<Grpc.Core.RpcException>(() => budget.Resize(new CallReservation(budget, new(), default), 8 << 20));
             return budget.HeldBytes == 0;
         });
 
         stalled.End();
         using var response = await call;
-        var reason = response.Headers.Concat(response.TrailingHeaders).Single(header => header.Key == StoreGateway.ServiceTrailer);
+        var reason = response.Headers.Concat(response.TrailingHeaders).Single(header => header.Key == GrpcHeaders.ServiceTrailer);
         Assert.Contains("while others need its room", reason.Value.Single(), StringComparison.Ordinal);
     }
 

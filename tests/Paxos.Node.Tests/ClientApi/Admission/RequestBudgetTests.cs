@@ -1,9 +1,9 @@
 using System.IO.Pipelines;
 using Grpc.Core;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.ClientApi;
-using Paxos.Node.ClientApi.Admission;
-using Paxos.Node.Connections;
+using Paxos.Node.FlowControl.Admission;
+using Paxos.Node.Network;
+using Paxos.Node.Network.Connections;
 using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.Tests.ClientApi.Admission;
@@ -16,7 +16,7 @@ public sealed class RequestBudgetTests
 
     private readonly FakeTimeProvider clock = new();
     private readonly RequestBudget budget;
-    private readonly List<RequestRoom> rooms = [];
+    private readonly List<CallReservation> rooms = [];
 
     public RequestBudgetTests()
     {
@@ -81,10 +81,10 @@ public sealed class RequestBudgetTests
     public void Large_requests_that_wait_never_fill_half_the_window_of_their_connection()
     {
         var (roomy, flooder) = (new RequestBudget(64 << 20, clock), new CallerConnection());
-        roomy.TryTakeLarge(new RequestRoom(roomy, new(), RequestClass.Bulk), 32 << 20);
+        roomy.TryTakeLarge(new CallReservation(roomy, new(), RequestClass.Bulk), 32 << 20);
 
         Assert.Throws<RpcException>(() =>
-            Enumerable.Range(0, 100).Count(_ => roomy.TryTakeLarge(new RequestRoom(roomy, flooder, RequestClass.Bulk), Large)));
+            Enumerable.Range(0, 100).Count(_ => roomy.TryTakeLarge(new CallReservation(roomy, flooder, RequestClass.Bulk), Large)));
 
         Assert.InRange(flooder.UnreadCalls * NodePorts.CallWindowBytes, 1, (NodePorts.ConnectionWindowBytes / 2) - 1);
     }
@@ -97,7 +97,7 @@ public sealed class RequestBudgetTests
         var slow = Room(new CallerConnection());
         budget.TryTakeLarge(slow, Budget / 2);
         _ = othersWait ? WaitAsync(new CallerConnection()) : Task.CompletedTask;
-        var reading = new ArrivalClock(slow, budget, clock).ReadAsync(new Pipe().Reader, arrived: 5, CancellationToken.None).AsTask();
+        var reading = new ReceiveDeadline(slow, budget, clock).ReadAsync(new Pipe().Reader, arrived: 5, CancellationToken.None).AsTask();
 
         clock.Advance(TimeSpan.FromSeconds(seconds));
 
@@ -115,11 +115,11 @@ public sealed class RequestBudgetTests
         Assert.Equal(0, budget.HeldBytes);
     }
 
-    private static string? ReasonOf(RpcException refusal) => refusal.Trailers.GetValue(StoreGateway.ServiceTrailer);
+    private static string? ReasonOf(RpcException refusal) => refusal.Trailers.GetValue(GrpcHeaders.ServiceTrailer);
 
-    private RequestRoom Room(CallerConnection connection, RequestClass requestClass = RequestClass.Bulk)
+    private CallReservation Room(CallerConnection connection, RequestClass requestClass = RequestClass.Bulk)
     {
-        rooms.Add(new RequestRoom(budget, connection, requestClass));
+        rooms.Add(new CallReservation(budget, connection, requestClass));
         return rooms[^1];
     }
 

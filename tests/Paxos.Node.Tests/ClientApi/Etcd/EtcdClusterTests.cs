@@ -1,5 +1,5 @@
 using Paxos.Node.ClientApi.Etcd;
-using Paxos.Node.Monitoring;
+using Paxos.Node.Telemetry;
 using Paxos.Node.Tests.Monitoring.Pages;
 using Paxos.Protocol.Log;
 

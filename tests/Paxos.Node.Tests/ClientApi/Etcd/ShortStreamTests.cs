@@ -1,8 +1,8 @@
 using Grpc.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Paxos.Node.Metering;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

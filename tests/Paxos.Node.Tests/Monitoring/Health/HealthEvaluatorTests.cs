@@ -1,6 +1,5 @@
-using Paxos.Node.FlowControl;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Monitoring.Health;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;

@@ -1,4 +1,4 @@
-using Paxos.Node.Monitoring.Health;
+using Paxos.Node.Telemetry.Health;
 
 namespace Paxos.Node.Tests.Monitoring.Health;
 

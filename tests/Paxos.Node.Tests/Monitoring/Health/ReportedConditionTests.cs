@@ -1,5 +1,5 @@
-using Paxos.Node.Monitoring.Health;
-using Paxos.Node.Reporting;
+using Paxos.Node.Observability.Reporting;
+using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 

@@ -1,4 +1,4 @@
-using Paxos.Node.Monitoring.Health;
+using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 

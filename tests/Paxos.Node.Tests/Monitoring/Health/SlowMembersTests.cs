@@ -1,6 +1,6 @@
-using Paxos.Node.Monitoring;
-using Paxos.Node.Monitoring.Health;
-using Paxos.Node.Reporting;
+using Paxos.Node.Observability.Reporting;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Health;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 

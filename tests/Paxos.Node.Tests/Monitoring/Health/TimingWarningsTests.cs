@@ -1,5 +1,5 @@
-using Paxos.Node.Monitoring;
-using Paxos.Node.Monitoring.Health;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Health;
 
 namespace Paxos.Node.Tests.Monitoring.Health;
 

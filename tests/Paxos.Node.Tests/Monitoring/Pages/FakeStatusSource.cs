@@ -1,4 +1,4 @@
-using Paxos.Node.Monitoring;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 

@@ -2,8 +2,8 @@ using System.Net;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
-using Paxos.Node.Logging;
-using Paxos.Node.Monitoring.Pages;
+using Paxos.Node.Observability.Pages;
+using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Logging;
-using Paxos.Node.Logging;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Monitoring.Events;
-using Paxos.Node.Monitoring.Pages;
+using Paxos.Node.Observability.Pages;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 

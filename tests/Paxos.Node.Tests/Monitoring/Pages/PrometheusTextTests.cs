@@ -1,5 +1,5 @@
-using Paxos.Node.Metering;
-using Paxos.Node.Monitoring.Pages;
+using Paxos.Node.Observability.Pages;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 

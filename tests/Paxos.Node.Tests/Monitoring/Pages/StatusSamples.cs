@@ -1,5 +1,5 @@
-using Paxos.Node.Memory;
-using Paxos.Node.Monitoring;
+using Paxos.Node.Settings.Memory;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 
@@ -33,7 +33,7 @@ internal static class StatusSamples
             Gaps = 1,
             Timeline = "00000000",
             OtherClusters = "",
-            Verification = Backup.Writing.VerificationState.None,
+            Verification = Paxos.Backup.Writing.VerificationState.None,
             VerificationSentence = "The archive has not been verified yet.",
         },
         Acceptors =

@@ -201,7 +201,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
 
         host.Status.Current = StatusSamples.Everything with
         {
-            Condition = Paxos.Node.Monitoring.NodeCondition.NoLeader,
+            Condition = Paxos.Node.Telemetry.NodeCondition.NoLeader,
             Leader = null,
             Ready = false,
             Reason = "No proposer leads.",

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Monitoring;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 

@@ -3,11 +3,11 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Paxos.Node.Logging;
-using Paxos.Node.Metering;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Monitoring.Events;
-using Paxos.Node.Monitoring.Pages;
+using Paxos.Node.Observability.Pages;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.Tests.Monitoring.Pages;
 

@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Paxos.Api.Backups;
 using Paxos.Backup.Etcd;
-using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Protocol.Store;
 using Event = Paxos.Node.Protos.Etcd.Event;
 
@@ -12,7 +12,7 @@ namespace Paxos.Node.ClientApi.Etcd.Backups;
 /// keys flow twice from one view: a first pass notes each key's revision and size, and a second one passes the bytes on.
 /// </summary>
 /// <param name="flow">Of <see cref="ListScans"/>.</param>
-internal sealed class BackupKeys(long revision, AnswerFlow flow)
+internal sealed class BackupKeys(long revision, StreamedResponse flow)
 {
     // In parts, because a list would need three times the memory while it grows.
     private const int PartLength = 4_096;

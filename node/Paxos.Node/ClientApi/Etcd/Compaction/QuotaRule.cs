@@ -52,7 +52,8 @@ internal sealed class QuotaRule(long quota)
         var last = lastRevision;
         lastRevision = statistics.Revision;
         minimumBytes = Math.Min(minimumBytes, statistics.Bytes);
-        var (bytes, compacted) = (statistics.Bytes, statistics.CompactRevision);
+        var bytes = statistics.Bytes;
+        var compacted = statistics.CompactRevision;
         var target = IsExceeded(bytes) ? statistics.Revision
             : !IsNear(bytes) || !isLeading() ? 0
             : bytes > Threshold(7) ? last
@@ -66,15 +67,22 @@ internal sealed class QuotaRule(long quota)
     /// <summary>The time until the next check: at the store's present growth, a quarter of the free room is used by then.</summary>
     public TimeSpan DelayUntilNextCheck(TimeSpan now, long bytes)
     {
-        var (elapsed, growth) = (now - checkedAt, bytes - checkedBytes);
-        (checkedAt, checkedBytes) = (now, bytes);
+        var elapsed = now - checkedAt;
+        var growth = bytes - checkedBytes;
+        checkedAt = now;
+        checkedBytes = bytes;
         if (!IsEnabled || growth <= 0)
         {
             return IntervalMax;
         }
 
         var next = elapsed * (Math.Max(0, Quota - bytes) / 4.0 / growth);
-        return next > IntervalMax ? IntervalMax : next < IntervalMin ? IntervalMin : next;
+        if (next > IntervalMax)
+        {
+            return IntervalMax;
+        }
+
+        return next < IntervalMin ? IntervalMin : next;
     }
 
     private long Threshold(int eighths) => minimumBytes + (Math.Max(0, Quota - minimumBytes) / 8 * eighths);

@@ -1,9 +1,10 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl;
-using Paxos.Node.Loop;
-using Paxos.Node.Monitoring;
 using Paxos.Node.Settings;
-using Paxos.Node.Users;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
@@ -82,7 +83,7 @@ internal sealed partial class StoreCompactor(
         catch (Exception bug)
 #pragma warning restore CA1031
         {
-            failure.EndForBug(bug);
+            failure.ExitForBug(bug);
         }
     }
 
@@ -127,7 +128,8 @@ internal sealed partial class StoreCompactor(
         }
         finally
         {
-            (checkedTotal, checkedSlot) = (requests.Total, slot);
+            checkedTotal = requests.Total;
+            checkedSlot = slot;
         }
     }
 

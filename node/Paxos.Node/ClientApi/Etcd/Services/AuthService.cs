@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Node.Metering;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Node.Users;
+using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -38,7 +38,8 @@ internal sealed class AuthService(
             throw new RpcException(EtcdStatus.AuthNotEnabled);
         }
 
-        var (credentials, user) = (Credentials.Of(context), now.Users is [var found] ? found : null);
+        var credentials = Credentials.Of(context);
+        var user = now.Users is [var found] ? found : null;
         try
         {
             if (!await logins.IsRightAsync(request.Name, request.Password, user?.PasswordHash ?? default, credentials.Address))
@@ -164,7 +165,8 @@ internal sealed class AuthService(
     {
         // Found first, because the change may end the caller's own token.
         var credentials = Credentials.Of(context);
-        var (user, outcome) = (audit.NameOf(credentials), "done");
+        var user = audit.NameOf(credentials);
+        var outcome = "done";
         try
         {
             return store.HeaderAt((await RunAsync(operation, context)).Revision);

@@ -1,8 +1,10 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Reconfiguring;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 
@@ -52,10 +54,22 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
             {
                 var expected = FindExpected(state, request.ID);
                 var removed = expected?.Name ?? name;
-                return state.Names is [var last] && last == removed ? throw new RpcException(EtcdStatus.NotEnoughStartedMembers)
-                    : state.Names.Contains(removed) ? changes.ChangeAsync(state, state.Names.Except([removed]), context)
-                    : expected is not null ? changes.ExpectAsync(state, state.Expected.Members.Except([expected]), context)
-                    : null;
+                if (state.Names is [var last] && last == removed)
+                {
+                    throw new RpcException(EtcdStatus.NotEnoughStartedMembers);
+                }
+
+                if (state.Names.Contains(removed))
+                {
+                    return changes.ChangeAsync(state, state.Names.Except([removed]), context);
+                }
+
+                if (expected is not null)
+                {
+                    return changes.ExpectAsync(state, state.Expected.Members.Except([expected]), context);
+                }
+
+                return null;
             },
             context);
         return store.Cluster.Members.Any(member => member.ID == request.ID)
@@ -157,7 +171,7 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         catch (RpcException failure) when (EtcdStatus.FromRule(AcceptorsMapping.FindRule(failure)) is { } known)
         {
             // etcd's clients recognise errors by their text, so the leader's sentence goes into a trailer.
-            failure.Trailers.Add(StoreGateway.RefusalTrailer, failure.Status.Detail);
+            failure.Trailers.Add(GrpcHeaders.RefusalTrailer, failure.Status.Detail);
             throw new RpcException(known, failure.Trailers);
         }
     }

@@ -1,8 +1,8 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Watching;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Users;
 using Paxos.Protocol.Store;
 using Entry = Paxos.Protocol.Store.KeyValue;
 

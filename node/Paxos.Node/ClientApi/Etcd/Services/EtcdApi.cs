@@ -1,14 +1,14 @@
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Paxos.Node.ClientApi.Admission;
-using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Compaction;
+using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.ClientApi.Guarding;
-using Paxos.Node.Connections;
-using Paxos.Node.Memory;
-using Paxos.Node.Metering;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.FlowControl.Admission;
+using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings;
-using Paxos.Node.Users;
+using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
@@ -21,23 +21,23 @@ internal static class EtcdApi
     /// <summary>Registers the services as singletons, because gRPC would create one per call.</summary>
     public static IServiceCollection AddEtcd(this IServiceCollection services, NodeOptions options)
     {
-        var bytesMax = EtcdStore.MessageBytesMax(options);
+        var bytesMax = NodePorts.MessageBytesMax(options);
         services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = bytesMax);
         services.PostConfigure<KestrelServerOptions>(kestrel => kestrel.Limits.MaxRequestBodySize = bytesMax);
 
         // As in etcd, three elections may pass before calls that require a leader are refused.
         var leaderTimeout = TimeSpan.FromMilliseconds(3L * options.Protocol.ElectionMaximumMilliseconds);
         services.AddSingleton(provider => new LeaderRequirement(leaderTimeout, provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton<WatchRegistry>().AddSingleton<PieceBudget>();
-        services.AddSingleton<StreamAdmission>().AddHostedService(provider => provider.GetRequiredService<StreamAdmission>());
-        services.AddSingleton(provider => new RequestBudget(
-            provider.GetRequiredService<MemoryShares>().RequestBytes, provider.GetRequiredService<TimeProvider>()));
-        services.AddSingleton<RequestAdmission>();
-        services.AddSingleton<SlowCallLog>();
-        services.AddSingleton(provider => provider.GetRequiredService<ClientRequests>().Writes);
+        services.AddSingleton<WatchRegistry>();
+        services.AddSingleton<PieceBudget>();
+        services.AddSingleton<StreamAdmission>();
+        services.AddHostedService(provider => provider.GetRequiredService<StreamAdmission>());
         services.AddHostedService<StoreCompactor>();
         services.AddSingleton<EtcdStore>();
-        services.AddSingleton<AnswerBudget>().AddSingleton<SlowCallers>().AddSingleton<ViewOpener>().AddSingleton<KvAnswers>();
+        services.AddSingleton<ResponseBudget>();
+        services.AddSingleton<SlowCallers>();
+        services.AddSingleton<ViewOpener>();
+        services.AddSingleton<KvResponder>();
         services.AddSingleton<KvService>();
         services.AddSingleton<WatchService>();
         services.AddSingleton<LeaseService>();

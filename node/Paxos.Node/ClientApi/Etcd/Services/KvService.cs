@@ -1,6 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Protocol.Messages;
@@ -9,7 +9,7 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's service KV.</summary>
-internal sealed class KvService(EtcdStore store, KvAnswers answers, NodeOptions options) : KV.KVBase
+internal sealed class KvService(EtcdStore store, KvResponder answers, NodeOptions options) : KV.KVBase
 {
     public override Task<RangeResponse> Range(RangeRequest request, ServerCallContext context) =>
         answers.AnswerAsync<RangeResult, RangeResponse>(

@@ -1,7 +1,7 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 

@@ -1,10 +1,11 @@
 using Grpc.Core;
 using Paxos.Api.Backups;
-using Paxos.Node.ClientApi.Etcd.Answers;
-using Paxos.Node.Monitoring;
+using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Node.Users;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Grpc.Core;
-using Paxos.Node.Monitoring;
-using Paxos.Node.Peers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

@@ -1,6 +1,8 @@
 using Grpc.Core;
-using Paxos.Node.Monitoring;
+using Paxos.Node.ClientApi.Reconfiguring;
+using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;

@@ -1,6 +1,6 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
-using Paxos.Node.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;

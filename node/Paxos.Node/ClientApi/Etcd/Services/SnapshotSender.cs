@@ -1,12 +1,13 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Backup.Etcd;
-using Paxos.Node.ClientApi.Etcd.Answers;
 using Paxos.Node.ClientApi.Etcd.Backups;
-using Paxos.Node.Monitoring;
+using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Users;
+using Paxos.Node.Telemetry;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -39,7 +40,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         var quotas = await store.ReadQuotasAsync(credentials, cancellationToken);
         var keys = new BackupKeys(revision, flow);
         var file = BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access, [.. quotas.Select(use => use.Quota)]);
-        var pace = new CallerPace(context.GetHttpContext(), callers);
+        var pace = new SendDeadline(context.GetHttpContext(), callers);
         var head = new SnapshotHead { ClusterId = store.Cluster.Id };
         await SendFileAsync(file, head, part => pace.WaitAsync(target.WriteAsync(part, cancellationToken), BackupFile.PartBytes));
     }
@@ -58,7 +59,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
     }
 
     // A compaction may pass the revision before its view is open. Nothing is sent yet, so a newer revision does as well.
-    private async Task<(long Revision, AnswerFlow Flow)> OpenAsync(CancellationToken cancellationToken)
+    private async Task<(long Revision, StreamedResponse Flow)> OpenAsync(CancellationToken cancellationToken)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -92,7 +93,9 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         for (var attempt = 0; attempt < AccessAttemptsMax; attempt++)
         {
             var page = await ReadAsync<AccessResult>(new ExportAccessOperation(Skip: 0), cancellationToken);
-            var (state, roles, users) = (page.State, new List<UserRole>(), new List<User>());
+            var state = page.State;
+            var roles = new List<UserRole>();
+            var users = new List<User>();
             while (page.State.Version == state.Version)
             {
                 if (page is { Roles: [], Users: [] })

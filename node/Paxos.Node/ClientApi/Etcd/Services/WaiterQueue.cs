@@ -3,7 +3,7 @@ using System.Text;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Watching;
-using Paxos.Node.Users;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Watching;

@@ -1,9 +1,9 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Etcd.Watching;
-using Paxos.Node.Connections;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Users;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Watching;
 

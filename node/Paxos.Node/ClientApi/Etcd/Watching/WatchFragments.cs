@@ -1,4 +1,4 @@
-using Paxos.Node.Connections;
+using Paxos.Node.Network.Connections;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;

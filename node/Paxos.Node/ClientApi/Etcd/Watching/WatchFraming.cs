@@ -1,7 +1,7 @@
 using System.Text;
 using Google.Protobuf;
-using Paxos.Node.ClientApi.Etcd.Answers;
-using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.Network;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
@@ -15,7 +15,7 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
     private bool hasEvents;
     private bool isChunked;
 
-    public bool IsJson { get; } = !AnswerWriter.IsGrpc(http);
+    public bool IsJson { get; } = !ResponseWriter.IsGrpc(http);
 
     /// <summary>Whether a response is written in part, so that no status can follow.</summary>
     public bool IsInResponse { get; private set; }
@@ -37,7 +37,7 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
         if (!IsJson)
         {
             var headBytes = head.CalculateSize();
-            GrpcHeaders.WritePrefix(writer.Body, AnswerWriter.CheckLength(headBytes + eventBytes));
+            GrpcHeaders.WritePrefix(writer.Body, ResponseWriter.CheckLength(headBytes + eventBytes));
             head.WriteTo(writer.Body);
             writer.Count(GrpcHeaders.PrefixBytes + headBytes);
             IsInResponse = true;

@@ -1,7 +1,7 @@
 using Grpc.Core;
-using Paxos.Node.Connections;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Users;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Watching;

@@ -1,11 +1,11 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Etcd.Answers;
-using Paxos.Node.Connections;
-using Paxos.Node.Loop;
-using Paxos.Node.Memory;
+using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.ClientApi.Traffic;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings;
-using Paxos.Node.Traffic;
-using Paxos.Node.Users;
+using Paxos.Node.Settings.Memory;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Watching;
@@ -80,7 +80,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
             catch (Exception bug)
             {
                 // Otherwise watches would be silent for ever.
-                failure.EndForBug(bug);
+                failure.ExitForBug(bug);
                 throw;
             }
 
@@ -142,7 +142,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
         await ((Task)asking).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         if (asking.Exception?.InnerException is { } bug and not (RpcException or ObjectDisposedException))
         {
-            failure.EndForBug(bug);
+            failure.ExitForBug(bug);
         }
 
         var result = asking.IsCompletedSuccessfully ? await asking : null;

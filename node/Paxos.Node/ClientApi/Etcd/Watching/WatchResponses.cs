@@ -1,6 +1,6 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Users;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Watching;
 

@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Etcd.Answers;
+using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Watching;
@@ -127,7 +127,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         return true;
     }
 
-    private async Task CopyAsync(WatchResponse head, AnswerFlow flow, long length)
+    private async Task CopyAsync(WatchResponse head, StreamedResponse flow, long length)
     {
         await framing.BeginAsync(head, length);
         while (length > 0)
@@ -140,7 +140,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         await framing.EndAsync();
     }
 
-    private async Task ConvertAsync(WatchResponse head, AnswerFlow flow, long length)
+    private async Task ConvertAsync(WatchResponse head, StreamedResponse flow, long length)
     {
         if (length < flow.Sizes[0].Bytes)
         {

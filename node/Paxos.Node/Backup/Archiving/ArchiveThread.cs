@@ -1,0 +1,232 @@
+using Paxos.Backup.Format;
+using Paxos.Backup.Storage;
+using Paxos.Backup.Writing;
+using Paxos.Node.Disk.Linux;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Protocol;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.Backup.Archiving;
+
+/// <summary>Runs a learner's archiver and its retention, each on a thread of its own. Without the setting it does nothing.</summary>
+internal sealed partial class ArchiveThread(NodeOptions options, EventLog events, TimeProvider time, ILogger<ArchiveThread> logger)
+    : IDisposable, ITickObserver, IStatusContributor
+{
+    private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RetentionPause = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a node that stops waits for the rest of its log to be uploaded.</summary>
+    private static readonly TimeSpan FinishTimeout = TimeSpan.FromSeconds(3);
+
+    private readonly CancellationTokenSource stopping = new();
+    private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private LearnerLink? link;
+    private LearnerDisk? disk;
+    private volatile string deviceWarning = "";
+    private volatile bool isFinishing;
+
+    /// <summary>Null without an archive.</summary>
+    public Archiver? Archiver { get; private set; }
+
+    public void Start(HostedRoles roles)
+    {
+        if (options.Archive is not { } archive || roles.Find<Learner>() is not { } role || roles.FindDisk<Learner>() is not { } own)
+        {
+            return;
+        }
+
+        disk = new LearnerDisk(role, own.Files.Path, own.Index, archive.BacklogBytes, time);
+        var random = new Prng((ulong)Random.Shared.NextInt64());
+        var archiver = new Archiver(new ArchiverHost(disk, archive.Access.Location.ToString(), Open, time, random, Warn), archive.Options);
+        Archiver = archiver;
+        link = new LearnerLink(role, archiver, time);
+        new Thread(() => Upload(archiver, archive)) { Name = "archive", IsBackground = true }.Start();
+        new Thread(() => DeleteExpired(archiver, archive)) { Name = "retention", IsBackground = true }.Start();
+    }
+
+    public void AfterTick(HostedRoles roles, Instant now)
+    {
+        link?.AfterTick(roles.Membership);
+        disk?.AfterTick(Archiver!.ArchivedTo);
+    }
+
+    public NodeStatus AddTo(NodeStatus status)
+    {
+        if (Archiver is not { } archiver)
+        {
+            return status;
+        }
+
+        var url = options.Archive!.Access.Location.ToString();
+        var archive = ArchiveStatus.Of(url, archiver.Progress, archiver.Position, archiver.JudgeHealth());
+        string[] warnings =
+        [
+            archive.NeedsAttention ? archive.Sentence : "",
+            archive.IsVerificationMissing ? archive.VerificationSentence : "",
+            archive.OtherClusters,
+            deviceWarning,
+        ];
+        return status with { Archive = archive, Warnings = [.. status.Warnings, .. warnings.Where(sentence => sentence.Length > 0)] };
+    }
+
+    /// <summary>Uploads the rest of the log, so that a stopped cluster is whole in the archive. The roles must still run.</summary>
+    public async Task FinishAsync()
+    {
+        if (Archiver is not null)
+        {
+            // Another tick shows the last slots.
+            await Task.Delay(2 * NodeHost.TickIntervalMax, time);
+            isFinishing = true;
+            await Task.WhenAny(ended.Task, Task.Delay(FinishTimeout, time));
+            await stopping.CancelAsync();
+        }
+    }
+
+    public void Dispose()
+    {
+        // The threads may still be in calls that use the token.
+        if (Archiver is null)
+        {
+            stopping.Dispose();
+        }
+    }
+
+    private Archive Open() => options.Archive!.Access.Open(Environment.GetEnvironmentVariable, stopping.Token);
+
+    private void Warn(string sentence)
+    {
+        LogWarning(sentence);
+        events.History.AddWarning(sentence);
+    }
+
+    private void Upload(Archiver archiver, LearnerArchive archive)
+    {
+        try
+        {
+            var retry = FirstRetry;
+            while (!isFinishing)
+            {
+                var pause = Step(archiver, archive, isLast: false);
+                retry = pause is null ? TimeSpan.FromTicks(Math.Min(2 * retry.Ticks, archive.Options.Interval.Ticks)) : FirstRetry;
+                Pause(pause ?? retry);
+            }
+
+            var last = archiver.Position is { StoreBytes: > 0 } position ? position.ChangedAt : Slot.None;
+            while (Step(archiver, archive, isLast: true) is { } pause && archiver.ArchivedTo > Slot.None && archiver.ArchivedTo < last)
+            {
+                Pause(pause);
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            // The node stops.
+        }
+
+        archiver.Dispose();
+        ended.SetResult();
+    }
+
+    private void DeleteExpired(Archiver archiver, LearnerArchive archive)
+    {
+        using var retention = new Retention(archiver, Open, archive.Options, time);
+        while (!stopping.IsCancellationRequested)
+        {
+            try
+            {
+                Pause(retention.Step() ? TimeSpan.Zero : RetentionPause);
+            }
+            catch (BackupException failure)
+            {
+                Warn($"Expired objects of the archive are not deleted, which is tried again in an hour. {failure.Message}");
+            }
+            catch (OperationCanceledException)
+            {
+                // The node stops.
+            }
+        }
+    }
+
+    private void Pause(TimeSpan duration)
+    {
+        for (var left = duration; left > TimeSpan.Zero; left = isFinishing ? TimeSpan.Zero : left - IdlePause)
+        {
+            stopping.Token.WaitHandle.WaitOne(left < IdlePause ? left : IdlePause);
+        }
+
+        stopping.Token.ThrowIfCancellationRequested();
+    }
+
+    // Returns the pause until the next step; null after a failure.
+    private TimeSpan? Step(Archiver archiver, LearnerArchive archive, bool isLast)
+    {
+        var before = archiver.Progress;
+        var startedAt = time.GetTimestamp();
+        try
+        {
+            var isBusy = archiver.Step(isLast);
+            var bytes = archiver.Progress.UploadedBytes - before.UploadedBytes;
+            return isBusy ? TimeSpan.FromSeconds(bytes / (double)archive.BytesPerSecond) - time.GetElapsedTime(startedAt) : IdlePause;
+        }
+        catch (BackupException)
+        {
+            // The progress has the failure.
+            return null;
+        }
+        finally
+        {
+            LogChanges(before, archiver.Progress);
+        }
+    }
+
+    private void LogChanges(ArchiveProgress before, ArchiveProgress now)
+    {
+        if (before.Failure is null && now.Failure is { } failure)
+        {
+            LogFailed(failure.Reason);
+        }
+        else if (before.Failure is not null && now.Failure is null)
+        {
+            LogRecovered(now.Record.Tail.End);
+        }
+
+        if (now.Record.Uploader != before.Record.Uploader)
+        {
+            LogUploader(now.Record.Uploader);
+        }
+
+        if (now.Tail?.Base is { } newest && newest != before.Tail?.Base)
+        {
+            LogBackup(newest.Title, newest.Revision);
+            CheckDevice(options.Archive!.Access.Location);
+        }
+    }
+
+    private void CheckDevice(ArchiveLocation location)
+    {
+        if (deviceWarning.Length == 0 && location.Bucket is null && FolderDevice.IsSame(location.Path, disk!.Folder))
+        {
+            deviceWarning = $"The archive {location} is on the device of the data folder, and would be lost with it. Use another one.";
+            LogWarning(deviceWarning);
+        }
+    }
+
+    [LoggerMessage(3701, LogLevel.Warning, "The archive fails. Writes go on, and the learner tries again: {Reason}")]
+    private partial void LogFailed(string reason);
+
+    [LoggerMessage(3702, LogLevel.Information, "The archive works again, and has the log up to slot {Slot}.")]
+    private partial void LogRecovered(Slot slot);
+
+    [LoggerMessage(3703, LogLevel.Warning, "{Warning}")]
+    private partial void LogWarning(string warning);
+
+    [LoggerMessage(3704, LogLevel.Information, "The archive's newest backup is {Name}, of revision {Revision}.")]
+    private partial void LogBackup(string name, long revision);
+
+    [LoggerMessage(3705, LogLevel.Information, "{Name} uploads to the archive.")]
+    private partial void LogUploader(string name);
+}

@@ -1,0 +1,148 @@
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Node.Disk;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Node.Backup.Restore;
+
+/// <summary>Loads the state that a blank store begins from, when the learner asks: a restored folder, or <c>restore-from</c>.</summary>
+internal sealed partial class RestoreLoader(
+    NodeOptions options, Inbox inbox, RoleReader reader, SystemdNotifier systemd, TimeProvider time, ILogger<RestoreLoader> logger)
+    : IHostMessageHandler, IStatusContributor
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(2);
+
+    private volatile string? progress;
+    private volatile DataFolderException? refusal;
+    private volatile bool wasAsked;
+    private string? lastFailure;
+    private long reportedAt;
+
+    /// <summary>Null unless the data folder is from a restore of etcd.</summary>
+    public RestoredFolder? Folder { get; private set; }
+
+    public bool HasSource => Folder is not null || options.RestoreFrom is not null;
+
+    /// <exception cref="DataFolderException">The data folder is a restored one that cannot be loaded.</exception>
+    public void OpenFolder()
+    {
+        Folder = RestoredFolder.Open(options, new WorkProgress(Report));
+        progress = null;
+        if (Folder is not null && options.RestoreFrom is { } other)
+        {
+            throw new DataFolderException(
+                $"{options.Data} is a restored folder, and restore-from is {other.Access.Location}. A store begins once: leave out one.");
+        }
+    }
+
+    public bool TryHandle(NodeId from, Message message)
+    {
+        if (message is not LoadOrigin request)
+        {
+            return false;
+        }
+
+        wasAsked = true;
+        new Thread(() => inbox.PostFromDisk(from, Load(request))) { Name = "restore", IsBackground = true }.Start();
+        return true;
+    }
+
+    public NodeStatus AddTo(NodeStatus status) => progress is { } text ? status with { Reason = text } : status;
+
+    /// <summary>Ends when the store has begun and is durable, and at once without a source.</summary>
+    /// <exception cref="DataFolderException">The cluster has not begun from the restored folder.</exception>
+    public async Task WaitAsync(CancellationToken cancellationToken)
+    {
+        if (!HasSource)
+        {
+            return;
+        }
+
+        while (await ReadAsync(learner => learner.IsBeginning, cancellationToken) && refusal is null)
+        {
+            await Task.Delay(PollInterval, time, cancellationToken);
+        }
+
+        if (Folder is { } folder)
+        {
+            var moved = (refusal ?? await ReadAsync(learner => folder.Check(learner.Store), cancellationToken)) is { } mismatch
+                ? throw mismatch
+                : folder.MoveAside();
+            LogLoaded(folder.KeyCount, folder.Revision, moved);
+        }
+        else if (!wasAsked && !options.RestoreFrom!.IsOptional)
+        {
+            LogIgnored(await ReadAsync(learner => learner.Store.Revision, cancellationToken));
+        }
+    }
+
+    private Task<TResult> ReadAsync<TResult>(Func<Learner, TResult> read, CancellationToken cancellationToken) =>
+        reader.ReadAsync(roles => read(roles.OfType<Learner>().Single()), cancellationToken);
+
+    private Message Load(LoadOrigin request)
+    {
+        try
+        {
+            var work = new WorkProgress(Report);
+            var loaded = Folder?.Take(request, work)
+                ?? options.RestoreFrom!.Load(request, Environment.GetEnvironmentVariable, work, LogWarning, CancellationToken.None);
+            request.Spill?.Finish();
+            return loaded;
+        }
+        catch (DataFolderException failure)
+        {
+            refusal = failure;
+            return new OriginNotLoaded(failure.Message);
+        }
+        catch (Exception failure) when (failure is BackupException or ValueWriteException or DiskException)
+        {
+            if (Interlocked.Exchange(ref lastFailure, failure.Message) != failure.Message)
+            {
+                LogFailed(failure.Message);
+            }
+
+            return new OriginNotLoaded(failure.Message);
+        }
+        finally
+        {
+            progress = null;
+        }
+    }
+
+    private void Report(WorkProgress work)
+    {
+        if (time.GetElapsedTime(reportedAt) >= ReportInterval)
+        {
+            var text = work.ToString();
+            reportedAt = time.GetTimestamp();
+            progress = text;
+            LogProgress(text);
+            systemd.ExtendTimeoutAsync(text, CancellationToken.None).GetAwaiter().GetResult();
+        }
+    }
+
+    [LoggerMessage(3216, LogLevel.Information, "{Progress}")]
+    private partial void LogProgress(string progress);
+
+    [LoggerMessage(3217, LogLevel.Information, "The cluster has the {Keys} restored keys of revision {Revision}. {Folder} may be deleted.")]
+    private partial void LogLoaded(int keys, long revision, string folder);
+
+    [LoggerMessage(3222, LogLevel.Error, "The state to begin from cannot be loaded. Nothing is served, and it is tried again: {Reason}")]
+    private partial void LogFailed(string reason);
+
+    [LoggerMessage(3223, LogLevel.Warning, "{Warning}")]
+    private partial void LogWarning(string warning);
+
+    [LoggerMessage(
+        3224,
+        LogLevel.Warning,
+        "restore-from is ignored because the store has data at revision {Revision}. To restore, start all nodes with empty data folders.")]
+    private partial void LogIgnored(long revision);
+}

@@ -1,0 +1,141 @@
+using Google.Protobuf;
+using Paxos.Api.Backups;
+using Paxos.Backup.Etcd;
+using Paxos.Backup.Origins;
+using Paxos.Backup.Reading;
+using Paxos.Backup.Storage;
+using Paxos.Node.Disk;
+using Paxos.Node.Settings;
+using Paxos.Node.Settings.Etcd;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Node.Backup.Restore;
+
+/// <summary>What <c>etcdutl snapshot restore</c> has left in the data folder, as the state that the cluster begins from.</summary>
+internal sealed class RestoredFolder
+{
+    private const string ClaimName = $"{EtcdFolder.Name}/loading";
+
+    private readonly NodeOptions options;
+    private readonly long authRevision;
+    private OriginLoaded? loaded;
+
+    private RestoredFolder(NodeOptions options, BackupIndex index)
+    {
+        this.options = options;
+        authRevision = index.HasUsers ? index.AuthRevision : 0;
+        Revision = index.Head.Revision;
+        KeyCount = index.Keys.Values.Count(key => !index.IsExpired(key));
+        Warnings = [.. index.DescribeOmissions()];
+    }
+
+    public long Revision { get; }
+
+    public int KeyCount { get; }
+
+    public IReadOnlyList<string> Warnings { get; }
+
+    /// <summary>Whether a node has begun to load it into the data beside it.</summary>
+    public bool IsClaimed => File.Exists($"{Data}/{ClaimName}");
+
+    private string Data => options.Data!;
+
+    /// <summary>Reads and checks all of it. After a restart the learner may have the state, so it is loaded only if asked for.</summary>
+    /// <returns>Null if there is none, or etcd has run on it: its WAL may then have newer writes, and its members may differ.</returns>
+    /// <exception cref="DataFolderException">It cannot be loaded as it is.</exception>
+    public static RestoredFolder? Open(NodeOptions options, WorkProgress progress) => !options.IsEtcd ? null : Guard(options, () =>
+        EtcdFolder.FindRestoreMark(options.Data!) is not { } raft ? null : Read(options, progress, index =>
+        {
+            // The mark's index is that of the database until etcd applies anything.
+            var isUntouched = raft.EndsWith($"-{index.ConsistentIndex}.snap", StringComparison.Ordinal);
+            var folder = isUntouched ? new RestoredFolder(options, index) : null;
+            folder?.loaded = folder.IsClaimed ? null : folder.Try(index, progress);
+            return folder;
+        }));
+
+    public void Claim() => MarkerFiles.Write(Data, ClaimName, "paxos-node loads this folder into the data beside it.");
+
+    /// <summary>Hands the state over.</summary>
+    /// <exception cref="DataFolderException">It cannot be read, or the log names another one.</exception>
+    public OriginLoaded Take(LoadOrigin request, WorkProgress progress)
+    {
+        var own = Interlocked.Exchange(ref loaded, null)
+            ?? Guard(options, () => Read(options, progress, index => Import(index, progress, request.Spill)));
+        return request.Decided is not { } decided || decided == own.Command.Origin ? own : throw Mismatch($"it begins from {decided}");
+    }
+
+    /// <summary>Checks a store that may have come from another learner's snapshot.</summary>
+    /// <returns>Why it has not begun from this folder; null if nothing says so.</returns>
+    public DataFolderException? Check(KeyValueStore store)
+    {
+        var all = new RangeOperation(new byte[] { 0 }, KeyRange.Unbounded, Limit: 0, Revision, 0) { HasCountOnly = true };
+        var hasKeys = store.CompactRevision > Revision || (store.Snapshot().Read(all) as RangeResult)?.Count == KeyCount;
+        return hasKeys && store.Access.State.Revision >= authRevision ? null
+            : Mismatch($"it has {store.KeyCount} keys at revision {store.Revision}, and the auth revision {store.Access.State.Revision}");
+    }
+
+    /// <summary>Renames etcd's files, so that neither this program nor etcd starts from them again.</summary>
+    /// <returns>Their new folder.</returns>
+    public string MoveAside() => Guard(options, () =>
+    {
+        loaded = null;
+        var target = Enumerable.Range(1, int.MaxValue).Select(number => $"{Data}/member.loaded-{number}").First(it => !Path.Exists(it));
+        Directory.Move($"{Data}/member", target);
+        MarkerFiles.BlockEtcd(Data);
+        return target;
+    });
+
+    private static TResult Read<TResult>(NodeOptions options, WorkProgress progress, Func<BackupIndex, TResult> use)
+    {
+        using var file = File.OpenHandle($"{options.Data}/member/snap/db");
+        return use(EtcdImport.ReadIndex(new FileRegion(file, 0, RandomAccess.GetLength(file)), progress));
+    }
+
+    private static TResult Guard<TResult>(NodeOptions options, Func<TResult> work)
+    {
+        try
+        {
+            return work();
+        }
+        catch (BackupException failure)
+        {
+            throw new DataFolderException($"{options.Data}/member cannot be used. {failure.Message}", failure);
+        }
+        catch (Exception failure) when (failure is InvalidDataException or InvalidProtocolBufferException or IOException
+            or UnauthorizedAccessException)
+        {
+            throw new DataFolderException(
+                $"{options.Data}/member/snap/db cannot be read: {failure.Message.TrimEnd('.')}. Check that no etcd runs on it and that "
+                + "the node's user owns it. If it is damaged, restore the snapshot into a new folder.",
+                failure);
+        }
+    }
+
+    // The learner's value files are not open yet. So a store whose values do not fit is only checked here, and loaded again.
+    private OriginLoaded? Try(BackupIndex index, WorkProgress progress)
+    {
+        var discarded = new ValueLog(new DiscardedValues(), options.Protocol.Values.FileBytes);
+        var tried = Import(index, progress, new ValueSpill(discarded, options.Memory.StoreBytes / 2));
+        return discarded.AppendedBytes == 0 ? tried : null;
+    }
+
+    // etcdutl has bumped the revision, if it was asked to.
+    private OriginLoaded Import(BackupIndex index, WorkProgress progress, ValueSpill? spill)
+    {
+        var (store, hash, largest) = EtcdImport.Load(index, progress, spill);
+        return largest <= Math.Max(options.MaxRequestBytes, NodeOptions.DefaultMaxRequestBytes)
+            ? OriginSource.Offer(store, new Origin(0, Slot.None, Revision, hash, Revision))
+            : throw new DataFolderException(
+                $"The store in {Data}/member has a key with its value of {largest} bytes, and --max-request-bytes is "
+                + $"{options.MaxRequestBytes}. Raise that on all members, to {StoreLimits.EntryBytesMax} at most.");
+    }
+
+    private DataFolderException Mismatch(string instead) => new(
+        $"member/ has {KeyCount} keys of revision {Revision}, but the cluster did not begin with them or with its users; {instead}. To "
+        + "restore, stop all members and give each a new folder from the same snapshot. To go on with the cluster's data, move member/ "
+        + "away.");
+}

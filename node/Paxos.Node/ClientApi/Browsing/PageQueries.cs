@@ -1,0 +1,66 @@
+using System.Buffers;
+using System.Text;
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Etcd.Services;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Protos;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Settings;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.ClientApi.Browsing;
+
+/// <summary>Answers what the page asks of the store, with the rights of its user. None of the questions changes anything.</summary>
+internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthService auth)
+{
+    public const string LogIn = "login";
+
+    /// <summary>The paths below <c>/api/</c>.</summary>
+    public static IReadOnlyList<string> Names { get; } = [LogIn, "keys", "versions", "usage", "top", "quotas"];
+
+    /// <returns>The answer as JSON.</returns>
+    /// <exception cref="RpcException">The question is malformed or refused, or the store does not answer.</exception>
+    public async Task<string> AnswerAsync(PageQuestion question, ServerCallContext context)
+    {
+        if (question.Name != LogIn)
+        {
+            await CheckCallerAsync(question, context);
+        }
+
+        return JsonMessages.Format(question.Name switch
+        {
+            LogIn => await auth.Authenticate(Parse<AuthenticateRequest>(), context),
+            "keys" => await usage.ListKeys(Parse<ListKeysRequest>(), context),
+            "versions" => await usage.ListVersions(Parse<ListVersionsRequest>(), context),
+            "usage" => await usage.GetUsage(Parse<GetUsageRequest>(), context),
+            "top" => await usage.GetTop(Parse<GetTopRequest>(), context),
+            "quotas" => (IMessage)await usage.ListQuotas(Parse<ListQuotasRequest>(), context),
+            _ => throw new RpcException(new Status(StatusCode.Unimplemented, "The client node does not know this question. Upgrade it.")),
+        });
+
+        T Parse<T>()
+            where T : IMessage, new() =>
+            (T)JsonMessages.Parse(new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(question.Json)), new T().Descriptor);
+    }
+
+    // Only a token counts: a certificate is that of the node which passes the question on, or one that a browser shows unasked.
+    private async Task CheckCallerAsync(PageQuestion question, ServerCallContext context)
+    {
+        var users = await store.ReadSecretsAsync(
+            string.Empty, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken);
+        if (users.State.IsEnabled && context.GetHttpContext().Request.Headers[Credentials.TokenHeader] is not [{ Length: > 0 }])
+        {
+            throw new RpcException(new Status(StatusCode.Unauthenticated, "Log in to see the keys that your user may read."));
+        }
+
+        if (!users.State.IsEnabled && !question.WithoutUsers)
+        {
+            throw new RpcException(new Status(
+                StatusCode.PermissionDenied,
+                $"The cluster has no users, so the page shows keys only with the setting {SecuritySettings.ShowKeys.Name}, and only at "
+                + "localhost or an IP address. Set it, or switch users on."));
+        }
+    }
+}

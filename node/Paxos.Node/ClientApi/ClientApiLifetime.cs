@@ -1,0 +1,49 @@
+using Paxos.Node.ClientApi.Etcd;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Connections;
+using Paxos.Protocol;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.ClientApi;
+
+/// <summary>Opens the API when the client role is ready, and drains it at shutdown.</summary>
+internal sealed class ClientApiLifetime : ITickObserver
+{
+    private readonly Client? client;
+    private readonly ClientRequests requests;
+    private readonly ClientConnections connections;
+    private readonly LeaderRequirement leaders;
+
+    public ClientApiLifetime(HostedRoles roles, ClientRequests requests, ClientConnections connections, LeaderRequirement leaders)
+    {
+        client = roles.Find<Client>();
+        this.requests = requests;
+        this.connections = connections;
+        this.leaders = leaders;
+        requests.OnDisksRead();
+    }
+
+    public void AfterTick(HostedRoles roles, Instant now)
+    {
+        if (client is null)
+        {
+            return;
+        }
+
+        leaders.Observe(client.Leader.Length > 0);
+        if (client.NotReadyReason.Length == 0)
+        {
+            requests.Open();
+        }
+    }
+
+    /// <summary>Sends callers to other nodes, and completes the requests in flight.</summary>
+    public async Task DrainAsync(CancellationToken cancellationToken)
+    {
+        await connections.BeginCloseAsync(cancellationToken);
+        await leaders.StopAsync();
+        await connections.WaitForCloseAsync(cancellationToken);
+        await requests.DrainAsync(requests.DrainTimeout, cancellationToken);
+    }
+}

@@ -1,0 +1,163 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Traffic;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Views;
+
+namespace Paxos.Node.ClientApi.Etcd.Responses;
+
+/// <summary>
+/// Runs the operations of etcd's service KV whose answers have any size. A small answer is returned. A large one is written to the caller
+/// here, as it flows from a learner.
+/// </summary>
+internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBudget budget, SlowCallers callers)
+{
+    /// <summary>After a learner has not known views, reads do not ask it for one for this long.</summary>
+    private static readonly TimeSpan OlderLearnerTime = TimeSpan.FromSeconds(5);
+
+    private long olderLearnerAt;
+
+    /// <summary>Answers a call.</summary>
+    /// <param name="toResponse">Makes the response of a result.</param>
+    /// <returns>The response, or as <see cref="ResponseWriter.EndCall"/>.</returns>
+    /// <exception cref="RpcException">The call fails.</exception>
+    public async Task<TResponse> AnswerAsync<TResult, TResponse>(
+        Operation operation,
+        RequestKind kind,
+        RequestSummary summary,
+        ServerCallContext context,
+        Func<TResult, ResponseHeader, TResponse> toResponse)
+        where TResult : OperationResult
+        where TResponse : class, IMessage
+    {
+        using var room = kind == RequestKind.Write
+            ? await budget.ReserveBufferedAsync(operation, StoreLimits.WriteResponseBytesMax, store, context)
+            : null;
+        OperationResult result;
+        try
+        {
+            result = await RunAsync(operation, kind, summary, context);
+        }
+        catch (RpcException failure) when (kind != RequestKind.Write && EtcdStatus.IsUnknownOperation(failure.Status))
+        {
+            result = await RunAtOlderLearnerAsync(operation, kind, summary, context);
+        }
+
+        var header = store.HeaderAt(StoreGateway.RevisionOf(result));
+        if (room is not null && !budget.Settle(room, result) && await TryStreamAsync(operation, result, context) is var (outline, flow))
+        {
+            // A caller that pauses now holds a few slices instead of the whole result.
+            result = null!;
+            room.Dispose();
+            await WriteAsync(outline, Task.FromResult(flow), context, whole => toResponse((TResult)whole, header));
+            return ResponseWriter.EndCall<TResponse>(context);
+        }
+
+        if (result is ViewResult || CutAnswer.IsCut(operation, result))
+        {
+            var opened = result as ViewResult;
+            var cut = new CutAnswer(operation, opened?.Outline ?? result, header.Revision);
+            await WriteAsync(cut, OpenAsync(cut, opened, context), context, whole => toResponse((TResult)whole, header));
+            return ResponseWriter.EndCall<TResponse>(context);
+        }
+
+        var response = toResponse((TResult)result, header);
+        return room is null ? response : await CreateWriter(context).WriteIfLargeAsync(response);
+    }
+
+    /// <summary>Answers a call of <c>RangeStream</c>.</summary>
+    /// <exception cref="RpcException">The call fails.</exception>
+    public async Task StreamAsync(
+        RangeOperation range, RequestKind kind, IServerStreamWriter<RangeStreamResponse> target, ServerCallContext context)
+    {
+        var summary = new RequestSummary("read", range.Key);
+        OperationResult result;
+        try
+        {
+            result = await RunAsync(range, kind, summary, context);
+        }
+        catch (RpcException failure) when (EtcdStatus.IsUnknownOperation(failure.Status))
+        {
+            result = await RunAtOlderLearnerAsync(range, kind, summary, context);
+        }
+
+        var header = store.HeaderAt(StoreGateway.RevisionOf(result));
+        if (result is RangeResult small && !CutAnswer.IsCut(range, small))
+        {
+            await target.WriteAsync(new() { RangeResponse = EtcdResponses.ToResponse(small, header) }, context.CancellationToken);
+            return;
+        }
+
+        var opened = result as ViewResult;
+        var scans = new CutAnswer(range, opened?.Outline ?? result, header.Revision).Scans;
+        using var flow = await views.OpenAsync(context, Credentials.Of(context), scans, opened, context.CancellationToken);
+        store.CountAnswer(context, range, flow.Sizes[0].Bytes);
+        var last = new RangeResponse { Header = header, More = flow.Sizes[0].More, Count = flow.Sizes[0].Count };
+        await CreateWriter(context).WriteChunksAsync(flow, last);
+    }
+
+    private static RpcException Exhausted(string text) => new(new Status(StatusCode.ResourceExhausted, $"etcdserver: {text}"));
+
+    private ResponseWriter CreateWriter(ServerCallContext context) => new(context, callers, context.CancellationToken);
+
+    // Not asynchronous, because every small read passes here.
+    private Task<OperationResult> RunAsync(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
+    {
+        var seenAt = Volatile.Read(ref olderLearnerAt);
+        var isBounded = kind != RequestKind.Write && (seenAt == 0 || callers.Clock.GetElapsedTime(seenAt) >= OlderLearnerTime);
+        var sent = isBounded ? new BoundedReadOperation(operation, ResponseBudget.SmallBytesMax, ResponseBudget.SliceBytes) : operation;
+        return store.RunAsync<OperationResult>(sent, kind, summary, context);
+    }
+
+    private Task<OperationResult> RunAtOlderLearnerAsync(
+        Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
+    {
+        Volatile.Write(ref olderLearnerAt, callers.Clock.GetTimestamp());
+        return store.RunAsync<OperationResult>(operation, kind, summary, context);
+    }
+
+    // Null if the keys cannot be read again, as after a compaction. Then they are sent from the result.
+    private async Task<(CutAnswer, StreamedResponse)?> TryStreamAsync(
+        Operation operation, OperationResult result, ServerCallContext context)
+    {
+        var outline = new CutAnswer(operation, ResponseSizes.WithoutKeys(result), StoreGateway.RevisionOf(result));
+        try
+        {
+            return (outline, await OpenAsync(outline, opened: null, context, countedBytes: RequestSource.BytesOf(result)));
+        }
+        catch (RpcException)
+        {
+            return null;
+        }
+    }
+
+    private async Task<StreamedResponse> OpenAsync(CutAnswer cut, ViewResult? opened, ServerCallContext context, long countedBytes = 0)
+    {
+        var flow = cut.IsUnreadable
+            ? throw Exhausted($"beyond {StoreLimits.WriteResponseBytesMax} bytes a range must stand before or after all writes to its keys")
+            : await views.OpenAsync(context, Credentials.Of(context), cut.Scans, opened, context.CancellationToken);
+        store.CountAnswer(context, cut.Scans[0].Source, flow.Sizes.Sum(size => size.Bytes) - countedBytes);
+        return flow;
+    }
+
+    private async Task WriteAsync(
+        CutAnswer cut, Task<StreamedResponse> opening, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
+    {
+        try
+        {
+            using var flow = await opening;
+            var response = toResponse(cut.Complete(flow.Sizes, ResponseLayout.Marker));
+            long[] lengths = [.. flow.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
+            await CreateWriter(context).WriteAsync(response, ResponseWriter.KeyMarker, flow, lengths);
+        }
+        catch (RpcException failure) when (cut.HasWritten)
+        {
+            throw Exhausted(
+                $"the request was executed at revision {cut.Revision}, but its answer could not be read ({failure.Status.Detail})");
+        }
+    }
+}

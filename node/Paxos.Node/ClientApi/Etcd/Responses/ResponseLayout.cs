@@ -1,0 +1,103 @@
+using System.Security.Cryptography;
+using System.Text;
+using Google.Protobuf;
+using Paxos.Protocol.Encoding;
+using KeyValue = Paxos.Protocol.Store.KeyValue;
+
+namespace Paxos.Node.ClientApi.Etcd.Responses;
+
+/// <summary>
+/// The bytes of a response around the entries that flow. The response is made as a small one is, with a marker in the place of each
+/// scan's entries, and then cut at the markers. So there is one way to make a response, for gRPC and for JSON.
+/// </summary>
+/// <param name="Pieces">One more than there are markers: the entries of a scan come between two pieces.</param>
+internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces)
+{
+    private const int WireTypeMask = 7;
+    private const int LengthDelimited = 2;
+
+    /// <summary>A key that no caller can know or have stored.</summary>
+    public static KeyValue Marker { get; } = new(RandomNumberGenerator.GetBytes(24), default, 0, 0, 0);
+
+    /// <param name="marker">The element that holds <see cref="Marker"/>.</param>
+    public static ResponseLayout ForJson(IMessage response, IMessage marker) =>
+        new([.. JsonMessages.Format(response).Split(JsonMessages.Format(marker)).Select(text => Encoding.UTF8.GetBytes(text))]);
+
+    /// <param name="marker">The element that holds <see cref="Marker"/>.</param>
+    /// <param name="lengths">The bytes that each marker stands for.</param>
+    public static ResponseLayout ForProtobuf(IMessage response, IMessage marker, IEnumerable<long> lengths)
+    {
+        var parts = new List<ReadOnlyMemory<byte>?>();
+        Expand(response.ToByteArray(), marker.ToByteArray(), new Queue<long>(lengths), parts);
+        var pieces = new List<ReadOnlyMemory<byte>>();
+        var piece = new List<ReadOnlyMemory<byte>>();
+        foreach (var part in parts.Append(null))
+        {
+            if (part is { } bytes)
+            {
+                piece.Add(bytes);
+                continue;
+            }
+
+            pieces.Add(piece is [var only] ? only : Join(piece));
+            piece.Clear();
+        }
+
+        return new ResponseLayout(pieces);
+    }
+
+    private static byte[] Join(List<ReadOnlyMemory<byte>> parts)
+    {
+        var joined = new byte[parts.Sum(part => part.Length)];
+        var at = 0;
+        foreach (var part in parts)
+        {
+            part.CopyTo(joined.AsMemory(at));
+            at += part.Length;
+        }
+
+        return joined;
+    }
+
+    // A null stands for a marker. A message around one gets the length that it will have. etcd's responses have no fields of fixed size.
+    private static long Expand(ReadOnlyMemory<byte> message, byte[] marker, Queue<long> lengths, List<ReadOnlyMemory<byte>?> parts)
+    {
+        var reader = new ByteReader(message);
+        var copied = 0;
+        var length = 0L;
+        while (reader.Remaining > 0)
+        {
+            var start = message.Length - reader.Remaining;
+            var tag = reader.Varint();
+            if ((tag & WireTypeMask) != LengthDelimited)
+            {
+                reader.Varint();
+            }
+            else if (reader.Bytes() is var content && content.Span.IndexOf(marker) >= 0)
+            {
+                parts.Add(message[copied..start]);
+                length += start - copied + ExpandField(tag, content, marker, lengths, parts);
+                copied = message.Length - reader.Remaining;
+            }
+        }
+
+        parts.Add(message[copied..]);
+        return length + message.Length - copied;
+    }
+
+    private static long ExpandField(
+        ulong tag, ReadOnlyMemory<byte> content, byte[] marker, Queue<long> lengths, List<ReadOnlyMemory<byte>?> parts)
+    {
+        var place = parts.Count;
+        parts.Add(null);
+        if (content.Length == marker.Length)
+        {
+            return lengths.Dequeue();
+        }
+
+        var length = Expand(content, marker, lengths, parts);
+        var head = new ByteWriter().Varint(tag).Varint((ulong)length).Finish();
+        parts[place] = head;
+        return head.Length + length;
+    }
+}

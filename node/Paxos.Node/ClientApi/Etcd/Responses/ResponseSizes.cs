@@ -1,0 +1,84 @@
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.ClientApi.Etcd.Responses;
+
+/// <summary>The sizes of responses that a learner gives in one piece.</summary>
+internal static class ResponseSizes
+{
+    // A range with a limit up to this is taken for small. Locks and elections have a limit of 1.
+    private const int FewKeys = 8;
+
+    // Revisions, version, lease and tags.
+    private const int KeyOverheadBytes = 32;
+
+    /// <summary>Whether the response can have many keys.</summary>
+    public static bool MayBeLarge(Operation operation) => operation switch
+    {
+        DeleteRangeOperation delete => delete.ReturnsPrevious && !delete.RangeEnd.IsEmpty,
+        RangeOperation range => !range.RangeEnd.IsEmpty && !range.HasCountOnly && range.Limit is <= 0 or > FewKeys,
+        TransactionOperation transaction => transaction.Then.Any(MayBeLarge) || transaction.Else.Any(MayBeLarge),
+        _ => false,
+    };
+
+    /// <summary>Asks a learner how large the response would be now; null if it does not tell at once.</summary>
+    /// <exception cref="Grpc.Core.RpcException">No learner answers.</exception>
+    public static async Task<long?> EstimateAsync(
+        Operation operation, StoreGateway store, Credentials caller, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        var reads = new TransactionOperation([], [.. ReadsOf(operation)], []);
+        var bounded = new BoundedReadOperation(reads, ResponseBudget.SmallBytesMax, ResponseBudget.SliceBytes);
+
+        // A cancelled read would leave its view open.
+        var result = await store.TryRunAsync(caller, bounded, RequestKind.SerializableRead, deadline, CancellationToken.None);
+        if (result is ViewResult opened)
+        {
+            new LearnerView(store, caller, opened).Dispose();
+        }
+
+        // Each range may see the transaction's own puts.
+        cancellationToken.ThrowIfCancellationRequested();
+        return (reads.Then.Count * WriteGrowth.Known(operation)) + result switch
+        {
+            ViewResult view => BytesOf(view),
+            FailedResult => null,
+            _ => BytesOf(result),
+        };
+    }
+
+    /// <summary>Null while the view is not measured.</summary>
+    public static long? BytesOf(ViewResult? view) => view is { Sizes.Count: > 0 } ? view.Sizes.Sum(size => size.Bytes) : null;
+
+    public static long BytesOf(OperationResult result) => result switch
+    {
+        RangeResult range => range.KeyValues.Sum(BytesOfKey),
+        DeletedResult deleted => deleted.Previous.Sum(BytesOfKey),
+        WrittenResult { Previous: { } previous } => BytesOfKey(previous),
+        TransactionResult transaction => transaction.Results.Sum(BytesOf),
+        _ => 0,
+    };
+
+    /// <summary>The result as if it were cut before its first key. It shares no buffer with the original.</summary>
+    public static OperationResult WithoutKeys(OperationResult result) => result switch
+    {
+        RangeResult { KeyValues.Count: > 0 } range => range with { KeyValues = [], More = true },
+        DeletedResult deleted => deleted with { Previous = [] },
+        WrittenResult written => written with { Key = written.Key.ToArray(), Previous = null },
+        TransactionResult transaction => transaction with { Results = [.. transaction.Results.Select(WithoutKeys)], IsTruncated = true },
+        _ => result,
+    };
+
+    private static long BytesOfKey(KeyValue pair) => KeyOverheadBytes + pair.Key.Length + pair.Value.Length;
+
+    private static IEnumerable<Operation> ReadsOf(Operation operation) => operation switch
+    {
+        RangeOperation => [operation],
+        DeleteRangeOperation { ReturnsPrevious: true } delete => [new RangeOperation(delete.Key, delete.RangeEnd, 0, 0, 0)],
+        PutOperation { ReturnsPrevious: true } put => [new RangeOperation(put.Key, default, 0, 0, 0)],
+        TransactionOperation transaction => transaction.Then.Concat(transaction.Else).SelectMany(ReadsOf),
+        _ => [],
+    };
+}

@@ -1,0 +1,172 @@
+using System.IO.Pipelines;
+using System.Text;
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.Network;
+using Paxos.Node.Network.Connections;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Encoding;
+
+namespace Paxos.Node.ClientApi.Etcd.Responses;
+
+/// <summary>
+/// Writes large answers of one call to the web server's pipe, as fast as the caller takes them. gRPC's own writer wants a whole message
+/// in memory.
+/// </summary>
+internal sealed class ResponseWriter(ServerCallContext context, SlowCallers callers, CancellationToken cancellationToken)
+{
+    // Field 1, with a length.
+    private const byte RangeResponseTag = 0x0A;
+
+    private readonly HttpContext http = context.GetHttpContext();
+    private readonly SendDeadline pace = new(context.GetHttpContext(), callers);
+    private int unflushed;
+
+    /// <summary>The element that stands for the keys of a scan in a response.</summary>
+    public static KeyValue KeyMarker { get; } = EtcdResponses.ToKeyValue(ResponseLayout.Marker);
+
+    /// <summary>Whether a call is answered in gRPC, and not in JSON.</summary>
+    public static bool IsGrpc(HttpContext http) =>
+        http.Response.ContentType?.StartsWith(GrpcHeaders.ContentType, StringComparison.Ordinal) != false;
+
+    /// <summary>The length for the prefix of a message.</summary>
+    /// <exception cref="RpcException">gRPC has no such message.</exception>
+    public static uint CheckLength(long length) => length <= uint.MaxValue ? (uint)length : throw new RpcException(new Status(
+        StatusCode.ResourceExhausted,
+        $"etcdserver: gRPC takes at most {uint.MaxValue} bytes. This answer has {length}: give a limit, or use RangeStream"));
+
+    /// <summary>Ends a unary call whose response is written.</summary>
+    /// <returns>Null, which the node's own handlers understand.</returns>
+    /// <exception cref="RpcException">With the status OK: gRPC's handler has no other way to end without a message.</exception>
+    public static TResponse EndCall<TResponse>(ServerCallContext context)
+        where TResponse : class => context is HttpCallContext ? null! : throw new RpcException(Status.DefaultSuccess);
+
+    /// <summary>Returns a small response. A large one is written here, so that its room is held until the caller has taken it.</summary>
+    public async Task<TResponse> WriteIfLargeAsync<TResponse>(TResponse response)
+        where TResponse : class, IMessage
+    {
+        if (response.CalculateSize() <= ResponseBudget.SmallBytesMax)
+        {
+            return response;
+        }
+
+        await WriteAsync(response, KeyMarker, flow: null, []);
+        return EndCall<TResponse>(context);
+    }
+
+    /// <summary>Writes a response, with the entries of one of the flow's scans in the place of each marker.</summary>
+    /// <param name="lengths">The bytes that each marker stands for.</param>
+    /// <exception cref="RpcException">The response is too long, the flow fails, or the caller is too slow.</exception>
+    public async Task WriteAsync(IMessage response, IMessage marker, StreamedResponse? flow, IReadOnlyList<long> lengths)
+    {
+        var isGrpc = IsGrpc(http);
+        var pieces = (isGrpc ? ResponseLayout.ForProtobuf(response, marker, lengths) : ResponseLayout.ForJson(response, marker)).Pieces;
+        if (isGrpc)
+        {
+            await BeginMessageAsync(pieces.Sum(piece => (long)piece.Length) + lengths.Sum());
+        }
+
+        await WriteAsync(pieces[0]);
+        for (var index = 0; index < lengths.Count; index++)
+        {
+            await (isGrpc ? CopyAsync(flow!, lengths[index]) : WriteJsonAsync(flow!, lengths[index], marker.Descriptor.Parser));
+            await WriteAsync(pieces[index + 1]);
+        }
+
+        await FlushAsync();
+    }
+
+    /// <summary>Writes the keys of a flow as chunks of <c>RangeStream</c>: one for the keys that begin in each slice.</summary>
+    /// <param name="last">What the last chunk has beside its keys.</param>
+    public async Task WriteChunksAsync(StreamedResponse flow, RangeResponse last)
+    {
+        var left = flow.Sizes[0].Bytes;
+        do
+        {
+            var length = left > 0 ? await flow.PeekEntriesAsync() : 0;
+            left -= length;
+            var rest = left == 0 ? last.ToByteArray() : [];
+            var head = new ByteWriter().Byte(RangeResponseTag).Varint((ulong)(length + rest.Length)).Finish();
+            await BeginMessageAsync(head.Length + length + rest.Length);
+            await WriteAsync(head);
+            await CopyAsync(flow, length);
+            await WriteAsync(rest);
+        }
+        while (left > 0);
+        await FlushAsync();
+    }
+
+    private static void Copy(ReadOnlySpan<byte> bytes, PipeWriter writer)
+    {
+        while (!bytes.IsEmpty)
+        {
+            var count = Math.Min(bytes.Length, GrowingWriter.LargeBytes);
+            bytes[..count].CopyTo(writer.GetSpan(count));
+            writer.Advance(count);
+            bytes = bytes[count..];
+        }
+    }
+
+    private async Task BeginMessageAsync(long length)
+    {
+        var announced = CheckLength(length);
+        if (!http.Response.HasStarted)
+        {
+            http.Response.ContentType = GrpcHeaders.ContentType;
+            await http.Response.StartAsync();
+        }
+
+        GrpcHeaders.WritePrefix(http.Response.BodyWriter, announced);
+        unflushed += GrpcHeaders.PrefixBytes;
+    }
+
+    private async Task CopyAsync(StreamedResponse flow, long length)
+    {
+        while (length > 0)
+        {
+            var piece = await flow.ReadAsync(length);
+            length -= piece.Length;
+            await WriteAsync(piece);
+        }
+    }
+
+    private async Task WriteJsonAsync(StreamedResponse flow, long length, MessageParser parser)
+    {
+        var separator = string.Empty;
+        await foreach (var entry in flow.ReadEntriesAsync(length))
+        {
+            await WriteAsync(Encoding.UTF8.GetBytes(separator + JsonMessages.Format(parser.ParseFrom(entry.Span))));
+            separator = ",";
+        }
+    }
+
+    private async ValueTask WriteAsync(ReadOnlyMemory<byte> bytes)
+    {
+        while (!bytes.IsEmpty)
+        {
+            if (!http.Response.HasStarted)
+            {
+                await http.Response.StartAsync();
+            }
+
+            var count = Math.Min(bytes.Length, ResponseBudget.SliceBytes);
+            Copy(bytes.Span[..count], http.Response.BodyWriter);
+            bytes = bytes[count..];
+            unflushed += count;
+            if (unflushed >= ResponseBudget.SliceBytes / 2)
+            {
+                await FlushAsync();
+            }
+        }
+    }
+
+    private async ValueTask FlushAsync()
+    {
+        if (unflushed > 0)
+        {
+            await pace.WaitAsync(http.Response.BodyWriter.FlushAsync(cancellationToken).AsTask(), unflushed);
+            unflushed = 0;
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+    }
+}

@@ -1,0 +1,153 @@
+using System.Buffers;
+using Grpc.Core;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.ClientApi.Etcd.Responses;
+
+/// <summary>
+/// The encoded entries of a large answer, from front to back. It holds a few slices at a time, and reads on only as they are taken. When
+/// its view is gone, as with a learner that fails, it opens another one and goes on at the same byte.
+/// </summary>
+/// <param name="reopen">Opens the same scans again.</param>
+internal sealed class StreamedResponse(
+    ISliceSource source, StreamingReservation room, Func<Task<ISliceSource>> reopen, CancellationToken cancellationToken)
+    : IDisposable
+{
+    private readonly Queue<Task<OperationResult>> requested = new();
+    private readonly long length = source.Sizes.Sum(size => size.Bytes);
+    private ISliceSource source = source;
+    private ReadOnlyMemory<byte> current;
+    private ReadOnlyMemory<byte> rest;
+    private int overhang;
+    private int next;
+
+    public IReadOnlyList<ScanSize> Sizes { get; } = source.Sizes;
+
+    /// <summary>Gets the time for which the call waits for slices.</summary>
+    public CallTrace? Trace { get; init; }
+
+    /// <summary>The next bytes: at least one, and at most <paramref name="bytesMax"/>. They are valid until the next call.</summary>
+    /// <exception cref="RpcException">They cannot be read.</exception>
+    public async ValueTask<ReadOnlyMemory<byte>> ReadAsync(long bytesMax)
+    {
+        await FillAsync();
+        var taken = rest[..(int)Math.Min(bytesMax, rest.Length)];
+        rest = rest[taken.Length..];
+        return taken;
+    }
+
+    /// <summary>Between two entries: the length of the next whole entries that come with one slice.</summary>
+    /// <exception cref="RpcException">They cannot be read.</exception>
+    public async ValueTask<int> PeekEntriesAsync()
+    {
+        await FillAsync();
+        return rest.Length + overhang;
+    }
+
+    /// <summary>The messages in the next <paramref name="bytes"/>, which end with an entry. Each is valid until the next one.</summary>
+    /// <exception cref="RpcException">They cannot be read.</exception>
+    public async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadEntriesAsync(long bytes)
+    {
+        while (bytes > 0)
+        {
+            var count = (int)Math.Min(bytes, await PeekEntriesAsync());
+            var buffer = ArrayPool<byte>.Shared.Rent(count);
+            for (var filled = 0; filled < count;)
+            {
+                var piece = await ReadAsync(count - filled);
+                piece.CopyTo(buffer.AsMemory(filled));
+                filled += piece.Length;
+            }
+
+            for (ReadOnlyMemory<byte> entries = buffer.AsMemory(0, count); !entries.IsEmpty;)
+            {
+                yield return TakeEntry(ref entries);
+            }
+
+            ArrayPool<byte>.Shared.Return(buffer);
+            bytes -= count;
+        }
+    }
+
+    /// <summary>Begins again at the first byte.</summary>
+    public void Rewind()
+    {
+        DropRequested();
+        ReturnCurrent();
+        next = 0;
+    }
+
+    public void Dispose()
+    {
+        DropRequested();
+        ReturnCurrent();
+        source.Dispose();
+        room.Dispose();
+    }
+
+    private static ReadOnlyMemory<byte> TakeEntry(ref ReadOnlyMemory<byte> entries)
+    {
+        var reader = new ByteReader(entries);
+        reader.Byte();
+        var entry = reader.Bytes();
+        entries = reader.Rest();
+        return entry;
+    }
+
+    private async ValueTask FillAsync()
+    {
+        for (var attempt = 1; rest.IsEmpty; attempt++)
+        {
+            using var inCluster = Trace?.Measure(CallWait.Cluster);
+            room.Memory?.SetWaiting(forCaller: false);
+            ReturnCurrent();
+            RequestAhead();
+            if (await requested.Dequeue() is SliceResult slice)
+            {
+                current = slice.Bytes;
+                rest = slice.Bytes;
+                overhang = slice.Overhang;
+                next++;
+                room.Memory?.SetWaiting(forCaller: true);
+                RequestAhead();
+                return;
+            }
+
+            DropRequested();
+            source.Dispose();
+            source = attempt < ViewOpener.AttemptsMax ? await reopen() : throw ViewOpener.KeepsClosing();
+
+            // Events lose their previous keys when their own revision becomes the compacted one.
+            if (!source.Sizes.SequenceEqual(Sizes))
+            {
+                throw new RpcException(EtcdStatus.Compacted);
+            }
+        }
+    }
+
+    private void RequestAhead()
+    {
+        while (requested.Count < room.Ahead && (long)(next + requested.Count) * ResponseBudget.SliceBytes < length)
+        {
+            requested.Enqueue(source.ReadAsync(next + requested.Count, cancellationToken));
+        }
+    }
+
+    private void ReturnCurrent()
+    {
+        SliceBuffers.Return(current);
+        current = default;
+        rest = default;
+    }
+
+    private void DropRequested()
+    {
+        while (requested.TryDequeue(out var unwanted))
+        {
+            _ = ((Task)unwanted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+using Grpc.Core;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.ClientApi.Etcd.Responses;
+
+/// <summary>Opens the flows of large answers, within the budget. May be used from any thread.</summary>
+internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget)
+{
+    /// <summary>How often in a row a view may be gone before the call fails. Each learner that fails closes it once.</summary>
+    public const int AttemptsMax = 4;
+
+    /// <summary>Whether somebody waits for the memory of streamed responses, or was lately refused it.</summary>
+    public bool IsMemoryShort => budget.IsShort;
+
+    public static RpcException KeepsClosing() => ResponseBudget.RefuseRead(
+        $"the learner closed this answer's view {AttemptsMax} times for want of memory: try again later, or raise its memory");
+
+    /// <summary>Waits for room, and measures the scans.</summary>
+    /// <param name="opened">The view, if a learner has opened it already.</param>
+    /// <exception cref="RpcException">There is no room, or the scans cannot be read.</exception>
+    public async Task<StreamedResponse> OpenAsync(
+        ServerCallContext context,
+        Credentials credentials,
+        IReadOnlyList<Scan> scans,
+        ViewResult? opened,
+        CancellationToken cancellationToken)
+    {
+        var first = opened is null ? null : new LearnerView(store, credentials, opened);
+        StreamingReservation? room = null;
+        try
+        {
+            room = await budget.ReserveStreamedAsync(
+                context.GetHttpContext(), ResponseSizes.BytesOf(opened), store.DeadlineOf(context), cancellationToken);
+            var view = first;
+            first = null;
+            var source = await MeasureAsync(credentials, scans, view, cancellationToken);
+            room.Memory!.SetWaiting(forCaller: true);
+            return new StreamedResponse(
+                source, room, () => MeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken)
+            {
+                Trace = credentials.Trace,
+            };
+        }
+        catch
+        {
+            first?.Dispose();
+            room?.Dispose();
+            throw;
+        }
+    }
+
+    private static async Task<bool> TryMeasureAsync(LearnerView view, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await view.TryMeasureAsync(cancellationToken);
+        }
+        catch
+        {
+            view.Dispose();
+            throw;
+        }
+    }
+
+    private async Task<ISliceSource> MeasureAsync(
+        Credentials credentials, IReadOnlyList<Scan> scans, LearnerView? view, CancellationToken cancellationToken)
+    {
+        for (var attempt = 0; attempt < AttemptsMax; attempt++, view = null)
+        {
+            if (view is null)
+            {
+                var opened = await RequestAsync(credentials, new OpenViewOperation(scans, ResponseBudget.SliceBytes), cancellationToken);
+                if (opened is FailedResult { Error: StoreError.Malformed })
+                {
+                    return await new OlderLearnerReader(store, budget.Gathered, credentials, cancellationToken).GatherAsync(scans);
+                }
+
+                view = new LearnerView(store, credentials, store.Cast<ViewResult>(opened));
+            }
+
+            if (await TryMeasureAsync(view, cancellationToken))
+            {
+                return view;
+            }
+        }
+
+        throw KeepsClosing();
+    }
+
+    // Scans name their revisions, so any learner that has them will do. One that is behind first needs a read index.
+    private async Task<OperationResult> RequestAsync(Credentials credentials, OpenViewOperation open, CancellationToken cancellationToken)
+    {
+        var result = await RunAsync(RequestKind.SerializableRead);
+        return result is FailedResult { Error: StoreError.FutureRevision } ? await RunAsync(RequestKind.LinearizableRead) : result;
+
+        Task<OperationResult> RunAsync(RequestKind kind) =>
+            store.TryRunAsync(credentials, open, kind, StoreGateway.DeadlineMaximum, cancellationToken);
+    }
+}

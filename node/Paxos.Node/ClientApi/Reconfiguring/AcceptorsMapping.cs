@@ -1,0 +1,108 @@
+using Grpc.Core;
+using Paxos.Node.Protos;
+using Paxos.Node.Settings;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.ClientApi.Reconfiguring;
+
+/// <summary>Converts between acceptors.proto and the proposer's messages. The fields of requests are checked here.</summary>
+internal static class AcceptorsMapping
+{
+    /// <summary>The trailer that names the rule by which a change was refused.</summary>
+    public const string RuleTrailer = "paxos-rule";
+
+    private const int UrlsMax = 8;
+
+    /// <exception cref="RpcException">A field breaks its rule.</exception>
+    public static AcceptorChangeRequest ToRequest(ChangeAcceptorsRequest request)
+    {
+        CheckCount(Math.Max(request.Names.Count, request.Replace.Count));
+        foreach (var name in request.Names.Concat(request.Replace))
+        {
+            CheckName(name);
+        }
+
+        return new AcceptorChangeRequest(0, request.FromEpoch, [.. request.Names], [.. request.Replace], request.DryRun);
+    }
+
+    /// <exception cref="RpcException">A field breaks its rule.</exception>
+    public static ExpectationRequest ToRequest(ExpectedMemberList list)
+    {
+        CheckCount(list.Members.Count);
+        foreach (var member in list.Members)
+        {
+            if (member.Id == 0 || list.Members.Count(other => other.Id == member.Id) > 1 || !AreUrls(member.PeerUrls))
+            {
+                throw Invalid($"An expected member needs an id of its own above 0, and 1 to {UrlsMax} URLs such as http://host:7000. "
+                    + $"Correct the member {member.Id:x}.");
+            }
+
+            if (member.Name.Length > 0)
+            {
+                CheckName(member.Name);
+            }
+        }
+
+        return new ExpectationRequest(0, new ExpectMembers(
+            list.Version, [.. list.Members.Select(it => new ExpectedMember(it.Id, [.. it.PeerUrls], it.AwaitsPromotion, it.Name))]));
+    }
+
+    /// <summary>Whether these can be the peer URLs of a member.</summary>
+    public static bool AreUrls(IReadOnlyList<string> urls) => urls.Count is > 0 and <= UrlsMax && urls.All(url =>
+        url.Length <= GossipLimits.AddressMax && url.Split("://") is ["http" or "https" or "unix", var address]
+        && NamedEndpoint.IsAddress(address.TrimEnd('/')));
+
+    public static AcceptorsState ToWire(AcceptorsReport report, string leader) => new()
+    {
+        Leader = leader,
+        ClusterId = $"{report.Newest.ClusterId:x16}",
+        Epoch = report.Newest.Epoch,
+        Names = { report.Newest.Acceptors.Select(acceptor => acceptor.Name) },
+        Phase = (AcceptorsPhase)report.Phase,
+        WaitsFor = report.WaitsFor,
+        Disks = { report.Disks.Select(ToWire) },
+        Expected = new ExpectedMemberList { Version = report.Expected.Version, Members = { report.Expected.Members.Select(ToWire) } },
+        OlderNodes = { report.OlderNodes },
+    };
+
+    public static RpcException ToException(ChangeRefusal refusal) => new(
+        new Status(refusal.Rule == ChangeRule.ValidNames ? StatusCode.InvalidArgument : StatusCode.FailedPrecondition, refusal.Sentence),
+        new Metadata { { RuleTrailer, refusal.Rule.ToString() } });
+
+    /// <summary>The rule by which a call was refused; null if it failed otherwise.</summary>
+    public static ChangeRule? FindRule(RpcException failure) =>
+        Enum.TryParse<ChangeRule>(failure.Trailers.GetValue(RuleTrailer), out var rule) ? rule : null;
+
+    private static AcceptorDiskState ToWire(ReportedDisk disk) => new()
+    {
+        Name = disk.Name,
+        DiskId = disk.Disk.ToString(),
+        Standing = (AcceptorStanding)disk.Standing,
+        Answers = disk.Answers,
+        Needed = disk.IsNeeded,
+    };
+
+    private static ExpectedMemberEntry ToWire(ExpectedMember member) =>
+        new() { Id = member.Id, PeerUrls = { member.PeerUrls }, AwaitsPromotion = member.AwaitsPromotion, Name = member.Name };
+
+    private static void CheckCount(int count)
+    {
+        if (count > Configuration.AcceptorsMax)
+        {
+            throw Invalid($"A cluster has at most {Configuration.AcceptorsMax} acceptors, and this call names {count}. Name fewer.");
+        }
+    }
+
+    private static void CheckName(string name)
+    {
+        if (!SettingRule.Name.IsValid(name))
+        {
+            var shown = name.Length > GossipLimits.NameMax ? $"has {name.Length} characters" : $"is \"{name}\"";
+            throw Invalid($"An acceptor's name must be {SettingRule.Name.Requirement}. One {shown}: give the node's --name.");
+        }
+    }
+
+    private static RpcException Invalid(string sentence) => ToException(new ChangeRefusal(ChangeRule.ValidNames, sentence));
+}

@@ -1,0 +1,47 @@
+using System.Collections.Concurrent;
+using Paxos.Node.EventLoop;
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.ClientApi.Reconfiguring;
+
+/// <summary>Brings requests about the acceptors to this process's proposer, and its responses back. Any thread may use it.</summary>
+/// <param name="proposer">Its address; null where this process holds no proposer.</param>
+internal sealed class AcceptorsRequests(Inbox inbox, NodeId? proposer) : IHostMessageHandler
+{
+    // One entry for each request in the inbox, which is bounded.
+    private readonly ConcurrentDictionary<ulong, TaskCompletionSource<AcceptorsResponse>> pending = new();
+    private ulong lastId;
+
+    /// <summary>The proposer's response; one without a report if this process does not lead, or is too busy to be asked.</summary>
+    public async Task<AcceptorsResponse> AskAsync(AcceptorsRequest request, CancellationToken cancellationToken)
+    {
+        var id = Interlocked.Increment(ref lastId);
+        var response = pending[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
+        {
+            if (proposer is not { } to || !inbox.TryPost(new Envelope(NodeId.Host, to, 0, 0, request with { RequestId = id }), 0))
+            {
+                return new AcceptorsResponse(id, null, null);
+            }
+
+            inbox.Announce();
+            return await response.Task.WaitAsync(cancellationToken);
+        }
+        finally
+        {
+            pending.TryRemove(id, out _);
+        }
+    }
+
+    public bool TryHandle(NodeId from, Message message)
+    {
+        if (message is not AcceptorsResponse response)
+        {
+            return false;
+        }
+
+        pending.GetValueOrDefault(response.RequestId)?.TrySetResult(response);
+        return true;
+    }
+}

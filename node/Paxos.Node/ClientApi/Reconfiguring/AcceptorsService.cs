@@ -1,0 +1,92 @@
+using Grpc.Core;
+using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.ClientApi.Reconfiguring;
+
+/// <summary>The service of acceptors.proto. The leader answers; any other node passes the call on to it, once.</summary>
+internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay relay, INodeStatusSource status, TimeProvider timeProvider)
+    : Acceptors.AcceptorsBase
+{
+    /// <summary>Below <see cref="AdminRelay.Timeout"/>, so that a node that passes the call on gets the leader's own answer.</summary>
+    private static readonly TimeSpan DecisionTimeout = TimeSpan.FromMilliseconds(1_500);
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
+
+    public override async Task<AcceptorsState> GetAcceptors(GetAcceptorsRequest request, ServerCallContext context) =>
+        await AskAsync(new AcceptorsRequest(0), context)
+        ?? await ForwardAsync((leader, options) => leader.GetAcceptorsAsync(request, options), context);
+
+    public override async Task<AcceptorsState> ChangeAcceptors(ChangeAcceptorsRequest request, ServerCallContext context)
+    {
+        if (await AskAsync(AcceptorsMapping.ToRequest(request), context) is not { } proposed)
+        {
+            return await ForwardAsync((leader, options) => leader.ChangeAcceptorsAsync(request, options), context);
+        }
+
+        // Another leader may have had another change decided from the same epoch (rule E1).
+        var joining = proposed.Disks.Where(disk => disk.Standing == AcceptorStanding.Joining).Select(disk => disk.DiskId).ToHashSet();
+        return request.DryRun ? proposed : await UntilDecidedAsync(
+            state => state.Epoch > request.FromEpoch && state.Names.ToHashSet().SetEquals(request.Names)
+                && joining.IsSubsetOf(state.Disks.Where(disk => disk.Needed).Select(disk => disk.DiskId)),
+            context);
+    }
+
+    public override async Task<AcceptorsState> SetExpectedMembers(ExpectedMemberList request, ServerCallContext context) =>
+        await AskAsync(AcceptorsMapping.ToRequest(request), context) is null
+            ? await ForwardAsync((leader, options) => leader.SetExpectedMembersAsync(request, options), context)
+            : await UntilDecidedAsync(state => state.Expected.Version > request.Version || state.Expected.Equals(request), context);
+
+    // Null if this process does not lead.
+    private async Task<AcceptorsState?> AskAsync(AcceptorsRequest request, ServerCallContext context) =>
+        await proposer.AskAsync(request, context.CancellationToken) switch
+        {
+            { Refusal: { } refusal } => throw AcceptorsMapping.ToException(refusal),
+            { Report: { } report } => AcceptorsMapping.ToWire(report, status.Current.Name),
+            _ => null,
+        };
+
+    private async Task<AcceptorsState> UntilDecidedAsync(Func<AcceptorsState, bool> isDecided, ServerCallContext context)
+    {
+        var start = timeProvider.GetTimestamp();
+        while (timeProvider.GetElapsedTime(start) < DecisionTimeout)
+        {
+            await Task.Delay(PollInterval, timeProvider, context.CancellationToken);
+            if (await AskAsync(new AcceptorsRequest(0), context) is { } state && isDecided(state))
+            {
+                return state;
+            }
+        }
+
+        throw Unavailable("The change was proposed, and is not known to be decided. See paxosctl acceptors, and ask again if need be.");
+    }
+
+    private async Task<AcceptorsState> ForwardAsync(
+        Func<Acceptors.AcceptorsClient, CallOptions, AsyncUnaryCall<AcceptorsState>> call, ServerCallContext context)
+    {
+        var current = status.Current;
+        if (current.Leader is not { } leader || leader == current.Name
+            || context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null)
+        {
+            throw Unavailable($"{current.Name} finds no leader to ask at the moment: the cluster {current.Service.Sentence}.");
+        }
+
+        try
+        {
+            var headers = new Metadata { { AdminRelay.ForwardedHeader, current.Name } };
+            return await relay.CallAsync(
+                leader, (channel, options) => call(new(channel), options.WithHeaders(headers)), context.CancellationToken);
+        }
+        catch (RpcException failure)
+        {
+            // Made anew, because the trailers of a failed call also hold the other node's HTTP headers.
+            throw AcceptorsMapping.FindRule(failure) is { } rule ? AcceptorsMapping.ToException(new(rule, failure.Status.Detail))
+                : failure.StatusCode == StatusCode.Unimplemented ? AcceptorsMapping.ToException(new(
+                    ChangeRule.AllUpgraded, $"The leader {leader} has a version that cannot change acceptors. Finish the upgrade first."))
+                : Unavailable(failure.Status.Detail);
+        }
+    }
+
+    private static RpcException Unavailable(string sentence) => new(new Status(StatusCode.Unavailable, sentence));
+}

@@ -1,0 +1,330 @@
+using System.Collections.Concurrent;
+using Paxos.Node.ClientApi.Traffic;
+using Paxos.Node.EventLoop;
+using Paxos.Node.FlowControl;
+using Paxos.Node.FlowControl.Scheduling;
+using Paxos.Node.Network.Connections;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.ClientApi.Requests;
+
+/// <summary>
+/// Passes applications' requests to the client role and its responses back. Requests come from any thread; a response comes from the thread
+/// that runs the roles, and no handler continues on that thread.
+/// </summary>
+internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider timeProvider) : IHostMessageHandler
+{
+    /// <summary>Requests that may wait, apart from those in <see cref="RequestLanes.ReservedPlaces"/>.</summary>
+    public const int PendingMax = NodePorts.StreamsMax;
+
+    /// <summary>A node that has found no leader after this time is not starting but cut off, and callers should go elsewhere.</summary>
+    public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(10);
+
+    private const string InboxFull = "this node's inbox is full";
+
+    // A write may wait for a full pipeline, for the opening of its session and for a superblock before its own batch is synced.
+    private const int AllowedWriteTimes = 4;
+    private const long AllowanceSecondsMax = 30;
+
+    // A write takes about 3 s with syncs of 1 s and round trips of 400 ms.
+    private static readonly TimeSpan UnmeasuredAllowance = TimeSpan.FromSeconds(AllowedWriteTimes * 3);
+
+    private readonly RequestScheduler scheduler = new(timeProvider);
+    private readonly TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ConcurrentDictionary<ulong, ScheduledRequest> pending = new();
+    private ulong lastId;
+    private int pendingCount;
+    private int watchCount;
+    private int writeCount;
+    private long failedWrites;
+    private long startedAt = timeProvider.GetTimestamp();
+    private long total;
+    private long failures;
+    private volatile ClusterHealth? health;
+    private volatile bool hasJoined;
+    private volatile bool isHeld;
+    private volatile bool isStopping;
+
+    /// <summary>The credit of the writes that enlarge the store.</summary>
+    public WriteGate Writes { get; init; } = new(timeProvider);
+
+    /// <summary>The configured time after which a silent leader is replaced.</summary>
+    public TimeSpan ElectionTimeout { get; init; }
+
+    /// <summary>
+    /// What a slow cluster adds to the time limits of requests: several times what a write has recently taken, and two elections as far as
+    /// they exceed etcd's default. It is in whole seconds, and so zero in a cluster that is not slow.
+    /// </summary>
+    public TimeSpan Allowance => TimeSpan.FromSeconds(
+        Math.Min((long)(AllowedWriteTimes * scheduler.WriteTime.TotalSeconds), AllowanceSecondsMax)
+        + Math.Max(0, (long)(2 * (ElectionTimeout.TotalSeconds - 1))));
+
+    /// <summary>
+    /// The same for writes. Until one has been measured, a cluster that serves is taken for a slow one: otherwise a limit that is too short
+    /// for the first write would stay so.
+    /// </summary>
+    public TimeSpan WriteAllowance => Allowance
+        + (scheduler.WriteTime == TimeSpan.Zero && Health?.State < ClusterHealthState.ReadsOnly ? UnmeasuredAllowance : TimeSpan.Zero);
+
+    /// <summary>How long requests under way may take when the process stops. The whole stop must fit into a pod's grace period.</summary>
+    public TimeSpan DrainTimeout => TimeSpan.FromSeconds(Math.Min(2 + Allowance.TotalSeconds, 6));
+
+    /// <summary>The recent load.</summary>
+    public TrafficMeter Traffic { get; } = new(timeProvider);
+
+    /// <summary>Requests that wait for a response.</summary>
+    public int PendingCount => Volatile.Read(ref pendingCount);
+
+    public int PendingWrites => Volatile.Read(ref writeCount);
+
+    public long FailedWrites => Interlocked.Read(ref failedWrites);
+
+    /// <summary>Whether the role has ever found a leader and a learner.</summary>
+    public bool HasJoined => hasJoined;
+
+    /// <summary>Whether applications are kept away as at a start, because the node fills the store.</summary>
+    public bool IsHeld { get => isHeld; set => isHeld = value; }
+
+    public bool IsOpen => hasJoined && !isHeld;
+
+    /// <summary>Requests since the start.</summary>
+    public long Total => Interlocked.Read(ref total);
+
+    /// <summary>Requests since the start that were not done.</summary>
+    public long Failures => Interlocked.Read(ref failures);
+
+    /// <summary>The cluster's health, which callers get as the reason of a failure. Null before the first report.</summary>
+    public ClusterHealth? Health
+    {
+        get => health;
+        set => health = value;
+    }
+
+    /// <summary>Sends an encoded operation of the store to the client role, when its turn has come.</summary>
+    /// <param name="deadline">How long the request may wait, and the role may try.</param>
+    /// <param name="cancellationToken">Ends the wait; the operation may still happen.</param>
+    public Task<ClientResponse> SendAsync(
+        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, Requester requester, CancellationToken cancellationToken)
+    {
+        if (!isHeld)
+        {
+            return RunAsync(operation, kind, deadline, requester, cancellationToken);
+        }
+
+        Writes.End(requester.Growth);
+        return Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node loads restored data"));
+    }
+
+    /// <summary>
+    /// Accepts requests from now on, because the role has found a leader and a learner. Before that each request is rejected at once,
+    /// because another client node would answer it sooner. Later the role lets requests wait, because an election is soon over.
+    /// </summary>
+    public void Open()
+    {
+        hasJoined = true;
+        if (!isHeld)
+        {
+            started.TrySetResult();
+        }
+    }
+
+    /// <summary>Begins the <see cref="StartTime"/>, of which reading the disks is no part.</summary>
+    public void OnDisksRead() => startedAt = timeProvider.GetTimestamp();
+
+    /// <summary>Waits until the node accepts requests or stops, but not beyond the <see cref="StartTime"/>.</summary>
+    /// <returns>What is left of <paramref name="deadline"/>.</returns>
+    public async Task<TimeSpan> WaitForStartAsync(TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        var now = timeProvider.GetTimestamp();
+        var ticks = Math.Clamp((StartTime - timeProvider.GetElapsedTime(startedAt, now)).Ticks, 0, deadline.Ticks);
+        await await Task.WhenAny(started.Task, Task.Delay(TimeSpan.FromTicks(ticks), timeProvider, cancellationToken));
+        return TimeSpan.FromMilliseconds(Math.Max(1, (deadline - timeProvider.GetElapsedTime(now)).TotalMilliseconds));
+    }
+
+    public bool TryHandle(NodeId from, Message message)
+    {
+        if (message is not ClientResponse response)
+        {
+            return false;
+        }
+
+        Complete(response);
+        return true;
+    }
+
+    /// <summary>Returns a response to its request; without one that still waits, it is dropped.</summary>
+    public void Complete(ClientResponse response)
+    {
+        if (pending.TryRemove(response.RequestId, out var request))
+        {
+            Finish(request, response);
+        }
+    }
+
+    /// <summary>
+    /// Rejects new requests, and waits at most <paramref name="timeout"/> for those under way. It does not wait for watches, which wait for
+    /// changes and continue at another node.
+    /// </summary>
+    public async Task DrainAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        isStopping = true;
+        started.TrySetResult();
+        var start = timeProvider.GetTimestamp();
+        while (PendingCount > Volatile.Read(ref watchCount) && timeProvider.GetElapsedTime(start) < timeout)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(10), timeProvider, cancellationToken);
+        }
+
+        foreach (var request in scheduler.FindWaiting().Where(scheduler.TryWithdraw))
+        {
+            request.TrySetResult(Reject(request, ClientResponseKind.Unavailable, "this node stops"));
+        }
+
+        foreach (var id in pending.Keys)
+        {
+            Complete(new ClientResponse(id, ClientResponseKind.ResultUnknown, default, "this node stops"));
+        }
+    }
+
+    private static ClientResponse Reject(ScheduledRequest request, ClientResponseKind kind, string reason) =>
+        new(request.Request.RequestId, kind, default, reason);
+
+    private async Task<ClientResponse> RunAsync(
+        ReadOnlyMemory<byte> operation, RequestKind kind, TimeSpan deadline, Requester requester, CancellationToken cancellationToken)
+    {
+        Interlocked.Increment(ref total);
+        var request = new ScheduledRequest(
+            new ClientRequest(Interlocked.Increment(ref lastId), operation, kind, (long)deadline.TotalMilliseconds)
+            {
+                IsUrgent = requester.Class >= RequestClass.Cleanup,
+            },
+            requester);
+        var watches = kind == RequestKind.Watch ? 1 : 0;
+        var writes = kind == RequestKind.Write ? 1 : 0;
+        using var inCluster = requester.Trace?.Measure(CallWait.Cluster);
+        try
+        {
+            Interlocked.Add(ref watchCount, watches);
+            Interlocked.Add(ref writeCount, writes);
+            using var waitLimit = Begin(request, Interlocked.Increment(ref pendingCount)) ? LimitWait(request, deadline) : null;
+            await using var registration = cancellationToken.UnsafeRegister(
+                static (source, token) => ((ScheduledRequest)source!).TrySetCanceled(token), request);
+            return Count(await request.Task, writes);
+        }
+        finally
+        {
+            if (request.Task.IsCanceled)
+            {
+                Forget(request);
+            }
+
+            requester.Trace?.Add(CallWait.Queue, scheduler.FindQueueTime(request));
+            Writes.End(requester.Growth);
+            Interlocked.Decrement(ref pendingCount);
+            Interlocked.Add(ref watchCount, -watches);
+            Interlocked.Add(ref writeCount, -writes);
+        }
+    }
+
+    /// <returns>Whether the request waits for its turn.</returns>
+    private bool Begin(ScheduledRequest request, int count)
+    {
+        // The request was counted before this check: either the drain waits for it, or it is rejected here.
+        if (!hasJoined || isStopping)
+        {
+            var reason = hasJoined ? "this node stops" : "this node starts and has not found leader and learner";
+            request.SetResult(Reject(request, ClientResponseKind.Unavailable, reason));
+            return false;
+        }
+
+        var arrival = scheduler.Add(request, isNodeFull: count > PendingMax);
+        if (arrival == Arrival.Refused)
+        {
+            request.SetResult(Reject(request, ClientResponseKind.Overloaded, $"{PendingMax} requests wait at this node"));
+        }
+        else if (arrival == Arrival.Sent && !TryPost(request))
+        {
+            Finish(request, Reject(request, ClientResponseKind.Overloaded, InboxFull));
+        }
+        else if (arrival == Arrival.Sent && count - Volatile.Read(ref watchCount) > 1)
+        {
+            inbox.AnnounceSoon();
+        }
+        else if (arrival == Arrival.Sent)
+        {
+            // A lone request must not pay for another turn of the thread pool.
+            inbox.Announce();
+        }
+
+        return arrival == Arrival.Waits;
+    }
+
+    // A write that left just before its deadline would end with an unknown result, so a quarter of the time is kept for the cluster.
+    private ITimer LimitWait(ScheduledRequest request, TimeSpan deadline) =>
+        timeProvider.CreateTimer(_ => EndWait(request, deadline * 0.75), state: null, deadline * 0.75, Timeout.InfiniteTimeSpan);
+
+    // If nothing was answered meanwhile, the cluster is the reason and not the load.
+    private void EndWait(ScheduledRequest request, TimeSpan waited)
+    {
+        if (scheduler.TryWithdraw(request))
+        {
+            request.TrySetResult(request.Lane!.AnsweredAt > request.Since
+                ? Reject(request, ClientResponseKind.Overloaded, $"its turn did not come within {(long)waited.TotalMilliseconds} ms")
+                : Reject(request, ClientResponseKind.Unavailable, "no answer in time to the requests before it"));
+        }
+    }
+
+    // A request that was sent keeps its part of the window until the role responds, or callers could pass others by cancelling.
+    private void Forget(ScheduledRequest request)
+    {
+        if (!scheduler.TryWithdraw(request) && request.Lane is null)
+        {
+            pending.TryRemove(request.Request.RequestId, out _);
+        }
+    }
+
+    private bool TryPost(ScheduledRequest scheduled)
+    {
+        var request = scheduled.Request;
+        pending[request.RequestId] = scheduled;
+        return inbox.TryPost(new Envelope(NodeId.Host, client, 0, 0, request), request.Operation.Length)
+            || !pending.TryRemove(request.RequestId, out _);
+    }
+
+    private void Finish(ScheduledRequest request, ClientResponse response)
+    {
+        var due = scheduler.Finish(request, response);
+        request.TrySetResult(response);
+        if (due is null)
+        {
+            return;
+        }
+
+        for (var index = 0; index < due.Count; index++)
+        {
+            if (due[index] is var next && !TryPost(next))
+            {
+                var rejection = Reject(next, ClientResponseKind.Overloaded, InboxFull);
+                due.AddRange(scheduler.Finish(next, rejection) ?? []);
+                next.TrySetResult(rejection);
+            }
+        }
+
+        inbox.AnnounceSoon();
+    }
+
+    private ClientResponse Count(ClientResponse response, int writes)
+    {
+        if (response.Kind != ClientResponseKind.Done)
+        {
+            Interlocked.Increment(ref failures);
+            Interlocked.Add(ref failedWrites, writes);
+        }
+
+        return response;
+    }
+}

@@ -1,0 +1,383 @@
+using Grpc.Core;
+using Paxos.Node.ClientApi.Traffic;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.FlowControl.Scheduling;
+using Paxos.Node.Network;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Health;
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Node.ClientApi.Requests;
+
+/// <summary>How one API of the client port treats its callers. The store behind the APIs is the same.</summary>
+/// <param name="DefaultDeadline">How long a call without a deadline may take.</param>
+/// <param name="ResponseStatus">The status of a request that the client role could not finish.</param>
+/// <param name="FailureStatus">The status of an operation that the store refuses.</param>
+internal sealed record ApiConventions(
+    TimeSpan DefaultDeadline, Func<ClientResponse, Status> ResponseStatus, Func<FailedResult, Status> FailureStatus)
+{
+    /// <summary>Whether a node that starts lets calls wait, for callers that would not try another node after a refusal.</summary>
+    public bool WaitsForStart { get; init; }
+}
+
+/// <summary>
+/// The way from every API of the client port to the store: checks an operation, gives it a caller and a deadline, passes it to the client
+/// role, and turns the result or the failure into what the API's callers expect. May be used from any thread.
+/// </summary>
+internal class StoreGateway(
+    ClientRequests requests,
+    ResponseLog responses,
+    KnownAccess access,
+    CallAudit audit,
+    TimeProvider timeProvider,
+    ApiConventions conventions)
+{
+    /// <summary>
+    /// The longest deadline, as in etcd: five seconds, and two elections. It leaves a caller with more time the chance to try another node.
+    /// Calls of applications get the <see cref="ClientRequests.Allowance"/> in addition.
+    /// </summary>
+    public static readonly TimeSpan DeadlineMaximum = TimeSpan.FromSeconds(7);
+
+    /// <summary>
+    /// How long before the caller's deadline the node answers, but at most a fifth of the caller's time. Otherwise the caller would see
+    /// only that its time is up, and no reason: its time began before the connection was made.
+    /// </summary>
+    public static readonly TimeSpan ResponseMargin = TimeSpan.FromSeconds(1);
+
+    // The id of a request that has not reached the client role.
+    private const ulong NotSent = 0;
+
+    /// <summary>Whether authentication is enabled, as far as this node has seen.</summary>
+    public bool KnowsUsers => access.IsEnabled;
+
+    public TrafficMeter Traffic => requests.Traffic;
+
+    /// <summary>Runs an operation for a call, and records the response for <c>paxosctl</c>.</summary>
+    /// <exception cref="RpcException">The operation was not done; the status says why and whether it may have happened.</exception>
+    public async Task<TResult> RunAsync<TResult>(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context)
+        where TResult : OperationResult
+    {
+        CheckCaller(context);
+        var credentials = Credentials.Of(HttpCallContext.RequestOf(context));
+        var start = timeProvider.GetTimestamp();
+        var result = (TResult?)null;
+        var outcome = "ok";
+        try
+        {
+            var deadline = DeadlineOf(context, kind);
+            return result = Cast<TResult>(await TryRunAsync(credentials, operation, kind, deadline, context.CancellationToken));
+        }
+        catch (RpcException failure)
+        {
+            outcome = $"{failure.StatusCode}: {failure.Status.Detail}";
+            throw;
+        }
+        catch (OperationCanceledException)
+        {
+            outcome = "the caller cancelled";
+            throw new RpcException(new Status(StatusCode.Cancelled, "The caller cancelled. It may or may not have happened."));
+        }
+        finally
+        {
+            var now = timeProvider.GetUtcNow();
+            var duration = timeProvider.GetElapsedTime(start);
+            var source = RequestSource.Of(credentials, operation);
+            var requestBytes = RequestSource.BytesOf(operation);
+            var responseBytes = RequestSource.BytesOf(result);
+            responses.Add(new LoggedResponse(summary, outcome, result is null ? 0 : RevisionOf(result), now, duration));
+            Traffic.Periods.Add(now, kind == RequestKind.Write, isDone: result is not null, duration);
+            Traffic.Add(now, source, summary.Verb, requestBytes + responseBytes, duration);
+            credentials.Trace?.AddOperation(source.Prefix, requestBytes, responseBytes);
+        }
+    }
+
+    /// <summary>Runs an operation that is one step of a call, or of the node's own work. It is not recorded.</summary>
+    /// <exception cref="RpcException">As above.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled; the operation may still happen.</exception>
+    public async Task<TResult> RunAsync<TResult>(
+        Credentials credentials, Operation operation, RequestKind kind, CancellationToken cancellationToken)
+        where TResult : OperationResult
+    {
+        credentials.Trace?.AddOperation(RequestSource.Of(credentials, operation).Prefix, RequestSource.BytesOf(operation), 0);
+        var deadline = conventions.DefaultDeadline + AllowanceFor(kind);
+        return Cast<TResult>(await TryRunAsync(credentials, operation, kind, deadline, cancellationToken));
+    }
+
+    /// <summary>As above, but returns a <see cref="FailedResult"/> when the store refuses the operation.</summary>
+    /// <exception cref="RpcException">The client role could not finish the request.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled; the operation may still happen.</exception>
+    public async Task<OperationResult> TryRunAsync(
+        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        if (conventions.WaitsForStart && !requests.IsOpen)
+        {
+            using var waiting = credentials.Trace?.Measure(CallWait.Admission);
+            deadline = await requests.WaitForStartAsync(deadline, cancellationToken);
+        }
+
+        if (CheckOperation(operation, kind) is { } violation)
+        {
+            return violation;
+        }
+
+        var start = timeProvider.GetTimestamp();
+        var result = TryAddCaller(credentials, operation) is { } called
+            ? Admit(credentials, called, await SendAsync(credentials, called, kind, deadline, cancellationToken))
+            : credentials.Refusal;
+        if (IsUnidentified(result))
+        {
+            result = await RunWithNewKeyAsync(credentials, operation, kind, LeftOf(deadline, start), cancellationToken);
+        }
+
+        if (CallerStatus.Find(result) is { } refusal)
+        {
+            audit.RecordRefusal(credentials, refusal, operation);
+        }
+        else if (result is FailedResult { Error: StoreError.PrefixFull } full)
+        {
+            // In the audit, because the rest of the log names no keys.
+            audit.RecordRefusal(credentials, new Status(StatusCode.ResourceExhausted, full.Message), operation);
+        }
+
+        return result;
+    }
+
+    /// <summary>Asks whether a caller has a right. Any result but a <see cref="FailedResult"/> means yes.</summary>
+    /// <exception cref="RpcException">The client role could not finish the request.</exception>
+    public async Task<OperationResult> AuthorizeAsync(
+        Credentials credentials, AuthorizeOperation question, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        using var inCluster = credentials.Trace?.Measure(CallWait.Cluster);
+
+        // Older learners do not know the question.
+        var state = KnowsUsers ? null : await ReadSecretsAsync(string.Empty, kind, deadline, cancellationToken);
+        return state is { State.IsEnabled: false } ? state : await TryRunAsync(credentials, question, kind, deadline, cancellationToken);
+    }
+
+    /// <summary>Reads the state of authentication with its key, and the user with this name.</summary>
+    /// <exception cref="RpcException">The client role could not finish the request.</exception>
+    public async Task<AccessResult> ReadSecretsAsync(string name, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        if (conventions.WaitsForStart && !requests.IsOpen)
+        {
+            deadline = await requests.WaitForStartAsync(deadline, cancellationToken);
+        }
+
+        var secrets = new CalledOperation(Caller.Node, new SecretsOperation(name));
+        if (ToResult(await SendAsync(Credentials.Node, secrets, kind, deadline, cancellationToken)) is AccessResult result)
+        {
+            return result;
+        }
+
+        // A learner that does not know the operation has no users (rule U3).
+        var statistics = Cast<StatisticsResult>(
+            ToResult(await SendAsync(Credentials.Node, new StatisticsOperation(), kind, deadline, cancellationToken)));
+        return new AccessResult(statistics.Revision, AccessState.Initial, ClusterTime: 0);
+    }
+
+    /// <summary>Counts an answer that flows from a view, and so was not in its request's result.</summary>
+    public void CountAnswer(ServerCallContext context, Operation operation, long bytes)
+    {
+        var credentials = Credentials.Of(context);
+        credentials.User = audit.NameOf(credentials);
+        Traffic.AddBytes(RequestSource.Of(credentials, operation), bytes);
+        credentials.Trace?.AddOperation(prefix: default, requestBytes: 0, bytes);
+    }
+
+    /// <exception cref="RpcException">The result is a failure.</exception>
+    public TResult Cast<TResult>(OperationResult result)
+        where TResult : OperationResult => result is FailedResult failed ? throw ToException(failed) : (TResult)result;
+
+    /// <summary>How long the store may take for a call.</summary>
+    /// <exception cref="RpcException">The caller's time is up.</exception>
+    public TimeSpan DeadlineOf(ServerCallContext context, RequestKind kind = RequestKind.LinearizableRead)
+    {
+        if (context.Deadline == DateTime.MaxValue)
+        {
+            return conventions.DefaultDeadline + AllowanceFor(kind);
+        }
+
+        var given = context.Deadline - timeProvider.GetUtcNow().UtcDateTime;
+        if (given <= TimeSpan.Zero)
+        {
+            throw new RpcException(GrpcHeaders.Expired);
+        }
+
+        // In a cluster that serves, a caller with little time left needs all of it, and no reason but its own deadline.
+        var left = given < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? given + ResponseMargin
+            : given - (given / 5 < ResponseMargin ? given / 5 : ResponseMargin);
+        var minimum = TimeSpan.FromMilliseconds(1);
+        var maximum = DeadlineMaximum + AllowanceFor(kind);
+        if (left > maximum)
+        {
+            return maximum;
+        }
+
+        return left < minimum ? minimum : left;
+    }
+
+    /// <summary>The rule that an operation breaks in this API, or null.</summary>
+    protected virtual FailedResult? CheckOperation(Operation operation, RequestKind kind) =>
+        OperationRules.Check(operation, OperationLimits.Basic);
+
+    /// <summary>Sees each result of the store.</summary>
+    protected virtual void OnResult(OperationResult result)
+    {
+    }
+
+    /// <summary>Refuses a call before anything is done for it.</summary>
+    /// <exception cref="RpcException">The call is refused.</exception>
+    protected virtual void CheckCaller(ServerCallContext context)
+    {
+    }
+
+    private static bool IsUnidentified(OperationResult result) =>
+        result is FailedResult { Error: StoreError.NoCaller or StoreError.InvalidToken };
+
+    // What this node knew of users may be old. An operation whose caller was refused has changed nothing, so it can be sent again.
+    private async Task<OperationResult> RunWithNewKeyAsync(
+        Credentials credentials, Operation operation, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        var start = timeProvider.GetTimestamp();
+        var readKind = credentials == Credentials.Node
+            || (kind == RequestKind.SerializableRead && operation is StatisticsOperation or AuthorizeOperation)
+                ? RequestKind.SerializableRead
+                : RequestKind.LinearizableRead;
+        using var inCluster = credentials.Trace?.Measure(CallWait.Cluster);
+        await ReadSecretsAsync(string.Empty, readKind, deadline, cancellationToken);
+        return TryAddCaller(credentials, operation) is { } called
+            ? Admit(credentials, called, await SendAsync(credentials, called, kind, LeftOf(deadline, start), cancellationToken))
+            : credentials.Refusal;
+    }
+
+    // Nearly every request has its credit at once, and must not pay for one more asynchronous method.
+    private Task<ClientResponse> SendAsync(
+        Credentials credentials, Operation called, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+    {
+        var operation = OperationCodec.Encode(called);
+        var requester = Requester.Of(credentials.Connection, called, credentials.Trace);
+        var credit = requester.Growth > 0 ? requests.Writes.TakeAsync(requester.Growth, called, deadline, cancellationToken) : null;
+        return credit is null or { IsCompletedSuccessfully: true, Result: null }
+            ? requests.SendAsync(operation, kind, deadline, requester, cancellationToken)
+            : SendWithCreditAsync(credit, operation, kind, requester, deadline, cancellationToken);
+    }
+
+    private async Task<ClientResponse> SendWithCreditAsync(
+        Task<WriteVerdict?> credit,
+        ReadOnlyMemory<byte> operation,
+        RequestKind kind,
+        Requester requester,
+        TimeSpan deadline,
+        CancellationToken cancellationToken)
+    {
+        var start = timeProvider.GetTimestamp();
+        try
+        {
+            using var waiting = requester.Trace?.Measure(CallWait.Admission);
+            if (await credit is { } verdict)
+            {
+                var refusal = new FailedResult(StoreError.QuotaExceeded, verdict.Sentence);
+                return new(NotSent, ClientResponseKind.Done, OperationResultCodec.Encode(refusal), string.Empty);
+            }
+        }
+        catch (TimeoutException)
+        {
+            var ending = requests.Health?.State >= ClusterHealthState.ReadsOnly
+                ? ClientResponseKind.Unavailable
+                : ClientResponseKind.Overloaded;
+            return new(NotSent, ending, default, "earlier writes have reserved the store's free capacity");
+        }
+
+        return await requests.SendAsync(operation, kind, LeftOf(deadline, start), requester, cancellationToken);
+    }
+
+    // Null if a caller is needed and there is none: strangers get nothing into the log.
+    private Operation? TryAddCaller(Credentials credentials, Operation operation)
+    {
+        var isEnabled = access.IsEnabled;
+        var caller = credentials.Identify(access);
+        credentials.User = caller?.Name ?? string.Empty;
+        credentials.Trace?.User = credentials.User;
+        return caller is null && isEnabled ? null : Caller.Wrap(caller, operation);
+    }
+
+    // Some failures come before anybody has looked at the caller.
+    private OperationResult Admit(Credentials credentials, Operation called, ClientResponse response)
+    {
+        var result = ToResult(response);
+        if (result is not FailedResult)
+        {
+            credentials.Admit(Caller.Unwrap(called).Caller, access.Uses);
+        }
+
+        return result;
+    }
+
+    private OperationResult ToResult(ClientResponse response)
+    {
+        var result = response.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(response.Result) : throw ToException(response);
+        if (result is AccessResult users)
+        {
+            access.Observe(users.State);
+        }
+
+        OnResult(result);
+        return result is FailedResult { Error: StoreError.QuotaExceeded or StoreError.PrefixFull } full && response.RequestId != NotSent
+            ? requests.Writes.OnRefusal(full)
+            : result;
+    }
+
+    private TimeSpan AllowanceFor(RequestKind kind) => kind == RequestKind.Write ? requests.WriteAllowance : requests.Allowance;
+
+    private TimeSpan LeftOf(TimeSpan deadline, long start) =>
+        TimeSpan.FromMilliseconds(Math.Max(1, (deadline - timeProvider.GetElapsedTime(start)).TotalMilliseconds));
+
+    private Status StatusOf(FailedResult failed) => CallerStatus.Find(failed) ?? conventions.FailureStatus(failed);
+
+    private RpcException ToException(FailedResult failed) => failed.Error switch
+    {
+        StoreError.QuotaExceeded => ToException(StatusOf(failed), failed.Message),
+        StoreError.Corrupt => ToException(StatusOf(failed), HealthEvaluator.CorruptSentence),
+        StoreError.PrefixFull => new(StatusOf(failed), new Metadata { { GrpcHeaders.RefusalTrailer, failed.Message } }),
+        _ => new(StatusOf(failed)),
+    };
+
+    // The cluster's health explains these kinds better. The others, such as too many requests, have a reason of their own.
+    private RpcException ToException(ClientResponse response) =>
+        response.Kind is ClientResponseKind.Unavailable or ClientResponseKind.ResultUnknown or ClientResponseKind.NoSpace
+            && requests.Health is { State: >= ClusterHealthState.ReadsOnly, Sentence: var sentence }
+            ? ToException(conventions.ResponseStatus(response with { Reason = $"the cluster {sentence}" }), sentence)
+            : ToException(conventions.ResponseStatus(response), response.Kind == ClientResponseKind.Overloaded ? Advice(response) : null);
+
+    private static string Advice(ClientResponse overload) => $"{overload.Reason}; send fewer requests at once, or repeat them later";
+
+    private static RpcException ToException(Status status, string? health) => health is not null
+        ? new RpcException(status, new Metadata { { GrpcHeaders.ServiceTrailer, health } })
+        : new RpcException(status);
+
+    /// <summary>The store's revision in a result; 0 if it has none.</summary>
+    public static long RevisionOf(OperationResult result) => result switch
+    {
+        WrittenResult written => written.Revision,
+        DeletedResult deleted => deleted.Revision,
+        CompareAndSetResult compared => compared.Revision,
+        CompactedResult compacted => compacted.Revision,
+        RangeResult range => range.Revision,
+        TransactionResult transaction => transaction.Revision,
+        LeaseResult lease => lease.Revision,
+        RevokedResult revoked => revoked.Revision,
+        TimeToLiveResult lease => lease.Revision,
+        LeasesResult leases => leases.Revision,
+        AlarmResult alarm => alarm.Revision,
+        HashResult hash => hash.Revision,
+        AccessResult users => users.Revision,
+        StatisticsResult statistics => statistics.Revision,
+        ViewResult view => view.Revision,
+        _ => 0,
+    };
+}

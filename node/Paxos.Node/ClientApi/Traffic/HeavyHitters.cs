@@ -1,0 +1,105 @@
+using Google.Protobuf;
+using Paxos.Node.Protos;
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.ClientApi.Traffic;
+
+/// <summary>
+/// Counts the requests of the present ten seconds and of the ten before, by their source. When there are too many sources, it forgets the
+/// lighter half. May be used from any thread.
+/// </summary>
+internal sealed class HeavyHitters(DateTimeOffset start)
+{
+    /// <summary>In each of the two windows; together below a megabyte.</summary>
+    public const int SourcesMax = 1_024;
+
+    public const int SlowMax = 10;
+
+    private const int WindowSeconds = 10;
+
+    private static readonly TimeSpan SlowTime = TimeSpan.FromMilliseconds(100);
+
+    private readonly Lock gate = new();
+    private Window current = new(0);
+    private Window last = new(0);
+
+    /// <param name="verb">Null for more bytes of a request that was counted.</param>
+    public void Add(DateTimeOffset now, RequestSource source, string? verb, long bytes, TimeSpan duration)
+    {
+        lock (gate)
+        {
+            MoveTo(now);
+            if (!current.Sums.TryGetValue(source, out var sum))
+            {
+                current.MakeRoom();
+                current.Sums.Add(source.Detach(), sum = new Load());
+            }
+
+            sum.Requests += verb is null ? 0 : 1;
+            sum.Bytes += bytes;
+            sum.Waiting += duration.TotalSeconds;
+            if (duration >= SlowTime && (current.Slow.Count < SlowMax || duration.TotalSeconds > current.Slow[^1].Seconds))
+            {
+                current.Slow = [.. current.Slow.Append(source.ToDelay(verb!, duration)).OrderByDescending(it => it.Seconds).Take(SlowMax)];
+            }
+        }
+    }
+
+    /// <summary>A load for each source in each window, as its part of the rate over both.</summary>
+    public Top Read(DateTimeOffset now)
+    {
+        lock (gate)
+        {
+            MoveTo(now);
+            var seconds = Math.Max(1, Math.Min((now - start).TotalSeconds, (now.ToUnixTimeMilliseconds() / 1e3) - last.FirstSecond));
+            var loads = last.Sums.Concat(current.Sums).Select(pair => new Load
+            {
+                User = pair.Key.User,
+                Address = AuditLog.From(pair.Key.Address),
+                Prefix = ByteString.CopyFrom(pair.Key.Prefix.Span),
+                Requests = pair.Value.Requests / seconds,
+                Bytes = pair.Value.Bytes / seconds,
+                Waiting = pair.Value.Waiting / seconds,
+            });
+            return new Top { Callers = { loads }, Slow = { last.Slow, current.Slow } };
+        }
+    }
+
+    /// <summary>Ranks by the sum of the shares of all three measures, so that what is heavy by any of them comes early.</summary>
+    public static IEnumerable<T> HeaviestFirst<T>(IReadOnlyCollection<T> items, Func<T, Load> loadOf)
+    {
+        var requests = Total(it => it.Requests);
+        var bytes = Total(it => it.Bytes);
+        var waiting = Total(it => it.Waiting);
+        return items.OrderByDescending(item =>
+            (loadOf(item).Requests / requests) + (loadOf(item).Bytes / bytes) + (loadOf(item).Waiting / waiting));
+
+        double Total(Func<Load, double> measure) => Math.Max(double.Epsilon, items.Sum(item => measure(loadOf(item))));
+    }
+
+    // The times of two threads may come in the wrong order, which must not end a window.
+    private void MoveTo(DateTimeOffset now)
+    {
+        var first = now.ToUnixTimeSeconds() / WindowSeconds * WindowSeconds;
+        if (first != current.FirstSecond && first != last.FirstSecond)
+        {
+            last = current.FirstSecond == first - WindowSeconds ? current : new(first - WindowSeconds);
+            current = new(first);
+        }
+    }
+
+    private sealed record Window(long FirstSecond)
+    {
+        public Dictionary<RequestSource, Load> Sums { get; private set; } = [];
+
+        public List<Delay> Slow { get; set; } = [];
+
+        public void MakeRoom()
+        {
+            if (Sums.Count == SourcesMax)
+            {
+                Sums = HeaviestFirst(Sums, pair => pair.Value).Take(SourcesMax / 2).ToDictionary();
+            }
+        }
+    }
+}

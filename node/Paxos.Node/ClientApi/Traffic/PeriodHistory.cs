@@ -1,0 +1,74 @@
+using Paxos.Node.Protos;
+
+namespace Paxos.Node.ClientApi.Traffic;
+
+/// <summary>
+/// The last ten minutes of this node, in periods of five seconds. They follow the time of day, so those of several nodes can be added. May
+/// be used from any thread.
+/// </summary>
+internal sealed class PeriodHistory
+{
+    public const int PeriodSeconds = 5;
+
+    /// <summary>The whole periods that are shown.</summary>
+    public const int Count = 120;
+
+    private const int Buckets = 32;
+    private const double FirstBucketMilliseconds = 0.25;
+
+    private readonly Lock gate = new();
+    private readonly Period?[] periods = new Period?[Count + 1];
+
+    public static long NumberAt(DateTimeOffset time) => time.ToUnixTimeSeconds() / PeriodSeconds;
+
+    /// <summary>Where a bucket of <see cref="Period.WriteDurations"/> ends.</summary>
+    public static double MillisecondsOf(double bucket) => FirstBucketMilliseconds * Math.Pow(2, bucket / 2);
+
+    /// <summary>A failed request counts only by its duration.</summary>
+    public void Add(DateTimeOffset now, bool isWrite, bool isDone, TimeSpan duration)
+    {
+        lock (gate)
+        {
+            var period = At(now);
+            period.Reads += isDone && !isWrite ? 1 : 0;
+            period.Writes += isDone && isWrite ? 1 : 0;
+            if (isWrite)
+            {
+                var steps = Math.Ceiling(2 * Math.Log2(duration.TotalMilliseconds / FirstBucketMilliseconds));
+                var bucket = (int)Math.Clamp(steps, 0, Buckets - 1);
+                while (period.WriteDurations.Count <= bucket)
+                {
+                    period.WriteDurations.Add(0);
+                }
+
+                period.WriteDurations[bucket]++;
+            }
+        }
+    }
+
+    public void SetStored(DateTimeOffset now, long bytes)
+    {
+        lock (gate)
+        {
+            At(now).StoredBytes = bytes;
+        }
+    }
+
+    /// <summary>Copies of the periods that have ended. Another worker may still count a request for one.</summary>
+    public IReadOnlyList<Period> Read(DateTimeOffset now)
+    {
+        lock (gate)
+        {
+            var current = NumberAt(now);
+            var ended = periods.OfType<Period>().Where(period => period.Number < current && period.Number >= current - Count);
+            return [.. ended.Select(period => period.Clone())];
+        }
+    }
+
+    private Period At(DateTimeOffset now)
+    {
+        var number = NumberAt(now);
+        ref var period = ref periods[number % periods.Length];
+        return period?.Number == number ? period : period = new Period { Number = number };
+    }
+}

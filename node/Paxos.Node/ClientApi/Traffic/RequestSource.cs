@@ -1,0 +1,81 @@
+using System.Net;
+using Google.Protobuf;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Protos;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.ClientApi.Traffic;
+
+/// <summary>Who has sent a request, and to which part of the store.</summary>
+/// <param name="Prefix">The first key up to its second slash, without a leading one; empty if it has none.</param>
+internal readonly record struct RequestSource(string User, IPAddress? Address, ReadOnlyMemory<byte> Prefix)
+{
+    private const int PrefixBytesMax = 128;
+
+    public static RequestSource Of(Credentials caller, Operation operation) => Of(caller, KeyOf(operation));
+
+    public static RequestSource Of(Credentials caller, ReadOnlyMemory<byte> key)
+    {
+        var bytes = key.Span[..Math.Min(key.Length, PrefixBytesMax)];
+        var end = 0;
+        for (var (index, slashes) = (1, 0); index < bytes.Length && slashes < 2; index++)
+        {
+            (end, slashes) = bytes[index] == '/' ? (index + 1, slashes + 1) : (end, slashes);
+        }
+
+        return new(caller.User, caller.Address, key[..end]);
+    }
+
+    /// <summary>The keys and values of a request.</summary>
+    public static long BytesOf(Operation operation) => operation switch
+    {
+        PutOperation it => it.Key.Length + it.Value.Length,
+        CompareAndSetOperation it => it.Key.Length + it.Value.Length,
+        AppendOperation it => it.Value.Length,
+        TransactionOperation it => it.Then.Sum(BytesOf) + it.Else.Sum(BytesOf),
+        _ => 0,
+    };
+
+    /// <summary>The keys and values that were read, unless they flow from a view.</summary>
+    public static long BytesOf(OperationResult? result) => result switch
+    {
+        RangeResult it => it.KeyValues.Sum(pair => (long)pair.Key.Length + pair.Value.Length),
+        TransactionResult it => it.Results.Sum(BytesOf),
+        _ => 0,
+    };
+
+    /// <summary>A copy that does not keep its request in memory.</summary>
+    public RequestSource Detach() => this with { Prefix = Prefix.ToArray() };
+
+    public Delay ToDelay(string verb, TimeSpan duration) => new()
+    {
+        User = User,
+        Address = AuditLog.From(Address),
+        Prefix = ByteString.CopyFrom(Prefix.Span),
+        Verb = verb,
+        Seconds = duration.TotalSeconds,
+    };
+
+    public bool Equals(RequestSource other) =>
+        Prefix.Span.SequenceEqual(other.Prefix.Span) && User == other.User && Equals(Address, other.Address);
+
+    public override int GetHashCode()
+    {
+        var hash = default(HashCode);
+        hash.AddBytes(Prefix.Span);
+        return HashCode.Combine(hash.ToHashCode(), User, Address);
+    }
+
+    private static ReadOnlyMemory<byte> KeyOf(Operation operation) => operation switch
+    {
+        PutOperation it => it.Key,
+        RangeOperation it => it.Key,
+        DeleteRangeOperation it => it.Key,
+        CompareAndSetOperation it => it.Key,
+        BoundedReadOperation it => KeyOf(it.Read),
+        TransactionOperation { Then: [var first, ..] } => KeyOf(first),
+        TransactionOperation { Comparisons: [var first, ..] } => first.Key,
+        _ => default,
+    };
+}

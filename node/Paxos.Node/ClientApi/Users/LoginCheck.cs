@@ -1,0 +1,83 @@
+using System.Net;
+using System.Security.Cryptography;
+using Paxos.Protocol.Encoding;
+
+namespace Paxos.Node.ClientApi.Users;
+
+/// <summary>
+/// Checks passwords, and limits guessing. Equal logins share one comparison, and a right one is remembered by a keyed hash, so that all
+/// instances of an application can log in at once. May be used from any thread.
+/// </summary>
+internal sealed class LoginCheck(PasswordHasher hasher, TimeProvider timeProvider)
+{
+    /// <summary>Wrong passwords in a minute, for one name from one address.</summary>
+    public const int FailuresMax = 10;
+
+    private const int RememberedMax = 10_000;
+
+    private readonly Lock gate = new();
+    private readonly MinuteCounters attempts = new(timeProvider);
+    private readonly Dictionary<string, Task<bool>> comparisons = new(StringComparer.Ordinal);
+    private readonly Lazy<byte[]> secret = new(() => RandomNumberGenerator.GetBytes(32));
+
+    /// <param name="hash">The user's; empty if there is no such user.</param>
+    /// <exception cref="Grpc.Core.RpcException">There were too many attempts, or too many wait.</exception>
+    public async Task<bool> IsRightAsync(string name, string password, ReadOnlyMemory<byte> hash, IPAddress? address)
+    {
+        var login = new ByteWriter().Text(name).Text(password).Bytes(hash.Span).Finish();
+        var key = Convert.ToBase64String(HMACSHA256.HashData(secret.Value, login));
+        var (comparison, isOwn) = Begin(key, (name, address), () => hasher.VerifyAsync(password, hash));
+        var isRight = false;
+        try
+        {
+            return isRight = await comparison;
+        }
+        finally
+        {
+            if (isOwn)
+            {
+                End(key, (name, address), isRight);
+            }
+        }
+    }
+
+    // An attempt counts before it is compared, and also if it finds no room: remembered passwords could be guessed without limit otherwise.
+    private (Task<bool> Comparison, bool IsOwn) Begin(string key, (string, IPAddress?) source, Func<Task<bool>> compare)
+    {
+        lock (gate)
+        {
+            if (attempts.Add(source, 0) >= FailuresMax)
+            {
+                throw PasswordHasher.TooManyRequests();
+            }
+
+            if (comparisons.TryGetValue(key, out var shared))
+            {
+                return (shared, false);
+            }
+
+            if (comparisons.Count >= RememberedMax)
+            {
+                comparisons.Clear();
+            }
+
+            attempts.Add(source, 1);
+            return (comparisons[key] = compare(), true);
+        }
+    }
+
+    private void End(string key, (string, IPAddress?) source, bool isRight)
+    {
+        lock (gate)
+        {
+            if (isRight)
+            {
+                attempts.Add(source, -1);
+            }
+            else
+            {
+                comparisons.Remove(key);
+            }
+        }
+    }
+}

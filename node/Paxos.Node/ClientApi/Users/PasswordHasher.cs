@@ -1,0 +1,123 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using Grpc.Core;
+using Bcrypt = BCrypt.Net.BCrypt;
+
+namespace Paxos.Node.ClientApi.Users;
+
+/// <summary>Computes bcrypt on threads of its own, within bounds that keep the store fast. May be used from any thread.</summary>
+/// <param name="isBusy">Whether applications keep the node busy.</param>
+#pragma warning disable CA1001 // A semaphore whose wait handle is not used holds nothing to dispose of.
+internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimeProvider timeProvider)
+#pragma warning restore CA1001
+{
+    /// <summary>bcrypt ignores what follows.</summary>
+    public const int PasswordBytesMax = 72;
+
+    public const int WaitingMax = 64;
+
+    /// <summary>A comparison at this cost takes seconds, and each step doubles that.</summary>
+    private const int GivenCostMax = 15;
+
+    /// <summary>So many times the hashes that may run are a crowd, which gets this share of a busy node's processors.</summary>
+    private const int CrowdFactor = 4;
+    private const double CrowdShare = 0.02;
+
+    /// <summary>A quarter of the processors, so that logins leave the others to the store.</summary>
+    private static readonly int RunningMax = Math.Clamp(Environment.ProcessorCount / 4, 2, WaitingMax / CrowdFactor);
+
+    private static readonly TimeSpan WaitTimeMax = TimeSpan.FromSeconds(7);
+
+    private readonly SemaphoreSlim permits = new(RunningMax);
+    private int count;
+
+    public static RpcException TooManyRequests() => new(new Status(StatusCode.ResourceExhausted, "etcdserver: too many requests"));
+
+    /// <summary>The hash of a new password.</summary>
+    /// <param name="hashed">Counts if the password is empty: a hash in base64, as in etcd.</param>
+    /// <exception cref="RpcException">Either is not valid, or too many wait.</exception>
+    public async Task<byte[]> HashAsync(string password, string hashed)
+    {
+        if (password.Length == 0 && hashed.Length > 0)
+        {
+            return Decode(hashed);
+        }
+
+        var length = Encoding.UTF8.GetByteCount(password);
+        return length <= PasswordBytesMax
+            ? Encoding.ASCII.GetBytes(await RunAsync(() => Bcrypt.HashPassword(password, cost)))
+            : throw Invalid($"a password must have at most {PasswordBytesMax} bytes. It has {length}: choose a shorter one");
+    }
+
+    /// <summary>Whether the password has this hash. Without a hash it takes as long, so that the time gives no name away.</summary>
+    /// <exception cref="RpcException">Too many wait.</exception>
+    public Task<bool> VerifyAsync(string password, ReadOnlyMemory<byte> hash) => RunAsync(() =>
+    {
+        var text = Encoding.ASCII.GetString(hash.Span);
+        if (HashForm().IsMatch(text) && Encoding.UTF8.GetByteCount(password) <= PasswordBytesMax)
+        {
+            return Bcrypt.Verify(password, text);
+        }
+
+        _ = Bcrypt.HashPassword(string.Empty, cost);
+        return false;
+    });
+
+    private static RpcException Invalid(string text) => new(new Status(StatusCode.InvalidArgument, $"etcdserver: {text}"));
+
+    [GeneratedRegex(@"\A\$2[aby]\$(0[4-9]|[12][0-9]|3[01])\$[./A-Za-z0-9]{53}\z")]
+    private static partial Regex HashForm();
+
+    private byte[] Decode(string hashed)
+    {
+        var hash = new byte[60];
+        if (!Convert.TryFromBase64String(hashed, hash, out _)
+            || HashForm().Match(Encoding.ASCII.GetString(hash)) is not { Success: true } form)
+        {
+            throw Invalid("hashedPassword must be the 60 characters of a bcrypt hash in base64. It is not: give the password itself");
+        }
+
+        var given = int.Parse(form.Groups[1].Value, CultureInfo.InvariantCulture);
+        var maximum = Math.Max(cost, GivenCostMax);
+        return given <= maximum ? hash : throw Invalid($"a hash's cost must be at most {maximum}. It is {given}: raise bcrypt-cost");
+    }
+
+    private async Task<T> RunAsync<T>(Func<T> compute)
+    {
+        try
+        {
+            if (Interlocked.Increment(ref count) > RunningMax + WaitingMax || !await permits.WaitAsync(WaitTimeMax))
+            {
+                throw TooManyRequests();
+            }
+
+            var start = timeProvider.GetTimestamp();
+            var wasBusy = isBusy();
+            try
+            {
+                return await Task.Factory.StartNew(compute, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            }
+            finally
+            {
+                _ = ReleaseAsync(timeProvider.GetElapsedTime(start), wasBusy || isBusy());
+            }
+        }
+        finally
+        {
+            Interlocked.Decrement(ref count);
+        }
+    }
+
+    // A pause instead of a low priority: a collection would wait for a thread that gets no processor.
+    private async Task ReleaseAsync(TimeSpan took, bool wasBusy)
+    {
+        if (wasBusy && Volatile.Read(ref count) >= CrowdFactor * RunningMax)
+        {
+            var pause = took * Math.Max(0, (RunningMax / (CrowdShare * Environment.ProcessorCount)) - 1);
+            await Task.Delay(pause < WaitTimeMax ? pause : WaitTimeMax, timeProvider);
+        }
+
+        permits.Release();
+    }
+}

@@ -1,0 +1,101 @@
+using System.Buffers.Text;
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.ClientApi.Users;
+
+/// <summary>
+/// Signs and verifies tokens with the key of one <see cref="AccessState"/>. A token is <c>paxos1.</c> and, in base64, the user's name and
+/// stamp, its end, and their HMAC-SHA256. Whether those still hold is for the learner to say. May be used from any thread.
+/// </summary>
+internal sealed class TokenSigner(AccessState state)
+{
+    private const string Prefix = "paxos1.";
+    private const int LengthMax = 512;
+    private const int RememberedMax = 10_000;
+
+    // Computing the signature for each call would take some percent of a put.
+    private readonly ConcurrentDictionary<string, Caller> verified = new(StringComparer.Ordinal);
+
+    public AccessState State => state;
+
+    /// <param name="endsAt">Cluster time, in milliseconds.</param>
+    public string Sign(User user, long endsAt)
+    {
+        var claims = new ByteWriter().Text(user.Name).SignedVarint(user.Stamp).SignedVarint(endsAt).Finish();
+        return Prefix + Base64Url.EncodeToString([.. claims, .. HMACSHA256.HashData(state.TokenKey.Span, claims)]);
+    }
+
+    /// <summary>The caller of a token that this key has signed; null for any other text.</summary>
+    public Caller? Verify(string token)
+    {
+        if (!verified.TryGetValue(token, out var caller) && (caller = Read(token)) is not null)
+        {
+            if (verified.Count >= RememberedMax)
+            {
+                verified.Clear();
+            }
+
+            verified[token] = caller;
+        }
+
+        return caller;
+    }
+
+    private Caller? Read(string token)
+    {
+        const int signatureBytes = HMACSHA256.HashSizeInBytes;
+        var buffer = new byte[LengthMax];
+        if (state.TokenKey.IsEmpty || token.Length > LengthMax || !token.StartsWith(Prefix, StringComparison.Ordinal)
+            || Base64Url.DecodeFromChars(token.AsSpan(Prefix.Length), buffer, out _, out var length) != System.Buffers.OperationStatus.Done
+            || length <= signatureBytes)
+        {
+            return null;
+        }
+
+        var claims = buffer.AsMemory(0, length - signatureBytes);
+        var expected = HMACSHA256.HashData(state.TokenKey.Span, claims.Span);
+        if (!CryptographicOperations.FixedTimeEquals(expected, buffer.AsSpan(claims.Length, signatureBytes)))
+        {
+            return null;
+        }
+
+        var reader = new ByteReader(claims);
+        return new Caller(CallerKind.Token, reader.Text())
+        {
+            Stamp = reader.SignedVarint(),
+            EndsAt = reader.SignedVarint(),
+            KeyRevision = state.KeyRevision,
+        };
+    }
+}
+
+/// <summary>
+/// The newest state of authentication that this client node has seen. It may be old: the learner then refuses the caller, and the node
+/// reads the state again. May be used from any thread.
+/// </summary>
+internal sealed class KnownAccess(TokenUses? uses = null)
+{
+    private readonly Lock gate = new();
+    private volatile TokenSigner signer = new(AccessState.Initial);
+
+    public TokenSigner Signer => signer;
+
+    public TokenUses Uses { get; } = uses ?? TokenUses.None;
+
+    public bool IsEnabled => signer.State.IsEnabled;
+
+    public void Observe(AccessState state)
+    {
+        lock (gate)
+        {
+            // Most results leave the key out.
+            if (state.Version > signer.State.Version && !(state.IsEnabled && state.TokenKey.IsEmpty))
+            {
+                signer = new TokenSigner(state);
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+
+namespace Paxos.Node.ClientApi.Users;
+
+/// <summary>
+/// When the store last took each token from this node. As in etcd, a token in use does not expire, and each node knows only its own uses.
+/// May be used from any thread.
+/// </summary>
+/// <param name="life">How long a use extends a token.</param>
+internal sealed class TokenUses(TimeSpan life, TimeProvider timeProvider)
+{
+    /// <summary>Beyond it, the half that was unused for longest is forgotten.</summary>
+    public const int TokensMax = 20_000;
+
+    private readonly ConcurrentDictionary<string, StrongBox<long>> usedAt = new(StringComparer.Ordinal);
+    private readonly Lock gate = new();
+
+    /// <summary>For tokens that use does not extend.</summary>
+    public static TokenUses None { get; } = new(TimeSpan.Zero, TimeProvider.System);
+
+    public bool IsInUse(string token) =>
+        usedAt.TryGetValue(token, out var at) && timeProvider.GetElapsedTime(Volatile.Read(ref at.Value)) < life;
+
+    public void Add(string token)
+    {
+        if (usedAt.TryGetValue(token, out var at))
+        {
+            Volatile.Write(ref at.Value, timeProvider.GetTimestamp());
+        }
+        else if (life > TimeSpan.Zero)
+        {
+            lock (gate)
+            {
+                if (usedAt.Count >= TokensMax)
+                {
+                    usedAt.OrderBy(use => use.Value.Value).Take(TokensMax / 2).ToList().ForEach(use => usedAt.TryRemove(use));
+                }
+
+                usedAt[token] = new(timeProvider.GetTimestamp());
+            }
+        }
+    }
+}

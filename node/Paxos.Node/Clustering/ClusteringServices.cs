@@ -1,0 +1,25 @@
+using Paxos.Node.Clustering.Rescuing;
+using Paxos.Node.Network.Connections;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.Clustering;
+
+/// <summary>Registers what tracks this node's membership of the cluster, and the rescue of a cluster that has lost its quorum.</summary>
+internal static class ClusteringServices
+{
+    public static IServiceCollection AddClustering(this IServiceCollection services)
+    {
+        services.AddSingleton<FormerClusterGuard>();
+        services.AddSingleton<MembersRecorder>();
+        services.AddSingleton<RemovalMonitor>();
+        services.AddSingleton<RescueService>();
+        services.AddSingleton<RescueSourceService>();
+        return services;
+    }
+
+    public static void MapClustering(this WebApplication app)
+    {
+        app.MapGrpcService<RescueSourceService>().WithMetadata(new ServedPorts(PortServices.Peers));
+        app.MapGrpcService<RescueService>().WithMetadata(new ServedPorts(PortServices.Peers | PortServices.Grpc));
+    }
+}

@@ -1,0 +1,126 @@
+using Paxos.Node.Backup.Restore;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Network.Peers;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Health;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Clustering;
+
+/// <summary>
+/// Says so when members of a <see cref="FormerCluster"/> are in the way. A restored node waits for them. A node that has begun a cluster
+/// of its own with an empty folder does not serve while they call it: it is the first member of a grown cluster, and has lost its data.
+/// </summary>
+internal sealed partial class FormerClusterGuard(
+    NodeOptions options, FormerCluster former, ClientRequests requests, TimeProvider timeProvider, ILogger<FormerClusterGuard> logger)
+{
+    /// <summary>While this file exists, a restart does not take the node's own new cluster for the right one.</summary>
+    private const string DoubtName = "unconfirmed";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>A node that knows no member can measure nothing, so it allows for 600 ms and a margin.</summary>
+    private static readonly TimeSpan RoundTripMax = TimeSpan.FromMilliseconds(700);
+
+    /// <summary>Until a member's connection arrives: the refusal of its last attempt, its link's pause, and TCP's handshake.</summary>
+    private static readonly TimeSpan ConnectionTime = PeerTimes.BackoffMaximum + (2 * RoundTripMax);
+
+    /// <summary>Until its first frame arrives, after two round trips for TLS 1.2 and one for the stream.</summary>
+    private static readonly TimeSpan FrameTime = ConnectionTime + (3 * RoundTripMax);
+
+    private readonly TaskCompletionSource cleared = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private bool isAlone;
+
+    /// <summary>Ends when a node that is alone may serve.</summary>
+    public Task Cleared => cleared.Task;
+
+    private TimeSpan ListeningTime => former.HasHadConnection ? FrameTime : ConnectionTime;
+
+    private string DoubtPath => $"{options.Data}/{DoubtName}";
+
+    /// <summary>Called when the data folder is open, before the node runs.</summary>
+    /// <param name="wasEmpty">Whether no node had used it.</param>
+    public void Prepare(bool wasEmpty)
+    {
+        isAlone = !former.IsRestoring && options.Acceptors is [var only] && only.Name == options.Name && !options.Protocol.JoinOnly
+            && options.Roles.Contains(Role.Acceptor) && options.Roles.Contains(Role.Client) && (wasEmpty || File.Exists(DoubtPath));
+        if (isAlone && (options.ExpectsPeers || !wasEmpty))
+        {
+            Hold("it has begun with an empty folder, and listens for a moment whether members of a cluster know it");
+        }
+        else
+        {
+            cleared.SetResult();
+        }
+    }
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        while (former.IsRestoring)
+        {
+            Tell(former.Callers is [_, ..] callers ? DescribeRestore(callers) : null);
+            await Task.Delay(Interval, timeProvider, cancellationToken);
+        }
+
+        former.Obstacle = isAlone ? former.Obstacle : null;
+        var start = timeProvider.GetTimestamp();
+        while (isAlone)
+        {
+            if (former.Callers is [_, ..] callers)
+            {
+                Hold(Tell(DescribeLoss(callers))!);
+            }
+            else if (requests.IsHeld && timeProvider.GetElapsedTime(start) >= ListeningTime)
+            {
+                File.Delete(DoubtPath);
+                former.Obstacle = null;
+                requests.IsHeld = false;
+                cleared.TrySetResult();
+            }
+
+            await Task.Delay(requests.IsHeld ? Interval : PeerTimes.BackoffMaximum, timeProvider, cancellationToken);
+        }
+    }
+
+    private static string NamesOf(IEnumerable<FormerMember> callers) => Remedy.JoinNames([.. callers.Select(caller => caller.Name)], "and");
+
+    private static string DescribeRestore(IReadOnlyList<FormerMember> callers) =>
+        $"this member has a restored folder, and the cluster from before the restore still runs at {NamesOf(callers)}; stop each, and "
+        + "start it on a new folder that is restored from the same snapshot";
+
+    private string DescribeLoss(IReadOnlyList<FormerMember> callers)
+    {
+        var scheme = options.Tls.Peer is null ? "http://" : "https://";
+        var members = callers.Select(caller => (caller.Name, caller.Address))
+            .Append((Name: options.MemberName ?? options.Name, Address: options.PeerAddress));
+        var list = string.Join(',', members.Select(member => $"{member.Name}={(options.IsEtcd ? scheme : "")}{member.Address}"));
+        var settings = options.IsEtcd ? $"--initial-cluster-state=existing --initial-cluster={list}" : $"--join-only --acceptors {list}";
+        return $"{options.Name} has begun a cluster of its own with an empty folder, but is a member of cluster "
+            + $"{callers[0].ClusterId:x16} to {NamesOf(callers)}; to join that again, move {options.Data} aside and start with {settings}; "
+            + "if a new cluster is meant, stop the former members";
+    }
+
+    private string? Tell(string? obstacle)
+    {
+        if (obstacle is not null && obstacle != former.Obstacle)
+        {
+            LogObstacle(obstacle);
+        }
+
+        return former.Obstacle = obstacle;
+    }
+
+    private void Hold(string obstacle)
+    {
+        if (!requests.IsHeld)
+        {
+            requests.IsHeld = true;
+            MarkerFiles.Write(options.Data!, DoubtName, "The node began here with an empty folder, and may belong to another cluster.");
+        }
+
+        former.Obstacle = obstacle;
+    }
+
+    [LoggerMessage(3220, LogLevel.Error, "The node does not serve: {Obstacle}.")]
+    private partial void LogObstacle(string obstacle);
+}

@@ -1,0 +1,101 @@
+using Google.Protobuf;
+using Paxos.Node.Protos;
+using Paxos.Protocol;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.Clustering.Rescuing;
+
+/// <summary>What one node has told a rescue; nothing, if it did not answer.</summary>
+internal sealed record Inspection(string Name, bool IsLearner, InspectResponse Response)
+{
+    public IdentityResponse? AcceptorIdentity { get; } = Decode<IdentityResponse>(Response.Acceptor);
+
+    public IdentityResponse? LearnerIdentity { get; } = Decode<IdentityResponse>(Response.Learner);
+
+    public ProgressReport? Progress { get; } = Decode<ProgressReport>(Response.Progress);
+
+    public VotesResponse? Votes { get; } = Decode<VotesResponse>(Response.Votes);
+
+    private static T? Decode<T>(ByteString bytes)
+        where T : Message => bytes.IsEmpty ? null : MessageCodec.Decode(bytes.Memory) as T;
+}
+
+/// <summary>Finds what is left of a cluster, and whether a rescue may begin. A function of the nodes' answers alone.</summary>
+internal static class RescuePlanner
+{
+    /// <summary>The plan for the cluster of the learner that has applied most; null if no node knows a cluster.</summary>
+    public static RescuePlan? Plan(IReadOnlyList<Inspection> nodes)
+    {
+        var learners = nodes.Where(node => node.Progress is not null).OrderByDescending(node => node.Progress!.AppliedTo).ToList();
+        var identities = learners.Select(node => node.LearnerIdentity).Concat(nodes.Select(node => node.AcceptorIdentity))
+            .Where(identity => identity?.State == DiskState.Active)
+            .Select(identity => new Configurations(identity!.Configuration!, identity.Previous))
+            .ToList();
+        if (identities is not [{ Newest.ClusterId: var cluster }, ..])
+        {
+            return null;
+        }
+
+        learners.RemoveAll(node => node.LearnerIdentity!.Configuration!.ClusterId != cluster);
+        var known = identities.Where(each => each.Newest.ClusterId == cluster).MaxBy(each => each.Epoch)!;
+        var applied = learners is [var best, ..] ? best.Progress!.Reconfiguration : ReconfigurationState.Initial;
+        var electorate = known.FindElectorate(known.Epoch, applied)!;
+        var disks = nodes.Where(node => node.AcceptorIdentity is { } disk && known.Contains(disk.Disk))
+            .DistinctBy(node => node.AcceptorIdentity!.Disk)
+            .ToDictionary(node => node.AcceptorIdentity!.Disk);
+        return new RescuePlan
+        {
+            ClusterId = $"{cluster:x16}",
+            Epoch = known.Epoch,
+            CanElect = electorate.IsQuorum(FindVoters(disks, known)),
+            Acceptors = { electorate.Acceptors.Select(acceptor => Describe(acceptor, disks.GetValueOrDefault(acceptor.Disk))) },
+            Learners = { learners.Select(Describe) },
+            AbsentLearners = { nodes.Where(node => node.IsLearner).Except(learners).Select(node => node.Name) },
+            ChosenSlot = learners.Concat(disks.Values).Select(node => node.Response.ChosenSlot).DefaultIfEmpty().Max(),
+        };
+    }
+
+    /// <summary>Why this rescue must not begin, for users; null if it may.</summary>
+    public static string? FindObjection(RescuePlan plan, RescueExportRequest request)
+    {
+        var lost = plan.Acceptors.Where(acceptor => acceptor.Lost).Select(acceptor => $"{acceptor.Name}={acceptor.DiskId}").ToList();
+        var left = string.Join(", ", plan.Acceptors.Where(acceptor => !acceptor.Lost).Select(acceptor => acceptor.Name));
+        if (!string.Equals(plan.ClusterId, request.ClusterId, StringComparison.OrdinalIgnoreCase))
+        {
+            return $"These nodes belong to cluster {plan.ClusterId}, and --cluster names another one. Check --endpoints.";
+        }
+
+        if (plan.CanElect)
+        {
+            return $"A rescue is only for a cluster that can elect no leader, and {left} can. Start the other nodes, and give lost "
+                + "acceptors empty data folders: the cluster replaces them and loses nothing.";
+        }
+
+        if (!lost.ToHashSet(StringComparer.OrdinalIgnoreCase).SetEquals(request.Lost))
+        {
+            return $"--lost must name exactly the disks that do not answer: {string.Join(", ", lost)}. Make sure that each is gone.";
+        }
+
+        return plan.Learners.FirstOrDefault(learner => learner.Name == request.Learner) switch
+        {
+            null => $"--from must name a learner that answers, and {request.Learner} is none. Take one from paxosctl rescue plan.",
+            var chosen when plan.Learners[0] is var best && best.AppliedSlot > chosen.AppliedSlot =>
+                $"{best.Name} has applied slot {best.AppliedSlot}, and {chosen.Name} only {chosen.AppliedSlot}. Use --from {best.Name}.",
+            _ => null,
+        };
+    }
+
+    // A disk that has not joined yet never will without a majority of the others (rule K3).
+    private static DiskId[] FindVoters(Dictionary<DiskId, Inspection> disks, Configurations known)
+    {
+        DiskId[] joined = [.. disks.Keys.Where(disk => disks[disk].AcceptorIdentity!.State != DiskState.Blank)];
+        return known.Previous is { } before && new Electorate(before).IsQuorum(joined) ? [.. disks.Keys] : joined;
+    }
+
+    private static RescueAcceptor Describe(ConfiguredAcceptor acceptor, Inspection? node) =>
+        new() { Name = acceptor.Name, DiskId = $"{acceptor.Disk}", Lost = node is null, HighestVote = node?.Response.HighestVote ?? 0 };
+
+    private static RescueLearner Describe(Inspection node) =>
+        new() { Name = node.Name, AppliedSlot = node.Progress!.AppliedTo.Number, Revision = node.Response.Revision };
+}

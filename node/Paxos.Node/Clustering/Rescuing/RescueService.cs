@@ -1,0 +1,198 @@
+using Grpc.Core;
+using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Etcd.Services;
+using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Peers;
+using Paxos.Node.Protos;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol.Learning;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store.Values;
+
+namespace Paxos.Node.Clustering.Rescuing;
+
+/// <summary>The service Rescue of rescue.proto. The chosen learner's process makes the export; any other node passes it on.</summary>
+internal sealed class RescueService(
+    AdminRelay relay, RoleReader reader, INodeStatusSource status, NodeOptions options, TimeProvider timeProvider) : Rescue.RescueBase
+{
+    /// <summary>Longer than a process takes to start again, so that a restart is not taken for a loss.</summary>
+    private static readonly TimeSpan SearchTime = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan SearchInterval = TimeSpan.FromSeconds(1);
+
+    // An export may hold a second copy of the store, so only one runs at a time.
+    private int exports;
+
+    public override async Task<RescuePlan> Plan(RescuePlanRequest request, ServerCallContext context)
+    {
+        // Gossip takes seconds after a restart, and an acceptor that it has not found yet is not lost.
+        var current = status.Current;
+        var learners = current.Members.Where(member => member.Roles.Contains("learner")).Select(member => member.Name).ToList();
+        var holders = current.Members.Where(member => member.Roles.Contains("acceptor")).Select(member => member.Name)
+            .Union(current.Acceptors.Select(acceptor => acceptor.Name))
+            .Union(options.Acceptors.Select(acceptor => acceptor.Name))
+            .Union(learners);
+        var nodes = await Task.WhenAll(holders.Select(
+            async name => new Inspection(name, learners.Contains(name), await TryInspectAsync(name, context.CancellationToken))));
+        return RescuePlanner.Plan(nodes) ?? throw Refusal(
+            $"{status.Current.Name} reaches no acceptor or learner that belongs to a cluster. Start all nodes whose disks are left, or "
+            + "give a learner's peer port as --endpoints.");
+    }
+
+    public override async Task Export(
+        RescueExportRequest request, IServerStreamWriter<SnapshotResponse> responseStream, ServerCallContext context)
+    {
+        if (!SettingRule.Name.IsValid(request.Learner))
+        {
+            throw new RpcException(new Status(StatusCode.InvalidArgument, $"--from must be {SettingRule.Name.Requirement}."));
+        }
+
+        await CheckAsync(request, context);
+        if (request.Learner != status.Current.Name)
+        {
+            await ForwardAsync(request, responseStream, context);
+            return;
+        }
+
+        try
+        {
+            if (Interlocked.Increment(ref exports) > 1)
+            {
+                throw Refusal($"Another rescue from {request.Learner} is under way. Wait for it.");
+            }
+
+            await ExportHereAsync(request, responseStream, context);
+        }
+        finally
+        {
+            Interlocked.Decrement(ref exports);
+        }
+    }
+
+    private static RpcException Refusal(string sentence) => new(new Status(StatusCode.FailedPrecondition, sentence));
+
+    private static bool IsUnchecked(ServerCallContext context) => context.RequestHeaders.Get(CallGuard.UncheckedHeader) is not null;
+
+    private async Task<RescuePlan> CheckAsync(RescueExportRequest request, ServerCallContext context)
+    {
+        var plan = await Plan(new RescuePlanRequest(), context);
+        return RescuePlanner.FindObjection(plan, request) is { } objection ? throw Refusal(objection) : plan;
+    }
+
+    private async Task ExportHereAsync(RescueExportRequest request, IServerStreamWriter<SnapshotResponse> target, ServerCallContext context)
+    {
+        var start = timeProvider.GetTimestamp();
+        RescuePlan plan;
+        do
+        {
+            await Task.Delay(SearchInterval, timeProvider, context.CancellationToken);
+            plan = await CheckAsync(request, context);
+        }
+        while (timeProvider.GetElapsedTime(start) < SearchTime);
+
+        using var state = await reader.ReadAsync(roles => roles.OfType<Learner>().FirstOrDefault()?.Salvage(), context.CancellationToken)
+            ?? throw Refusal($"{request.Learner} has no state to begin from. Take another learner, or restore a backup.");
+        try
+        {
+            await SendAsync(state, plan, request, target, context);
+        }
+        catch (ValueUnreadableException failure)
+        {
+            throw Refusal($"{request.Learner} lacks a value. {failure.Message} Take another learner, or restore a backup.");
+        }
+    }
+
+    private async Task SendAsync(
+        SalvagedState state,
+        RescuePlan plan,
+        RescueExportRequest request,
+        IServerStreamWriter<SnapshotResponse> target,
+        ServerCallContext context)
+    {
+        await AddVotesAsync(state, plan, context.CancellationToken);
+        if (state.ReadStore().Metadata.Access.State.IsEnabled && IsUnchecked(context))
+        {
+            throw Refusal(
+                $"The store has users, and the client node could not verify root. Give the peer port of {request.Learner} as --endpoints.");
+        }
+
+        var head = new SnapshotHead { ClusterId = Convert.ToUInt64(plan.ClusterId, 16), RescuedSlot = state.AppliedTo.Number };
+        await SnapshotSender.SendAsync(state.ReadStore(), head, target, context.CancellationToken);
+    }
+
+    // An acceptor that fails meanwhile fails the rescue, because going on without its votes would lose writes silently.
+    private async Task AddVotesAsync(SalvagedState state, RescuePlan plan, CancellationToken cancellationToken)
+    {
+        IReadOnlyList<Vote>[] pages;
+        do
+        {
+            pages = await Task.WhenAll(plan.Acceptors.Where(acceptor => !acceptor.Lost).Select(async acceptor =>
+            {
+                var node = new Inspection(acceptor.Name, false, await InspectAsync(acceptor.Name, state.AppliedTo.Next, cancellationToken));
+                return node.Votes is { } page && page.Acceptor.ToString() == acceptor.DiskId
+                    ? page.Votes
+                    : throw Refusal($"The disk of {acceptor.Name} has changed meanwhile. Begin again with paxosctl rescue plan.");
+            }));
+        }
+        while (state.Apply(pages));
+    }
+
+    private async Task ForwardAsync(RescueExportRequest request, IServerStreamWriter<SnapshotResponse> target, ServerCallContext context)
+    {
+        if (context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null)
+        {
+            throw Refusal($"The address of {request.Learner} leads to {status.Current.Name}. Give its peer port as --endpoints.");
+        }
+
+        var headers = new Metadata { { AdminRelay.ForwardedHeader, status.Current.Name } };
+        if (IsUnchecked(context))
+        {
+            headers.Add(CallGuard.UncheckedHeader, "true");
+        }
+
+        using var connection = await relay.ConnectAsync(request.Learner, context.CancellationToken);
+        using var call = new Rescue.RescueClient(connection.Channel).Export(request, headers, cancellationToken: context.CancellationToken);
+        try
+        {
+            await foreach (var part in call.ResponseStream.ReadAllAsync(context.CancellationToken))
+            {
+                await target.WriteAsync(part, context.CancellationToken);
+            }
+        }
+        catch (RpcException failure)
+        {
+            // Without the other node's HTTP headers, which are among the trailers.
+            throw new RpcException(failure.Status);
+        }
+    }
+
+    private async Task<InspectResponse> TryInspectAsync(string name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await InspectAsync(name, Slot.None, cancellationToken);
+        }
+        catch (PeerRefusedException refusal) when (!refusal.IsOtherNode)
+        {
+            // Expired certificates look like a lost quorum, and a rescue would give up the votes on disks that are well.
+            throw Refusal($"{name} may not be lost. Correct the certificates, or stop that process. {refusal.Status.Detail}");
+        }
+        catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
+        {
+            throw Refusal($"{name} runs a version that cannot tell what its disk holds. Start it with version {ProgramVersion.Text}.");
+        }
+        catch (RpcException failure) when (failure.StatusCode is StatusCode.Unavailable or StatusCode.NotFound)
+        {
+            return new InspectResponse();
+        }
+    }
+
+    private Task<InspectResponse> InspectAsync(string name, Slot votesFrom, CancellationToken cancellationToken) => relay.CallAsync(
+        name,
+        (channel, call) => new RescueSource.RescueSourceClient(channel).InspectAsync(new() { VotesFrom = votesFrom.Number }, call),
+        cancellationToken);
+}

@@ -1,0 +1,66 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Protos;
+using Paxos.Protocol;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.Clustering.Rescuing;
+
+/// <summary>Tells a rescue what this process's disks hold, although no quorum is left to confirm them.</summary>
+internal sealed class RescueSourceService(RoleReader reader) : RescueSource.RescueSourceBase
+{
+    public override async Task<InspectResponse> Inspect(InspectRequest request, ServerCallContext context)
+    {
+        var votesFrom = new Slot(request.VotesFrom);
+        var (response, votes) = await reader.ReadAsync(roles => Inspect([.. roles], votesFrom), context.CancellationToken);
+        if (votes is not null)
+        {
+            response.Votes = Encode(await votes.WaitAsync(context.CancellationToken) ?? throw new RpcException(
+                new Status(StatusCode.ResourceExhausted, "Too many requests wait for this acceptor's journal. Try again.")));
+        }
+
+        return response;
+    }
+
+    private static (InspectResponse Response, Task<VotesResponse?>? Votes) Inspect(BaseNode[] roles, Slot votesFrom)
+    {
+        Task<VotesResponse?>? votes = null;
+        var response = new InspectResponse();
+        if (roles.OfType<Acceptor>().FirstOrDefault() is { Disk: { QuarantineReason: "", Identity: { } disk } } acceptor)
+        {
+            response.Acceptor = Encode(new IdentityResponse(0, disk.State, disk.Disk, disk.Configuration, disk.Previous));
+            response.HighestVote = acceptor.HighestVote.Number;
+            response.ChosenSlot = acceptor.ChosenTo.Number;
+            votes = votesFrom == Slot.None ? null : ReadVotesAsync(acceptor, disk.Disk, votesFrom);
+        }
+
+        if (roles.OfType<Learner>().FirstOrDefault() is { DivergedReason: "", Configurations: { } known } learner
+            && learner.ReadProgress() is { } progress)
+        {
+            response.Learner = Encode(new IdentityResponse(0, DiskState.Active, progress.Learner, known.Newest, known.Previous));
+            response.Progress = Encode(progress);
+            response.Revision = learner.Store.Revision;
+            response.ChosenSlot = Math.Max(response.ChosenSlot, Slot.Max(learner.KnownChosenTo, learner.AppliedTo).Number);
+        }
+
+        return (response, votes);
+    }
+
+    // Called on the event loop, which also completes the task.
+    private static Task<VotesResponse?> ReadVotesAsync(Acceptor acceptor, DiskId disk, Slot first)
+    {
+        var result = new TaskCompletionSource<VotesResponse?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        acceptor.ReadVotes(first, votes =>
+        {
+            var covers = new SlotRange(first, votes is [.., var last] ? last.Slot : first);
+            result.SetResult(votes is null ? null : new VotesResponse(0, disk, acceptor.TrimmedTo, covers, votes, [], IsLast: true));
+        });
+        return result.Task;
+    }
+
+    private static ByteString Encode(Message message) => UnsafeByteOperations.UnsafeWrap(MessageCodec.Encode(message));
+}

@@ -1,7 +1,0 @@
-namespace Paxos.Node.Connections;
-
-/// <summary>Learns of each connection to the peer port, before its handshake.</summary>
-internal interface IPeerPortObserver
-{
-    public void OnConnection();
-}

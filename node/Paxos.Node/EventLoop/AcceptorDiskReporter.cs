@@ -1,0 +1,44 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>Reports to the acceptor whether its disk has free space, and up to which position its journal is durable.</summary>
+internal sealed partial class AcceptorDiskReporter(Inbox inbox, ILogger<AcceptorDiskReporter> logger) : ITickObserver
+{
+    private const int IntervalMilliseconds = 100;
+
+    private bool hasSpace = true;
+    private ulong reportedPosition;
+    private Instant reportedAt;
+
+    public void AfterTick(HostedRoles roles, Instant now)
+    {
+        if (now.Since(reportedAt) < IntervalMilliseconds || roles.FindDisk<Acceptor>() is not { } disk)
+        {
+            return;
+        }
+
+        reportedAt = now;
+        var acceptor = roles.Find<Acceptor>()!;
+        var statistics = disk.Statistics;
+        if (hasSpace != (statistics.SpaceError.Length == 0))
+        {
+            hasSpace = !hasSpace;
+            LogSpace(acceptor.Id, hasSpace
+                ? "has space again."
+                : $"is full: the acceptor votes no more and goes on promising. {statistics.SpaceError}");
+            inbox.PostFromHost(acceptor.Id, new DiskSpaceChanged(hasSpace));
+        }
+
+        if (statistics.JournalPosition > Math.Max(reportedPosition, acceptor.Disk.NewestGroup))
+        {
+            reportedPosition = statistics.JournalPosition;
+            inbox.PostFromHost(acceptor.Id, new GroupsDurable(reportedPosition));
+        }
+    }
+
+    [LoggerMessage(3104, LogLevel.Warning, "{Role}: the disk {Change}")]
+    private partial void LogSpace(NodeId role, string change);
+}

@@ -1,0 +1,37 @@
+using Paxos.Node.Disk;
+using Paxos.Node.Disk.Threads;
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>A role of this process, and its disk.</summary>
+/// <param name="Barrier">Holds the role's messages back until the records that they rest on are durable.</param>
+/// <param name="Disk">The open disk; null for a role without one, and for one whose disk cannot be trusted.</param>
+internal sealed record HostedRole(BaseNode Role, IDurabilityBarrier Barrier, RoleDisk? Disk);
+
+/// <summary>The barrier of a role without a disk: its messages rest on no records and leave at once.</summary>
+internal sealed class NoDiskBarrier(Action<IReadOnlyList<Envelope>> deliver) : IDurabilityBarrier
+{
+    public bool HasRoom => true;
+
+    public void Pass(IReadOnlyList<DurableRecord> records, IReadOnlyList<Envelope> afterDurable)
+    {
+        Invariant.Check(records.Count == 0, $"D1: a role without a disk writes a {records[0].GetType().Name}");
+        deliver(afterDurable);
+    }
+}
+
+/// <summary>
+/// The barrier of a role whose disk cannot be trusted: nothing becomes durable any more, so no message that rests on records leaves
+/// (rule D1). Messages that promise nothing, gossip above all, do not pass through it.
+/// </summary>
+internal sealed class QuarantineBarrier : IDurabilityBarrier
+{
+    public bool HasRoom => true;
+
+    public void Pass(IReadOnlyList<DurableRecord> records, IReadOnlyList<Envelope> afterDurable)
+    {
+    }
+}

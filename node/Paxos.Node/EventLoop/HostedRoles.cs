@@ -1,0 +1,19 @@
+using Paxos.Node.Disk.Threads;
+using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>The roles of this process, recovered from their disks. Only the owner of the event loop may read their state.</summary>
+/// <param name="All">The first one handles gossip.</param>
+/// <param name="Membership">The gossip state that they share.</param>
+internal sealed record HostedRoles(IReadOnlyList<HostedRole> All, Membership Membership)
+{
+    /// <summary>Null if the node does not have the role.</summary>
+    public TRole? Find<TRole>()
+        where TRole : BaseNode => All.FirstOrDefault(hosted => hosted.Role is TRole)?.Role as TRole;
+
+    /// <summary>Null if the node does not have the role, or its disk is quarantined.</summary>
+    public RoleDisk? FindDisk<TRole>()
+        where TRole : BaseNode => All.FirstOrDefault(hosted => hosted.Role is TRole)?.Disk;
+}

@@ -1,0 +1,109 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>Asks this process's proposer to transfer the leadership, and waits for the result. Any thread may use it.</summary>
+/// <param name="inbox">Brings the requests to the proposer.</param>
+/// <param name="proposer">Its address; null where this process holds no proposer.</param>
+internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProvider timeProvider) : ITickObserver, IRoleEventObserver
+{
+    /// <summary>The proposer chooses its successor in its next step; only a node that is too busy takes longer.</summary>
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a process that stops waits for another leader, also after its proposer has given the transfer up.</summary>
+    private static readonly TimeSpan StepDownTimeout = TimeSpan.FromMilliseconds(1_500);
+
+    /// <summary>The same while the transfer is under way, as on slow links or disks. The stop must fit into a pod's grace period.</summary>
+    private static readonly TimeSpan StepDownTimeoutMax = TimeSpan.FromSeconds(6);
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
+
+    private readonly Lock gate = new();
+    private TaskCompletionSource<string>? pending;
+    private volatile bool isLeading;
+    private volatile bool isUnderWay;
+
+    /// <summary>Whether the proposer led after the newest tick.</summary>
+    public bool IsLeading => isLeading;
+
+    void ITickObserver.AfterTick(HostedRoles roles, Instant now)
+    {
+        if (roles.Find<Proposer>() is { } role)
+        {
+            Observe(role.Activity == ProposerActivity.Leading);
+        }
+    }
+
+    void IRoleEventObserver.OnEvent(NodeId role, Event roleEvent) => Observe(roleEvent);
+
+    /// <summary>The host reports after each tick whether the proposer leads.</summary>
+    public void Observe(bool leads) => isLeading = leads;
+
+    /// <summary>The host reports each event of the roles.</summary>
+    public void Observe(Event fact)
+    {
+        var target = fact switch
+        {
+            HandOverStarted started => started.Target,
+            HandOverFailed => string.Empty,
+            _ => null,
+        };
+        if (target is not null)
+        {
+            isUnderWay = fact is HandOverStarted;
+            lock (gate)
+            {
+                pending?.TrySetResult(target);
+            }
+        }
+    }
+
+    /// <summary>Asks the proposer to transfer the leadership.</summary>
+    /// <param name="target">The next leader; empty: the proposer chooses.</param>
+    /// <param name="isPinned">Whether a user has chosen it.</param>
+    /// <returns>Who was asked to take over; empty when nobody can, null when the proposer did not answer in time.</returns>
+    public async Task<string?> TransferAsync(string target, bool isPinned, CancellationToken cancellationToken)
+    {
+        var result = BeginTransfer();
+        inbox.PostFromHost(proposer!.Value, new TransferLeadership(target) { IsPinned = isPinned });
+        try
+        {
+            return await result.WaitAsync(ResponseTimeout, timeProvider, cancellationToken);
+        }
+        catch (TimeoutException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Tells the proposer that the process stops, and waits until it no longer leads or has found no successor.</summary>
+    public async Task StepDownAsync(CancellationToken cancellationToken)
+    {
+        if (proposer is not { } address)
+        {
+            return;
+        }
+
+        var result = BeginTransfer();
+        inbox.PostFromHost(address, new Stopping());
+        var start = timeProvider.GetTimestamp();
+        var hasNoSuccessor = false;
+        while (isLeading && !hasNoSuccessor && timeProvider.GetElapsedTime(start) < (isUnderWay ? StepDownTimeoutMax : StepDownTimeout))
+        {
+            await Task.Delay(PollInterval, timeProvider, cancellationToken);
+            hasNoSuccessor = result is { IsCompletedSuccessfully: true, Result.Length: 0 };
+        }
+    }
+
+    private Task<string> BeginTransfer()
+    {
+        lock (gate)
+        {
+            // Two callers at the same time ask for one transfer and get the same result.
+            pending = pending is { Task.IsCompleted: false } ? pending : new(TaskCreationOptions.RunContinuationsAsynchronously);
+            return pending.Task;
+        }
+    }
+}

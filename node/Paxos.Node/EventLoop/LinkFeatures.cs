@@ -1,0 +1,50 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>
+/// Two forms of messages that older releases do not understand, and that only save work: a <see cref="Learn"/> without the batches of the
+/// <see cref="Accept"/> before it, and a <see cref="ReadIndexRequest"/> with a confirmation. A receiver announces that it knows them.
+/// </summary>
+internal static class LinkFeatures
+{
+    /// <summary>The response header of a stream that announces them.</summary>
+    public const string Header = "paxos-features";
+
+    /// <summary>The message at <paramref name="index"/> in the form for its receiver.</summary>
+    public static Envelope Adapt(IReadOnlyList<Envelope> envelopes, int index, IPeerSender peers)
+    {
+        var envelope = envelopes[index];
+        return envelope.Message switch
+        {
+            Learn { Batches.Count: > 0 } learn when FollowsItsAccept(envelopes, index, learn) && peers.HasFeatures(envelope.To.Name) =>
+                envelope with { Message = learn with { Batches = [] } },
+            ReadIndexRequest { Confirmation: not null } request when !peers.HasFeatures(envelope.To.Name) =>
+                envelope with { Message = request with { Confirmation = null } },
+            _ => envelope,
+        };
+    }
+
+    // Whether the last Accept to the same process has the same batches. The messages of one proposal stand together.
+    private static bool FollowsItsAccept(IReadOnlyList<Envelope> envelopes, int index, Learn learn)
+    {
+        for (var before = index - 1; before >= 0; before--)
+        {
+            switch (envelopes[before].Message)
+            {
+                case Accept accept when ReferenceEquals(accept.Batches, learn.Batches):
+                    if (string.Equals(envelopes[before].To.Name, envelopes[index].To.Name, StringComparison.Ordinal))
+                    {
+                        return true;
+                    }
+
+                    break;
+                case var other when !ReferenceEquals(other, learn):
+                    return false;
+            }
+        }
+
+        return false;
+    }
+}

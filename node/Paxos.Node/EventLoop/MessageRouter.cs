@@ -1,0 +1,106 @@
+using Paxos.Node.Disk.Threads;
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>
+/// Delivers the messages of this process's roles: to other processes, to other roles of this one (without encoding them), or to the process
+/// itself. Any thread may call it.
+/// </summary>
+/// <param name="inbox">Takes messages between this process's roles.</param>
+/// <param name="peers">Takes messages to other processes.</param>
+/// <param name="hostHandlers">Take the messages to the process itself.</param>
+internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender peers, IEnumerable<IHostMessageHandler> hostHandlers)
+{
+    private readonly IHostMessageHandler[] handlers = [.. hostHandlers];
+
+    /// <summary>Delivers the messages of a role that has no disk.</summary>
+    public void Deliver(IReadOnlyList<Envelope> envelopes) => Deliver(envelopes, disk: null);
+
+    /// <summary>Delivers in order; what goes to other processes leaves with the next <see cref="Flush"/>.</summary>
+    /// <param name="disk">The sender's disk, which takes its requests for file I/O.</param>
+    public void Deliver(IReadOnlyList<Envelope> envelopes, RoleDisk? disk)
+    {
+        // A role that sends one message to several others sends the same object, which is encoded once.
+        Message? encoded = null;
+        ReadOnlyMemory<byte> bytes = default;
+        for (var index = 0; index < envelopes.Count; index++)
+        {
+            var envelope = envelopes[index];
+            if (envelope.To == NodeId.Host)
+            {
+                OnHostMessage(envelope.From, envelope.Message, disk);
+                continue;
+            }
+
+            if (string.Equals(envelope.To.Name, ownName, StringComparison.Ordinal))
+            {
+                // Without room the message is lost, as it could be in the network.
+                inbox.TryPost(envelope, 0);
+                continue;
+            }
+
+            envelope = LinkFeatures.Adapt(envelopes, index, peers);
+            if (!ReferenceEquals(envelope.Message, encoded))
+            {
+                encoded = envelope.Message;
+                bytes = MessageCodec.Encode(encoded);
+            }
+
+            peers.Send(envelope, bytes);
+        }
+    }
+
+    /// <summary>Brings a role the result of its request about its files; called on the thread that reads or writes them.</summary>
+    public void PostFromDisk(NodeId role, Message message) => inbox.PostFromDisk(role, message);
+
+    /// <summary>Lets the messages to other processes leave that were delivered before.</summary>
+    public void Flush() => peers.Flush();
+
+    /// <summary>
+    /// Lets messages leave that have waited for the disk. The disk's thread must not run the roles, because the next group waits for it.
+    /// </summary>
+    public void FlushFromDisk()
+    {
+        Flush();
+        if (inbox.Count > 0)
+        {
+            inbox.Wake();
+        }
+    }
+
+    private void OnHostMessage(NodeId from, Message message, RoleDisk? disk)
+    {
+        foreach (var handler in handlers)
+        {
+            if (handler.TryHandle(from, message))
+            {
+                return;
+            }
+        }
+
+        if (disk?.TryEnqueue(message) != true)
+        {
+            throw new System.Diagnostics.UnreachableException($"A role sent its host a {message.GetType().Name}.");
+        }
+    }
+}
+
+/// <summary>Sends messages to other processes. Any thread may call it; it never waits.</summary>
+internal interface IPeerSender
+{
+    /// <summary>
+    /// Queues a message, or loses it when the receiver's address is unknown, its queue is full or its link is down. The roles repeat every
+    /// step that needs an answer.
+    /// </summary>
+    /// <param name="envelope">The message with its sender and receiver.</param>
+    /// <param name="encoded">The message's encoding; not changed afterwards.</param>
+    public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded);
+
+    /// <summary>Whether the stream to that process is open, and the process knows the <see cref="LinkFeatures"/>.</summary>
+    public bool HasFeatures(string name);
+
+    /// <summary>Lets the queued messages leave; to be called at the end of a step, so that all of them go into one frame.</summary>
+    public void Flush();
+}

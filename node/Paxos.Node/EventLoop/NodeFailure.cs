@@ -1,0 +1,108 @@
+using Paxos.Node.Disk;
+using Paxos.Node.Disk.Linux;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>
+/// Ends the process at once when it must not go on: messages that wait for a disk or a peer must not leave any more. The log line with the
+/// reason is critical, so that it has been written before the end (<see cref="ConsoleLog"/>). A heap that runs out never gets here, but to
+/// <see cref="OutOfMemoryExit"/>.
+/// </summary>
+/// <param name="console">Disposed at the end, so that all lines are written.</param>
+internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailure> logger)
+{
+    /// <summary>Ends the process because a call to the disk has failed, on the thread that made the call.</summary>
+    public void ExitForDisk(DiskException failure) => End(Report(failure));
+
+    /// <summary>Logs what has failed and what to do about it.</summary>
+    /// <returns>The exit code; only that of a broken disk tells an operator to replace it.</returns>
+    public int Report(DiskException failure)
+    {
+        switch (failure.Cause)
+        {
+            case DiskErrorCause.Space:
+                LogSpace(failure.Message);
+                return NodeExitCode.Failed;
+            case DiskErrorCause.Resources:
+                LogShortage(failure.Message);
+                return NodeExitCode.Failed;
+            case DiskErrorCause.Folder:
+                LogFolder(failure.Message);
+                return NodeExitCode.WrongSettings;
+            default:
+                LogDisk(failure.Message);
+                return NodeExitCode.DiskFailed;
+        }
+    }
+
+    /// <summary>Ends the process because of a bug, on the thread that has found it.</summary>
+    public void ExitForBug(Exception failure)
+    {
+        if (failure is InvariantException)
+        {
+            LogInvariant(failure.Message, failure);
+        }
+        else
+        {
+            LogUnexpected(failure);
+        }
+
+        End(NodeExitCode.BugFound);
+    }
+
+    /// <summary>Exits if the action throws anything, because the roles' state can no longer be trusted then.</summary>
+    public void ExitOnException(Action action)
+    {
+        try
+        {
+            action();
+        }
+#pragma warning disable CA1031 // The process exits.
+        catch (Exception bug)
+#pragma warning restore CA1031
+        {
+            ExitForBug(bug);
+        }
+    }
+
+    private void End(int exitCode)
+    {
+        console.Dispose();
+
+        // No finally block, no handler and no flush runs, because any of them might send what rests on a record that is not durable.
+        // (Environment.FailFast would end with 134.)
+        LibC.Exit(exitCode);
+        throw new System.Diagnostics.UnreachableException($"_exit({exitCode}) returned.");
+    }
+
+    [LoggerMessage(3001, LogLevel.Critical, "The disk failed and the node stops: {Reason} Replace the disk; do not retry on it.")]
+    private partial void LogDisk(string reason);
+
+    [LoggerMessage(3002, LogLevel.Critical, "An invariant does not hold and the node stops: {Rule}")]
+    private partial void LogInvariant(string rule, Exception failure);
+
+    [LoggerMessage(3003, LogLevel.Critical, "An unexpected error stops the node.")]
+    private partial void LogUnexpected(Exception failure);
+
+    [LoggerMessage(
+        3004,
+        LogLevel.Critical,
+        "There is no space on the disk and the node stops: {Reason} "
+        + "Free some, inodes included, or enlarge the volume; then it starts again.")]
+    private partial void LogSpace(string reason);
+
+    [LoggerMessage(
+        3005,
+        LogLevel.Critical,
+        "The machine or the process lacks descriptors or memory and the node stops: {Reason} Raise the limit; then it starts again.")]
+    private partial void LogShortage(string reason);
+
+    [LoggerMessage(
+        3006,
+        LogLevel.Critical,
+        "The data folder is not as the node left it and the node stops: {Reason} Look who changed its files or permissions.")]
+    private partial void LogFolder(string reason);
+}

@@ -1,0 +1,175 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Timing;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>
+/// The event loop of all roles in the process. One thread at a time owns it. A run takes a bounded number of messages from the inbox, moves
+/// time forward if a tick is due, and handles the effects of every role: messages that promise nothing leave first, and messages that rest
+/// on records when these are durable (rule D1).
+/// </summary>
+/// <remarks>
+/// The thread that delivers a message runs the loop itself, because waking another thread costs more than most messages do. If another
+/// thread owns the loop, that one sees the message before it gives up ownership. The host's own thread handles ticks and whatever is left
+/// over.
+/// </remarks>
+/// <param name="router">Delivers what the roles send.</param>
+/// <param name="heartbeat">The shortest interval that the roles must keep; at least two ticks come in it.</param>
+internal sealed class NodeHost(
+    HostedRoles hostedRoles,
+    Inbox inbox,
+    MessageRouter router,
+    IEnumerable<ITickObserver> tickObservers,
+    IEnumerable<IRoleEventObserver> eventObservers,
+    TimeSpan heartbeat,
+    TimeProvider timeProvider)
+{
+    /// <summary>Messages in one run at most: a few milliseconds of work, so that effects and ticks do not wait longer.</summary>
+    public const int MessagesPerRunMax = 1_024;
+
+    /// <summary>
+    /// Runs at most on a thread that has delivered a message: it has other work, and the host's thread does the rest.
+    /// </summary>
+    public const int PendingRunsMax = 16;
+
+    /// <summary>
+    /// The longest time between two ticks. Messages never wait for one, so it only limits how precisely the roles measure time. More
+    /// frequent ticks would be a large part of what an idle node costs.
+    /// </summary>
+    public static readonly TimeSpan TickIntervalMax = TimeSpan.FromMilliseconds(50);
+
+    private readonly IReadOnlyList<HostedRole> roles = hostedRoles.All;
+    private readonly Dictionary<Role, HostedRole> hostedByRole = hostedRoles.All.ToDictionary(hosted => hosted.Role.Id.Role);
+    private readonly List<Envelope> messages = new(MessagesPerRunMax);
+    private readonly long tickMilliseconds = (long)Math.Min(heartbeat.TotalMilliseconds / 2, TickIntervalMax.TotalMilliseconds);
+    private readonly long startedAt = timeProvider.GetTimestamp();
+    private readonly RoleClock clock = new(start: default);
+
+    // By the monotonic clock, because every thread may ask whether it is due.
+    private long nextTick;
+    private int ownership;
+
+    private bool HasWork => inbox.Count > 0 || Now().Milliseconds >= Volatile.Read(ref nextTick);
+
+    /// <summary>
+    /// Runs the loop until <paramref name="cancellationToken"/> is cancelled; to be called on a thread of its own. It keeps the ownership
+    /// at its end, so that no other thread runs the loop any more.
+    /// </summary>
+    public void Run(CancellationToken cancellationToken)
+    {
+        using var registration = cancellationToken.Register(inbox.Wake);
+        while (!cancellationToken.IsCancellationRequested)
+        {
+            RunRepeatedly(int.MaxValue);
+
+            // At least a millisecond: another thread may own the loop just when a tick is due, and handles it.
+            var untilTick = Volatile.Read(ref nextTick) - Now().Milliseconds;
+            inbox.Wait(TimeSpan.FromMilliseconds(Math.Clamp(untilTick, 1, tickMilliseconds)));
+        }
+
+        SpinWait.SpinUntil(TryTakeOwnership);
+    }
+
+    /// <summary>Handles what waits on the calling thread, unless another thread owns the loop.</summary>
+    public void RunPending()
+    {
+        if (RunRepeatedly(PendingRunsMax) == PendingRunsMax)
+        {
+            inbox.Wake();
+        }
+    }
+
+    /// <summary>One run of the loop, by its owner.</summary>
+    public void RunOnce()
+    {
+        messages.Clear();
+        inbox.Take(messages, MessagesPerRunMax);
+        foreach (var envelope in messages)
+        {
+            Dispatch(envelope);
+        }
+
+        var monotonic = Now();
+        var isTick = monotonic.Milliseconds >= nextTick;
+        var now = isTick ? clock.Tick(monotonic) : clock.Read(monotonic);
+        for (var index = 0; index < roles.Count; index++)
+        {
+            roles[index].Role.AdvanceClock(now);
+        }
+
+        if (isTick)
+        {
+            Volatile.Write(ref nextTick, monotonic.Milliseconds + tickMilliseconds);
+            foreach (var hosted in roles)
+            {
+                hosted.Role.Tick(now);
+            }
+        }
+
+        HandleEffects();
+        if (isTick)
+        {
+            foreach (var observer in tickObservers)
+            {
+                observer.AfterTick(hostedRoles, now);
+            }
+        }
+    }
+
+    /// <summary>Handles the effects of every role.</summary>
+    public void HandleEffects()
+    {
+        foreach (var hosted in roles)
+        {
+            var effects = hosted.Role.TakeEffects();
+            foreach (var fact in effects.Events)
+            {
+                foreach (var observer in eventObservers)
+                {
+                    observer.OnEvent(hosted.Role.Id, fact);
+                }
+            }
+
+            router.Deliver(effects.AtOnce, hosted.Disk);
+            hosted.Barrier.Pass(effects.Records, effects.AfterDurable);
+        }
+
+        router.Flush();
+    }
+
+    private int RunRepeatedly(int max)
+    {
+        // A message that arrives while another thread owns the loop is seen by that thread: it looks again after it has given up ownership.
+        var runs = 0;
+        while (runs < max && HasWork && TryTakeOwnership())
+        {
+            runs++;
+            RunOnce();
+            Interlocked.Exchange(ref ownership, 0);
+        }
+
+        return runs;
+    }
+
+    private bool TryTakeOwnership() => Interlocked.Exchange(ref ownership, 1) == 0;
+
+    /// <summary>
+    /// Gossip runs once per process, in the first role. A message for a role that is not here is dropped, and so are messages from the
+    /// network for a role whose disk is far behind: the others repeat them.
+    /// </summary>
+    private void Dispatch(Envelope envelope)
+    {
+        if (envelope.Message is GossipMessage)
+        {
+            roles[0].Role.Receive(envelope);
+        }
+        else if (hostedByRole.TryGetValue(envelope.To.Role, out var hosted)
+            && (envelope.From == NodeId.Host || hosted.Barrier.HasRoom))
+        {
+            hosted.Role.Receive(envelope);
+        }
+    }
+
+    private Instant Now() => new((long)timeProvider.GetElapsedTime(startedAt).TotalMilliseconds);
+}

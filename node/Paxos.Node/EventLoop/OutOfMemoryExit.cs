@@ -1,0 +1,71 @@
+using System.Text;
+using Microsoft.Win32.SafeHandles;
+using Paxos.Node.Disk.Linux;
+using Paxos.Node.Settings;
+using Paxos.Node.Settings.Memory;
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>
+/// Ends the process where memory runs out, on any thread and before any handler runs: the web server and gRPC would catch the exception and
+/// go on with a link or a call that is half done. Nothing can be allocated then, so the last words are prepared at the start.
+/// </summary>
+internal static class OutOfMemoryExit
+{
+    /// <summary>Kubernetes copies this file into the pod's status, where the operator looks for the first words.</summary>
+    private const string TerminationLog = "/dev/termination-log";
+
+    private static int endingThread;
+
+    public static string MessageFor(MemoryShares memory) =>
+        $"Out of memory: the node stops. Its limit is {memory.Limit}"
+        + (memory.StoreBytes > 0 ? $", which holds a store of {memory.StoreBytes >> 20} MiB" : "")
+        + $". Raise {memory.Limit.Origin}; then it starts again. Its data is intact.";
+
+    public static void Install(MemoryShares memory)
+    {
+        var line = Encoding.UTF8.GetBytes($"paxos-node: {MessageFor(memory)}\n");
+        var termination = OpenTerminationLog();
+        AppDomain.CurrentDomain.FirstChanceException += (_, thrown) =>
+        {
+            if (thrown.Exception is OutOfMemoryException)
+            {
+                End(line, termination);
+            }
+        };
+    }
+
+    private static void End(byte[] line, SafeFileHandle? termination)
+    {
+        var own = Environment.CurrentManagedThreadId;
+        var first = Interlocked.CompareExchange(ref endingThread, own, 0);
+        if (first == 0)
+        {
+            StandardError.Write(line);
+            if (termination is not null)
+            {
+                LibC.Write(termination, ref line[0], (nuint)line.Length, 0);
+            }
+        }
+        else if (first != own)
+        {
+            // Other threads run out too, and must not end the process before the first one has said why.
+            Thread.Sleep(2 * StandardError.Timeout);
+        }
+
+        LibC.Exit(NodeExitCode.Failed);
+    }
+
+    private static SafeFileHandle? OpenTerminationLog()
+    {
+        try
+        {
+            return File.Exists(TerminationLog) ? File.OpenHandle(TerminationLog, access: FileAccess.Write) : null;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+}

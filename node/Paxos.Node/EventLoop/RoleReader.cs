@@ -1,0 +1,30 @@
+using System.Threading.Channels;
+using Paxos.Protocol;
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>Lets any thread read the roles, which only the owner of the event loop may touch. A read runs after the next tick.</summary>
+internal sealed class RoleReader : ITickObserver
+{
+    private const int ReadsMax = 16;
+
+    // When it is full, callers wait.
+    private readonly Channel<Action<IEnumerable<BaseNode>>> reads = Channel.CreateBounded<Action<IEnumerable<BaseNode>>>(ReadsMax);
+
+    /// <param name="read">Returns something that does not change with the roles.</param>
+    public async Task<T> ReadAsync<T>(Func<IEnumerable<BaseNode>, T> read, CancellationToken cancellationToken)
+    {
+        var result = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await reads.Writer.WriteAsync(roles => result.SetResult(read(roles)), cancellationToken);
+        return await result.Task.WaitAsync(cancellationToken);
+    }
+
+    public void AfterTick(HostedRoles roles, Instant now)
+    {
+        for (var count = 0; count < ReadsMax && reads.Reader.TryRead(out var read); count++)
+        {
+            read(roles.All.Select(hosted => hosted.Role));
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Store.Views;
+
+namespace Paxos.Node.EventLoop;
+
+/// <summary>
+/// Runs a learner's work on frozen views, in the order of arrival. It is a thread of its own, because the thread pool is small and small
+/// calls would wait behind this work there. The learner bounds how much waits. The thread starts with the first work.
+/// </summary>
+internal sealed class ViewThread(Inbox inbox, NodeFailure failure) : IHostMessageHandler
+{
+    private readonly Queue<(NodeId Learner, ViewWork Work)> queue = new();
+    private Thread? thread;
+
+    public bool TryHandle(NodeId from, Message message)
+    {
+        if (message is not ViewWork work)
+        {
+            return false;
+        }
+
+        Enqueue(from, work);
+        return true;
+    }
+
+    private void Enqueue(NodeId learner, ViewWork work)
+    {
+        lock (queue)
+        {
+            queue.Enqueue((learner, work));
+            Monitor.Pulse(queue);
+            if (thread is null)
+            {
+                thread = new Thread(() => failure.ExitOnException(Run)) { Name = "views", IsBackground = true };
+                thread.Start();
+            }
+        }
+    }
+
+    private void Run()
+    {
+        while (true)
+        {
+            RunNext();
+        }
+    }
+
+    // A method of its own, so that no local variable keeps the last view alive while the thread waits.
+    [System.Runtime.CompilerServices.MethodImpl(System.Runtime.CompilerServices.MethodImplOptions.NoInlining)]
+    private void RunNext()
+    {
+        (NodeId Learner, ViewWork Work) next;
+        lock (queue)
+        {
+            while (!queue.TryDequeue(out next))
+            {
+                Monitor.Wait(queue);
+            }
+        }
+
+        inbox.PostFromHost(next.Learner, next.Work.Run(SliceBuffers.Rent));
+    }
+}

@@ -1,0 +1,68 @@
+using System.IO.Pipelines;
+using Grpc.Core;
+using Paxos.Protocol.FlowControl;
+
+namespace Paxos.Node.FlowControl.Admission;
+
+/// <summary>Bounds the time for which a message that has not arrived holds its room.</summary>
+internal sealed class ReceiveDeadline(CallReservation room, RequestBudget budget, TimeProvider timeProvider)
+{
+    /// <summary>The largest request over a line of half a megabit.</summary>
+    public static readonly TimeSpan ArrivalTimeMax = TimeSpan.FromSeconds(30);
+
+    /// <summary>While others need the room, a message must grow by <see cref="BytesPerCheckMin"/> in this time.</summary>
+    public static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
+
+    private const int BytesPerCheckMin = 256 << 10;
+
+    private readonly long begunAt = timeProvider.GetTimestamp();
+    private (TimeSpan At, long Bytes) lastCheck;
+
+    /// <summary>Reads once more.</summary>
+    /// <param name="arrived">The bytes of the message so far.</param>
+    /// <exception cref="RpcException">The caller is too slow.</exception>
+    public async ValueTask<ReadResult> ReadAsync(PipeReader body, long arrived, CancellationToken cancellationToken)
+    {
+        var reading = body.ReadAsync(cancellationToken).AsTask();
+        while (true)
+        {
+            var age = timeProvider.GetElapsedTime(begunAt);
+            if (age - lastCheck.At >= CheckInterval)
+            {
+                if (FindFault(age, arrived) is { } fault)
+                {
+                    // The web server must not find a read under way when the call ends.
+                    body.CancelPendingRead();
+                    var buffer = (await reading).Buffer;
+                    body.AdvanceTo(buffer.End);
+                    throw RequestBudget.Refusal($"{fault}; send it faster, or repeat it later");
+                }
+
+                lastCheck = (age, arrived);
+            }
+
+            await ((Task)reading).WaitAsync(lastCheck.At + CheckInterval - age, timeProvider, CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (reading.IsCompleted)
+            {
+                return await reading;
+            }
+        }
+    }
+
+    private string? FindFault(TimeSpan age, long arrived)
+    {
+        if (age >= ArrivalTimeMax)
+        {
+            return $"the request has not arrived within {ArrivalTimeMax.TotalSeconds} s";
+        }
+
+        if (arrived - lastCheck.Bytes < BytesPerCheckMin && room.SmallBytes + room.LargeBytes > RequestMemory.OwnBytes
+            && budget.IsContended)
+        {
+            return $"the request arrives with less than {BytesPerCheckMin >> 10} KiB a second while others need its room";
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,63 @@
+using Paxos.Node.EventLoop;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.FlowControl;
+
+/// <summary>Gives flow control the capacity of this node's roles, and that which the other nodes report.</summary>
+internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITickObserver
+{
+    private const int ObserveIntervalMilliseconds = 250;
+    private const int MeasureIntervalMilliseconds = 1_000;
+
+    private readonly LearnerSpace space = new();
+    private readonly CapacityReport constant = new(options.Name, RoleSet.Of([.. options.Roles]))
+    {
+        Memory = options.Memory is { StoreBytes: > 0 } it ? CapacityText.MemoryOf(options.Name, it.StoreBytes, it.Limit.Source) : null,
+    };
+
+    private Instant observedAt;
+    private Instant measuredAt;
+
+    public void AfterTick(HostedRoles roles, Instant now)
+    {
+        if (roles.Find<Learner>() is { } learner)
+        {
+            space.AfterTick(learner, roles.Membership, now);
+            if (now.Since(measuredAt) >= MeasureIntervalMilliseconds)
+            {
+                measuredAt = now;
+                space.MeasureDisk(learner);
+            }
+        }
+
+        if (now.Since(observedAt) >= ObserveIntervalMilliseconds)
+        {
+            observedAt = now;
+            Observe(roles);
+        }
+    }
+
+    public void Observe(HostedRoles roles)
+    {
+        var learner = roles.Find<Learner>();
+        var hasAlarm = learner?.Store.Read(new StatisticsOperation()) is StatisticsResult statistics
+            && statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull);
+        var own = constant with
+        {
+            // In whole mebibytes, as the other nodes get it.
+            DiskBytes = space.RoomBytes >> 20 << 20,
+            HasAlarm = hasAlarm,
+            IsBeyondMemory = hasAlarm && learner!.Store.IndexBytes > constant.Memory?.Bytes,
+            IsAcceptorFull = roles.Find<Acceptor>() is { HasSpace: false },
+        };
+        var others = roles.Membership.Members.Where(member => member.Name != options.Name).Select(CapacityText.Parse).ToList();
+        var configuration = roles.All.Select(hosted => hosted.Role.Configuration).MaxBy(known => known?.Epoch);
+        var acceptors = configuration?.Acceptors.Select(acceptor => acceptor.Name).ToList() ?? [];
+        writes.Update(control => control.Observe(own, others, acceptors, configuration?.Phase2Quorum ?? 0));
+    }
+}

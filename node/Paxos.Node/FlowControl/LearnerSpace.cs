@@ -1,0 +1,55 @@
+using Paxos.Node.Settings;
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.FlowControl;
+
+/// <summary>
+/// Tells a learner what only its process knows, and finds how large a store its disk holds. Writes are refused before the disk is full,
+/// because deleting, compacting and garbage collection need free space too.
+/// </summary>
+internal sealed class LearnerSpace
+{
+    // A put is written to the acceptor's journal, the learner's log and a value file, which may share a disk.
+    private const int DiskPerStoreByte = 3;
+
+    private static readonly Version ApartSince = new(0, 5, 0);
+
+    // Gossip has told of every running node long before.
+    private static readonly TimeSpan GossipTime = TimeSpan.FromSeconds(10);
+
+    private Instant? ledSince;
+
+    /// <summary>How large the store may be; 0 if the reserve is reached, null if it is not known or the store is all in memory.</summary>
+    public long? RoomBytes { get; private set; }
+
+    /// <summary>Whether every node can read that values are kept apart. After a start, gossip may not know the older ones yet.</summary>
+    /// <param name="versions">Those of the members that gossip knows, by name.</param>
+    /// <param name="expected">The nodes that the learner knows by other means.</param>
+    public static bool KnowsNoOlderNode(IReadOnlyDictionary<string, string> versions, IEnumerable<string> expected, TimeSpan ledFor) =>
+        !versions.Values.Any(version => ProgramVersion.IsOlder(version, ApartSince))
+        && (ledFor >= GossipTime || expected.All(name => versions.GetValueOrDefault(name, "").Length > 0));
+
+    /// <summary>Called after each tick by the owner of the event loop.</summary>
+    public void AfterTick(Learner learner, Membership membership, Instant now)
+    {
+        ledSince = learner.Leader.Length > 0 ? ledSince ?? now : null;
+        var mayKeepApart = learner.WantsValuesApart && ledSince is { } since && KnowsNoOlderNode(
+            membership.Members.ToDictionary(member => member.Name, member => member.Version),
+            learner.Configuration!.Acceptors.Select(acceptor => acceptor.Name).Append(learner.Leader),
+            TimeSpan.FromMilliseconds(now.Since(since)));
+        learner.SetSurroundings(mayKeepApart, isDiskShort: false);
+    }
+
+    /// <summary>Called once a second, likewise.</summary>
+    public void MeasureDisk(Learner learner)
+    {
+        var left = learner.Headroom?.WritableBytes / DiskPerStoreByte;
+        var storeBytes = learner.Headroom?.StoreBytes;
+
+        // Gossip sends each change to every node, so the figure stays while it tells about what is left.
+        var isNear = RoomBytes - storeBytes is var told && told > left / 2 && told <= left;
+        RoomBytes = left <= 0 ? 0 : isNear ? RoomBytes : storeBytes + (left * 3 / 4);
+    }
+}

@@ -1,0 +1,141 @@
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Scheduling;
+
+namespace Paxos.Node.FlowControl.Scheduling;
+
+/// <summary>A request from its arrival to its response. Its handler continues on the thread pool, and delays no role.</summary>
+internal sealed class ScheduledRequest(ClientRequest request, Requester requester)
+    : TaskCompletionSource<ClientResponse>(TaskCreationOptions.RunContinuationsAsynchronously), ILaneRequest
+{
+    /// <summary>When its turn has come, with what is left of its deadline.</summary>
+    public ClientRequest Request { get; set; } = request;
+
+    public Requester Requester { get; } = requester;
+
+    public FlowId Flow => Requester.Flow;
+
+    /// <summary>Null for a kind that takes no turns.</summary>
+    public Lane? Lane { get; set; }
+
+    public FairQueue<ILaneRequest>.Place? Place { get; set; }
+
+    public long Bytes { get; set; }
+
+    public TimeSpan Since { get; set; }
+
+    public TimeSpan? Queued { get; set; } = TimeSpan.Zero;
+}
+
+/// <summary>Gives the node's <see cref="RequestLanes"/> a lock and a clock. May be used from any thread.</summary>
+internal sealed class RequestScheduler(TimeProvider timeProvider)
+{
+    // So that empty requests count too.
+    private const int OverheadBytes = 128;
+
+    private readonly Lock gate = new();
+    private readonly RequestLanes lanes = new();
+    private readonly long startedAt = timeProvider.GetTimestamp();
+    private readonly RecentMinimum writeTime = new();
+    private TimeSpan writeSampledAt;
+
+    /// <summary>How long the cluster has recently needed for a write, without the wait for its turn.</summary>
+    public TimeSpan WriteTime => writeTime.Value;
+
+    private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
+
+    /// <param name="isNodeFull">Whether only the reserved places are left.</param>
+    public Arrival Add(ScheduledRequest added, bool isNodeFull)
+    {
+        // Watches wait for changes, not for the node.
+        var kind = added.Request.Kind;
+        var (connection, _, given) = added.Requester;
+        if (kind > RequestKind.SerializableRead)
+        {
+            return isNodeFull ? Arrival.Refused : Arrival.Sent;
+        }
+
+        added.Bytes = OverheadBytes + added.Request.Operation.Length + (kind == RequestKind.Write ? 0 : connection?.LastReadBytes ?? 0);
+        added.Since = Now;
+        lock (gate)
+        {
+            var arrival = lanes.Add(added, kind, given, isAlone: connection is { Requests: 0 }, isNodeFull);
+            connection?.Requests += arrival == Arrival.Refused ? 0 : 1;
+            return arrival;
+        }
+    }
+
+    /// <summary>Takes a request out of its queue; false if it does not wait.</summary>
+    public bool TryWithdraw(ScheduledRequest request)
+    {
+        lock (gate)
+        {
+            if (!RequestLanes.TryWithdraw(request))
+            {
+                return false;
+            }
+
+            request.Requester.Connection?.Requests -= 1;
+            return true;
+        }
+    }
+
+    /// <summary>A request that was sent is over.</summary>
+    /// <returns>Those whose turn has come, which the caller must send; null for none.</returns>
+    public List<ScheduledRequest>? Finish(ScheduledRequest request, ClientResponse response)
+    {
+        if (request.Lane is not { } lane)
+        {
+            return null;
+        }
+
+        var now = Now;
+        var connection = request.Requester.Connection;
+        lock (gate)
+        {
+            connection?.Requests -= 1;
+            RequestLanes.Finish(request, isDone: response.Kind == ClientResponseKind.Done, now);
+            if (response.Kind == ClientResponseKind.Done)
+            {
+                if (request.Request.Kind != RequestKind.Write)
+                {
+                    connection?.LastReadBytes = response.Result.Length;
+                }
+                else if (request.Since >= writeSampledAt)
+                {
+                    // Writes that were under way together count once, because they may all have waited for the same election.
+                    writeSampledAt = now;
+                    writeTime.Add(now - request.Since);
+                }
+            }
+
+            return TakeDue(lane, now);
+        }
+    }
+
+    /// <summary>How long a request has waited for its turn, also if that never came.</summary>
+    public TimeSpan FindQueueTime(ScheduledRequest request) => request.Queued ?? (Now - request.Since);
+
+    /// <summary>Every request that waits.</summary>
+    public IReadOnlyList<ScheduledRequest> FindWaiting()
+    {
+        lock (gate)
+        {
+            return [.. lanes.Waiting.Cast<ScheduledRequest>()];
+        }
+    }
+
+    private static List<ScheduledRequest>? TakeDue(Lane lane, TimeSpan now)
+    {
+        List<ScheduledRequest>? due = null;
+        while (RequestLanes.TakeDue(lane, now) is ScheduledRequest next)
+        {
+            var left = next.Request.DeadlineMilliseconds - (long)next.Queued!.Value.TotalMilliseconds;
+            next.Request = next.Request with { DeadlineMilliseconds = Math.Max(1, left) };
+            (due ??= []).Add(next);
+        }
+
+        return due;
+    }
+}

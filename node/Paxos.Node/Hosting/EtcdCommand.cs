@@ -1,0 +1,78 @@
+using Paxos.Api;
+using Paxos.Node.Clustering.Discovery;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Settings;
+using Paxos.Node.Settings.Etcd;
+using Paxos.Node.Telemetry;
+
+namespace Paxos.Node.Hosting;
+
+/// <summary>The program in etcd's place: called as <c>paxos-node etcd</c>, or through a link named <c>etcd</c>.</summary>
+internal static class EtcdCommand
+{
+    private const string Name = "etcd";
+
+    // The runtime gives only the path that links lead to.
+    private const string CommandLine = "/proc/self/cmdline";
+
+    /// <summary>etcd's arguments; null when the program is called as itself.</summary>
+    public static string[]? FindArguments(string[] arguments)
+    {
+        var program = File.Exists(CommandLine) ? File.ReadAllText(CommandLine).Split('\0')[0] : Environment.ProcessPath;
+
+        // The image's entry point comes before a container's command, which may be a path such as /usr/local/bin/etcd.
+        if (arguments is [[not '-', ..] first, .. var rest] && Path.GetFileName(first) == Name)
+        {
+            return rest;
+        }
+
+        if (Path.GetFileName(program) == Name)
+        {
+            return arguments;
+        }
+
+        return null;
+    }
+
+    /// <returns>The process's exit code.</returns>
+    public static async Task<int> RunAsync(IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> environment)
+    {
+        var flags = new GivenFlags(arguments, environment);
+        if (flags.WantsHelp || flags.IsOn("version"))
+        {
+            // Tools choose their flags by the first line.
+            Console.Write(flags.WantsHelp
+                ? EtcdHelpText.Write()
+                : $"etcd Version: {EtcdVersion.Server}\npaxos-node Version: {ProgramVersion.Text}\n");
+            return NodeExitCode.Done;
+        }
+
+        var discovery = DiscoveryOptions.Read(flags);
+        var options = EtcdOptionsReader.Read(flags, environment);
+
+        // Without OpenSSL the start below says what is missing.
+        if (options is not null && discovery is not null && MembersFile.Read(options.Data!, []).Count == 0 && OpenSsl.IsAvailable
+            && EtcdFolder.ReadMembers(options.Data!) is not { Count: > 1 })
+        {
+            flags = new GivenFlags(arguments, environment);
+            await DiscoverAsync(flags, discovery, options);
+            options = EtcdOptionsReader.Read(flags, environment);
+        }
+
+        return options is not null ? await NodeApplication.RunAsync(options) : NodeApplication.Refuse(flags.Errors.Messages);
+    }
+
+    private static async Task DiscoverAsync(GivenFlags flags, DiscoveryOptions discovery, NodeOptions alone)
+    {
+        var scheme = alone.HasPeerSockets ? "unix" : alone.Tls.PairOf(PortKind.Peer) is null ? "http" : "https";
+        try
+        {
+            flags.SetDiscovered(await new MemberDiscovery(discovery, Console.Error, TimeProvider.System)
+                .FindAsync(flags.Text("name"), $"{scheme}://{alone.PeerAddress}", CancellationToken.None));
+        }
+        catch (Exception failure) when (failure is DiscoveryException or TlsFileException)
+        {
+            flags.Errors.Add(failure.Message);
+        }
+    }
+}

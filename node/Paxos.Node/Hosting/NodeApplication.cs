@@ -1,0 +1,231 @@
+using System.Net.Sockets;
+using Paxos.Api;
+using Paxos.Api.Threading;
+using Paxos.Node.Backup;
+using Paxos.Node.Backup.Restore;
+using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Clustering;
+using Paxos.Node.Disk;
+using Paxos.Node.EventLoop;
+using Paxos.Node.FlowControl;
+using Paxos.Node.Network;
+using Paxos.Node.Network.Connections;
+using Paxos.Node.Network.Peers;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Observability;
+using Paxos.Node.Settings;
+using Paxos.Node.Settings.Memory;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.Hosting;
+
+/// <summary>Runs the node from valid settings to its exit code.</summary>
+internal static partial class NodeApplication
+{
+    /// <summary>Builds the application, runs it until a signal comes, and stops it.</summary>
+    /// <returns>The process's exit code.</returns>
+    public static async Task<int> RunAsync(NodeOptions options)
+    {
+        // Also without TLS: hashes and random numbers come from it.
+        if (!OpenSsl.IsAvailable)
+        {
+            return Refuse([OpenSsl.Missing("The node")]);
+        }
+
+        if (LogOutputWriter.Redirect(options.LogOutputs) is [_, ..] mistakes)
+        {
+            return Refuse(mistakes);
+        }
+
+        options = options with { MemoryLimit = ProcessMemory.FindLimit(options.MemoryBytes) };
+        ProcessMemory.LimitHeap(options.MemoryLimit);
+        OutOfMemoryExit.Install(options.Memory);
+        var app = Build(options);
+        await using (app)
+        {
+            var logger = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(NodeApplication));
+            var failures = app.Services.GetRequiredService<NodeFailure>();
+
+            // An unexpected exception on any thread ends the process with its reason in the log, as a bug that was caught does.
+            AppDomain.CurrentDomain.UnhandledException += (_, thrown) => failures.ExitForBug((Exception)thrown.ExceptionObject);
+            try
+            {
+                await StartAndServeAsync(app, options, logger);
+                return NodeExitCode.Done;
+            }
+            catch (TlsFileException failure)
+            {
+                return Refuse([failure.Message]);
+            }
+            catch (DataFolderException failure)
+            {
+                LogFolder(logger, failure.Message);
+                return NodeExitCode.WrongSettings;
+            }
+            catch (DiskException failure)
+            {
+                return failures.Report(failure);
+            }
+            catch (Exception failure) when (failure is IOException or SocketException)
+            {
+                // Kestrel's message names the address and the port.
+                LogPort(logger, $"{failure.Message} Free the port ('ss -ltnp' names its process), or set another port or listen address.");
+                return NodeExitCode.Failed;
+            }
+        }
+    }
+
+    /// <summary>Prints what is wrong with the settings.</summary>
+    /// <returns>The process's exit code.</returns>
+    public static int Refuse(IEnumerable<string> mistakes)
+    {
+        foreach (var mistake in mistakes)
+        {
+            Console.Error.WriteLine($"paxos-node: {mistake}");
+        }
+
+        return NodeExitCode.WrongSettings;
+    }
+
+    private static async Task StartAndServeAsync(WebApplication app, NodeOptions options, ILogger logger)
+    {
+        var loader = app.Services.GetRequiredService<RestoreLoader>();
+        loader.OpenFolder();
+        var restored = loader.Folder;
+        StartChecks.Run(options, restored);
+        app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
+        foreach (var warning in options.Warnings.Concat(restored?.Warnings ?? []))
+        {
+            LogSetting(logger, warning);
+        }
+
+        LogMemory(logger, options.MemoryLimit);
+        LogWorkers(logger, Environment.ProcessorCount, WorkerThreads.Count);
+        var runtime = OpenDataFolder(app.Services, options, restored);
+        MapEndpoints(app, options);
+        await app.StartAsync();
+        var ports = string.Join(", ", options.Listeners.Select(listener => listener.Describe()));
+        LogPorts(logger, ports);
+        runtime.Start();
+        try
+        {
+            await ServeAsync(app.Services, restored);
+        }
+        finally
+        {
+            await runtime.StopAsync(CancellationToken.None);
+            await app.StopAsync();
+        }
+    }
+
+    private static NodeRuntime OpenDataFolder(IServiceProvider services, NodeOptions options, RestoredFolder? restored)
+    {
+        var wasEmpty = options.Data is { } data && !StartChecks.WasUsed(data);
+        restored?.Claim();
+        services.GetRequiredService<ClientRequests>().IsHeld = restored is not null;
+        services.GetRequiredService<FormerCluster>().IsRestoring = restored is not null;
+        var runtime = services.GetRequiredService<NodeRuntime>();
+        services.GetRequiredService<FormerClusterGuard>().Prepare(wasEmpty);
+        if (options.IsEtcd)
+        {
+            MarkerFiles.BlockEtcd(options.Data!);
+        }
+
+        return runtime;
+    }
+
+    /// <summary>Does the work beside the roles until the node is to stop.</summary>
+    private static async Task ServeAsync(IServiceProvider services, RestoredFolder? restored)
+    {
+        using var serving = new CancellationTokenSource();
+        var removal = RunUntilRemovedAsync(services, restored, serving.Token);
+        var work = Task.WhenAll(
+            removal,
+            services.GetRequiredService<FormerClusterGuard>().RunAsync(serving.Token),
+            services.GetRequiredService<MembersRecorder>().RunAsync(serving.Token));
+        await Task.WhenAny(services.GetRequiredService<SignalLifetime>().Requested, removal);
+        await serving.CancelAsync();
+        try
+        {
+            await work;
+        }
+        catch (OperationCanceledException)
+        {
+            // The node stops.
+        }
+    }
+
+    private static async Task RunUntilRemovedAsync(IServiceProvider services, RestoredFolder? restored, CancellationToken cancellationToken)
+    {
+        await services.GetRequiredService<RestoreLoader>().WaitAsync(cancellationToken);
+        if (restored is not null)
+        {
+            services.GetRequiredService<ClientRequests>().IsHeld = false;
+            services.GetRequiredService<FormerCluster>().IsRestoring = false;
+        }
+
+        await services.GetRequiredService<FormerClusterGuard>().Cleared.WaitAsync(cancellationToken);
+
+        // A removed member may never become ready.
+        var removal = services.GetRequiredService<RemovalMonitor>().WaitAsync(cancellationToken);
+        await await Task.WhenAny(services.GetRequiredService<ReadyAnnouncer>().RunAsync(cancellationToken), removal);
+        await removal;
+    }
+
+    /// <summary>Puts the application together; nothing runs and no disk is open yet.</summary>
+    private static WebApplication Build(NodeOptions options)
+    {
+        // The empty builder reads no files and no environment variables: a node has the settings of its own table and no others.
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => NodePorts.Configure(kestrel, options));
+        builder.Services
+            .AddTelemetry(options)
+            .AddEventLoop(options)
+            .AddNetwork(options)
+            .AddFlowControl(options)
+            .AddClientApi(options)
+            .AddBackup()
+            .AddClustering()
+            .AddObservability()
+            .AddHosting(options);
+        return builder.Build();
+    }
+
+    private static void MapEndpoints(WebApplication app, NodeOptions options)
+    {
+        app.UseKvFastPath(options);
+
+        // Every service lives as long as the process, so no request needs a scope of its own.
+        app.Use((context, next) =>
+        {
+            context.RequestServices = app.Services;
+            return next(context);
+        });
+        app.UseRouting();
+        app.MapPeerApi();
+        app.MapClientApi(options);
+        app.MapBackup();
+        app.MapClustering();
+        app.MapObservability(options);
+    }
+
+    [LoggerMessage(3201, LogLevel.Critical, "The data folder cannot be used and the node does not start: {Reason}")]
+    private static partial void LogFolder(ILogger logger, string reason);
+
+    [LoggerMessage(3219, LogLevel.Information, "The memory limit is {Limit}.")]
+    private static partial void LogMemory(ILogger logger, MemoryLimit limit);
+
+    [LoggerMessage(3225, LogLevel.Information, "Processors: {Processors}, worker threads: {Workers}.")]
+    private static partial void LogWorkers(ILogger logger, int processors, int workers);
+
+    [LoggerMessage(3221, LogLevel.Information, "The node listens on {Ports}.")]
+    private static partial void LogPorts(ILogger logger, string ports);
+
+    [LoggerMessage(3210, LogLevel.Warning, "{Warning}")]
+    private static partial void LogSetting(ILogger logger, string warning);
+
+    [LoggerMessage(3203, LogLevel.Critical, "A port cannot be opened and the node does not start: {Reason}")]
+    private static partial void LogPort(ILogger logger, string reason);
+}

@@ -1,0 +1,195 @@
+using Paxos.Node.Disk;
+using Paxos.Node.Disk.Linux;
+using Paxos.Node.Disk.Segments;
+using Paxos.Node.Disk.Storage;
+using Paxos.Node.Disk.Threads;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.Hosting;
+
+/// <summary>Creates the process's roles from its settings, with their disks and what these hold.</summary>
+internal sealed class RoleFactory
+{
+    private readonly NodeOptions options;
+    private readonly TimeProvider timeProvider;
+    private readonly Func<string, DiskStallMonitor> newMonitor;
+    private readonly bool hasRestoreSource;
+    private readonly Membership membership;
+    private readonly WallClock clock;
+    private readonly LocalRoles localRoles = new();
+    private readonly ulong incarnation = RandomSeeds.Next() & 0xFFFF_FFFF_FFFF;
+
+    /// <summary>A factory for one start of the process.</summary>
+    /// <param name="timeProvider">The clock of the journals.</param>
+    /// <param name="throttle">Bounds the log lines about slow disks.</param>
+    /// <param name="diskLogger">Gets the lines about slow disks.</param>
+    public RoleFactory(
+        NodeOptions options,
+        bool hasRestoreSource,
+        NodeMeters meters,
+        TimeProvider timeProvider,
+        LogThrottle throttle,
+        ILogger<DiskStallMonitor> diskLogger)
+    {
+        this.options = options;
+        this.hasRestoreSource = hasRestoreSource;
+        clock = meters.Clock;
+        this.timeProvider = timeProvider;
+        newMonitor = folder => new DiskStallMonitor(folder, timeProvider, throttle, diskLogger);
+        membership = new Membership(
+            options.Name,
+            new MemberDetails(
+                RoleSet.Of([.. options.Roles]),
+                options.PeerAddress,
+                options.WebAddress,
+                options.ClientAddress,
+                ProgramVersion.Text,
+                incarnation),
+            [.. options.Acceptors.Concat(options.Peers).Select(node => node.Name).Distinct()],
+            options.Gossip,
+            new Prng(RandomSeeds.Next()));
+    }
+
+    /// <summary>Opens the disks, creates the roles and recovers what their disks hold.</summary>
+    /// <param name="router">Takes messages that may leave.</param>
+    /// <param name="onFailure">Called when a disk fails; ends the process.</param>
+    /// <exception cref="DataFolderException">A folder cannot be this node's.</exception>
+    /// <exception cref="DiskException">A disk fails.</exception>
+    public HostedRoles Create(MessageRouter router, Action<DiskException> onFailure)
+    {
+        var roles = Open(router, onFailure);
+        foreach (var (role, _, disk) in roles)
+        {
+            JournalReplay.Run(role, disk?.JournalRecords ?? []);
+            if (role is Acceptor && disk is not null)
+            {
+                disk.Votes = new VoteReaderThread(disk.Files, disk.Index, read => router.PostFromDisk(role.Id, read), onFailure);
+            }
+        }
+
+        return new HostedRoles(roles, membership);
+    }
+
+    private List<HostedRole> Open(MessageRouter router, Action<DiskException> onFailure)
+    {
+        try
+        {
+            var hosted = new List<HostedRole>();
+            foreach (var role in options.Roles)
+            {
+                var isFirst = hosted.Count == 0;
+                hosted.Add(role is Role.Acceptor or Role.Learner
+                    ? CreateWithDisk(role, carriesGossip: isFirst, router, onFailure)
+                    : new HostedRole(CreateRole(role, FreshDisk(), carriesGossip: isFirst), new NoDiskBarrier(router.Deliver), null));
+            }
+
+            return hosted;
+        }
+        catch (DiskException failure) when (DataFolderException.AppliesTo(failure))
+        {
+            throw DataFolderException.FromDiskException(options.Data!, failure);
+        }
+    }
+
+    private HostedRole CreateWithDisk(Role role, bool carriesGossip, MessageRouter router, Action<DiskException> onFailure)
+    {
+        var path = RoleFolder.Find(options.Data!, role, isAlone: options.Roles.Count == 1);
+        RoleDisk? disk = null;
+        disk = RoleDisk.Open(
+            path,
+            new DataFolderOwner(options.Name, NodeOptions.NameOf(role)),
+            new JournalOptions
+            {
+                SegmentBytes = options.JournalSegmentBytes,
+                SyncEachGroup = role == Role.Acceptor,
+                NextRandom = RandomSeeds.Next,
+            },
+            newMonitor,
+            timeProvider,
+            envelopes => router.Deliver(envelopes, disk),
+            router.FlushFromDisk,
+            onFailure,
+            out var recovered);
+        if (role == Role.Learner && recovered.QuarantineReason is { } damage)
+        {
+            throw new DataFolderException(
+                $"The data folder {path} is damaged: {damage} Empty it: a learner fetches everything from the others again.");
+        }
+
+        var values = role == Role.Learner ? new ValueFolder(disk!.SharedFiles) : null;
+        var node = CreateRole(role, disk?.Id ?? FreshDisk(), carriesGossip, values);
+        if (node is Learner learner)
+        {
+            disk!.Values = new ValueThreads(values!, message => router.PostFromDisk(learner.Id, message), onFailure);
+            RecoverLearner(learner, recovered.Records, disk, router, onFailure);
+        }
+        else
+        {
+            Recover(node, recovered.Records);
+        }
+
+        if (recovered.QuarantineReason is { } reason)
+        {
+            node.Recover(new QuarantineRecord(reason));
+        }
+
+        return new HostedRole(node, disk?.Barrier ?? new QuarantineBarrier(), disk);
+    }
+
+    private static void Recover(BaseNode node, IEnumerable<DurableRecord> records)
+    {
+        foreach (var record in records)
+        {
+            node.Recover(record);
+        }
+    }
+
+    // The identity comes first, then the newest snapshot that is whole, then the rest of the superblock. The log follows later.
+    private void RecoverLearner(
+        Learner learner, IReadOnlyList<DurableRecord> records, RoleDisk disk, MessageRouter router, Action<DiskException> onFailure)
+    {
+        var folder = new SnapshotFolder(disk.Files, options.Protocol.SnapshotsKept);
+        Recover(learner, records.Where(record => record is IdentityRecord));
+        folder.Recover(learner.Recover, () => learner.Snapshot is not null);
+        Recover(learner, records.Where(record => record is not IdentityRecord));
+        disk.Snapshots = new SnapshotThread(folder, message => router.PostFromDisk(learner.Id, message), onFailure);
+    }
+
+    private BaseNode CreateRole(Role role, DiskId disk, bool carriesGossip, ValueFolder? values = null)
+    {
+        var context = new NodeContext(
+            options.Name,
+            incarnation,
+            disk,
+            [.. options.Acceptors.Select(acceptor => acceptor.Name)],
+            options.ClusterId,
+            membership,
+            options.Memory.ApplyTo(options.Protocol) with { HasOrigin = hasRestoreSource })
+        {
+            LocalRoles = localRoles,
+            ValueFiles = values,
+            ReadDate = clock.ReadDate,
+        };
+        var random = new Prng(RandomSeeds.Next());
+        return role switch
+        {
+            Role.Proposer => new Proposer(context, random, carriesGossip),
+            Role.Acceptor => new Acceptor(context, random, carriesGossip),
+            Role.Learner => new Learner(context, random, carriesGossip),
+            Role.Client => new Client(context, random, carriesGossip),
+            _ => throw new System.Diagnostics.UnreachableException($"A role of number {(int)role}."),
+        };
+    }
+
+    private static DiskId FreshDisk() => new(RandomSeeds.Next(), RandomSeeds.Next());
+}

@@ -1,0 +1,112 @@
+using System.Net;
+using System.Net.Sockets;
+using Paxos.Node.Backup.Restore;
+using Paxos.Node.Disk;
+using Paxos.Node.Disk.Storage;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.Hosting;
+
+/// <summary>
+/// Checks that come before a node's first write. The first start binds the data folder to the node's name, so one that is going to fail
+/// must not get that far.
+/// </summary>
+internal static class StartChecks
+{
+    // Files of other kinds are no obstacle: people keep a node's settings and its log beside its data.
+    private static readonly (string Store, string Path)[] OtherStores =
+        [("ZooKeeper", "version-2"), ("Consul", "raft"), ("PostgreSQL", "PG_VERSION")];
+
+    /// <param name="restored">Null unless etcd's files are from a restore.</param>
+    /// <exception cref="DataFolderException">The data folder is another store's.</exception>
+    /// <exception cref="IOException">A port cannot be opened.</exception>
+    public static void Run(NodeOptions options, RestoredFolder? restored)
+    {
+        foreach (var socket in options.Listeners.Select(listener => listener.EndPoint).OfType<UnixDomainSocketEndPoint>())
+        {
+            RemoveIfStale(socket);
+        }
+
+        if (options.Data is not { } data)
+        {
+            return;
+        }
+
+        // In etcd's place this holds at every start: etcd or a restore may have come in between, and then has the newer data.
+        var hasEtcdData = Path.Exists($"{data}/member/snap") || Path.Exists($"{data}/member/wal");
+        if (options.IsEtcd && hasEtcdData && WasUsed(data) && restored?.IsClaimed != true)
+        {
+            throw new DataFolderException(
+                $"The data folder {data} has this node's data, and beside it member/ from "
+                + $"{(restored is null ? "an etcd that was started there" : "a restore")}. Nothing was changed. To go on with the node's "
+                + "data, move member/ away. " + (restored is null
+                    ? "Whatever applications wrote to that etcd is only in member/."
+                    : "To restore, stop all members, and give each a folder that has only member/."));
+        }
+
+        if (restored is null && hasEtcdData && !WasUsed(data))
+        {
+            throw new DataFolderException(
+                $"The data folder {data} has data of etcd (member/), which this node cannot read. Nothing was changed. To move in: stop "
+                + "the clients, run 'etcdctl snapshot save FILE' against etcd, stop all its members, start each node with an empty or new "
+                + "folder, and run 'paxosctl --endpoints HOST:PORT snapshot restore FILE' once. With etcd's command line, folders from "
+                + "'etcdutl snapshot restore' work too.");
+        }
+
+        if (WasUsed(data))
+        {
+            return;
+        }
+
+        if (OtherStores.FirstOrDefault(other => Path.Exists(Path.Combine(data, other.Path))) is ({ } store, var path))
+        {
+            throw new DataFolderException(
+                $"The data folder {data} has data of {store} ({path}), which this node cannot read. Give an empty or new folder.");
+        }
+
+        foreach (var listener in options.Listeners)
+        {
+            CheckPort(listener.EndPoint);
+        }
+    }
+
+    public static bool WasUsed(string data) =>
+        new[] { data, $"{data}/acceptor", $"{data}/learner" }.Any(folder => File.Exists($"{folder}/{SuperblockFile.Name}"));
+
+    // A killed process leaves its socket's file behind. A file with content, or one that somebody listens on, is not that.
+    private static void RemoveIfStale(UnixDomainSocketEndPoint endpoint)
+    {
+        try
+        {
+            using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified) { Blocking = false };
+            try
+            {
+                socket.Connect(endpoint);
+            }
+            catch (SocketException failure) when (failure.SocketErrorCode == SocketError.ConnectionRefused
+                && new FileInfo(endpoint.ToString()) is { Exists: true, Length: 0 })
+            {
+                File.Delete(endpoint.ToString());
+            }
+        }
+        catch (Exception failure) when (failure is SocketException or UnauthorizedAccessException)
+        {
+            // There is no such file, or opening the port will say what is wrong with it.
+        }
+    }
+
+    private static void CheckPort(EndPoint endpoint)
+    {
+        try
+        {
+            // Only for Tcp does the runtime set SO_REUSEADDR, without which the closed connections of a former process block the port.
+            var protocol = endpoint is IPEndPoint ? ProtocolType.Tcp : ProtocolType.Unspecified;
+            using var socket = new Socket(endpoint.AddressFamily, SocketType.Stream, protocol);
+            socket.Bind(endpoint);
+        }
+        catch (SocketException failure)
+        {
+            throw new IOException($"Failed to bind to address {endpoint}: {failure.Message.ToLowerInvariant()}.", failure);
+        }
+    }
+}

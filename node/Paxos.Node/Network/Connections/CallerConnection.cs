@@ -1,0 +1,34 @@
+using Microsoft.AspNetCore.Connections;
+
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>A connection of an application as a caller, with what it holds at present. It is a feature of the connection.</summary>
+internal sealed class CallerConnection
+{
+    private static ulong lastNumber;
+
+    public ulong Number { get; } = Interlocked.Increment(ref lastNumber);
+
+    /// <summary>Its requests that wait for their turn or their answer. Guarded by the scheduler's lock.</summary>
+    public int Requests { get; set; }
+
+    /// <summary>Its calls that count against the budget of requests, whose lock guards this and the next two.</summary>
+    public int Calls { get; set; }
+
+    public int UnreadCalls { get; set; }
+
+    public long Bytes { get; set; }
+
+    /// <summary>The size of the answer to its last read, which is the best guess for the next one.</summary>
+    public int LastReadBytes { get; set; }
+
+    /// <summary>Connection middleware that gives each connection one.</summary>
+    public static ConnectionDelegate Wrap(ConnectionDelegate next) => connection =>
+    {
+        connection.Features.Set(new CallerConnection());
+        return next(connection);
+    };
+
+    /// <summary>A request to a server without the middleware is a caller of its own.</summary>
+    public static CallerConnection Of(HttpContext http) => http.Features.Get<CallerConnection>() ?? new();
+}

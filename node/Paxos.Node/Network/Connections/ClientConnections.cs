@@ -1,0 +1,94 @@
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>
+/// The HTTP/2 connections of applications. A node that stops sends them GOAWAY while it still serves: gRPC clients then take their next
+/// calls elsewhere, whereas a refused write is an error that etcd's clients do not retry. May be used from any thread.
+/// </summary>
+internal sealed class ClientConnections(TimeProvider timeProvider)
+{
+    /// <summary>How long callers have to finish their calls: many round trips, and a pause of their garbage collector.</summary>
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly Lock gate = new();
+    private readonly HashSet<ConnectionContext> open = [];
+    private readonly List<IConnectionListener> listeners = [];
+    private readonly TaskCompletionSource closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private bool isClosing;
+
+    /// <summary>Notes a client port, before the node runs.</summary>
+    public IConnectionListener Add(IConnectionListener listener)
+    {
+        listeners.Add(listener);
+        return listener;
+    }
+
+    public async Task RunAsync(ConnectionContext connection, ConnectionDelegate next)
+    {
+        lock (gate)
+        {
+            open.Add(connection);
+            if (isClosing)
+            {
+                RequestClose(connection);
+            }
+        }
+
+        try
+        {
+            await next(connection);
+        }
+        finally
+        {
+            lock (gate)
+            {
+                open.Remove(connection);
+                NoteIfClosed();
+            }
+        }
+    }
+
+    /// <summary>Closes the ports, and asks every caller to leave.</summary>
+    public async Task BeginCloseAsync(CancellationToken cancellationToken)
+    {
+        await Task.WhenAll(listeners.Select(listener => listener.UnbindAsync(cancellationToken).AsTask()));
+        ConnectionContext[] closing;
+        lock (gate)
+        {
+            isClosing = true;
+            closing = [.. open];
+            NoteIfClosed();
+        }
+
+        Array.ForEach(closing, RequestClose);
+    }
+
+    /// <summary>Waits until all callers have left, or their time is over.</summary>
+    public Task WaitForCloseAsync(CancellationToken cancellationToken) =>
+        Task.WhenAny(closed.Task, Task.Delay(CloseTimeout, timeProvider, cancellationToken));
+
+    /// <summary>Closes the connections that are still open.</summary>
+    public void Abort()
+    {
+        ConnectionContext[] left;
+        lock (gate)
+        {
+            left = [.. open];
+        }
+
+        Array.ForEach(left, connection => connection.Abort(new ConnectionAbortedException("The node has stopped.")));
+    }
+
+    private static void RequestClose(ConnectionContext connection) =>
+        connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
+
+    private void NoteIfClosed()
+    {
+        if (isClosing && open.Count == 0)
+        {
+            closed.TrySetResult();
+        }
+    }
+}

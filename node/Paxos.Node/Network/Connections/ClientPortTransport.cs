@@ -1,0 +1,79 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.Options;
+using Paxos.Node.Settings;
+using Paxos.Node.Settings.Memory;
+
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>
+/// The sockets of the client ports. One batch answers many requests at once, and a packet for each response would cost more than the
+/// responses. So the thread that writes a response does not send it; the sending thread sends all that are ready together.
+/// </summary>
+internal sealed class ClientPortTransport(
+    NodeOptions options,
+    ClientConnections connections,
+    MemoryShares shares,
+    IOptionsFactory<SocketTransportOptions> socketOptions,
+    ILoggerFactory loggers) : IConnectionListenerFactory, IConnectionListenerFactorySelector
+{
+    private const int MemoryPerLargeBuffers = 8 << 20;
+
+    private long largeBuffersLeft = shares.LimitBytes / MemoryPerLargeBuffers;
+
+    public bool CanBind(EndPoint endpoint) =>
+        options.Listeners.Any(listener => listener.EndPoint.Equals(endpoint) && listener.Serves(PortServices.Clients));
+
+    // The web server's buffers have one size for each listener, so two listeners share the socket.
+    public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
+    {
+        Socket? socket = null;
+        return connections.Add(new Listener(this, await BindWithAsync(SendBuffers.Large), await BindWithAsync(SendBuffers.Small)));
+
+        ValueTask<IConnectionListener> BindWithAsync(SendBuffers buffers)
+        {
+            // The factory's options have the web server's memory pool. With `new` ones each request would allocate fresh memory.
+            var created = socketOptions.Create(Options.DefaultName);
+            created.UnsafePreferInlineScheduling = false;
+            created.CreateBoundListenSocket = address => socket ??= SocketTransportOptions.CreateDefaultBoundListenSocket(address);
+            created.MaxWriteBufferSize = buffers.AheadBytes;
+
+            // What a connection has read ahead is outside the budget of requests. The web server's default is 1 MiB.
+            created.MaxReadBufferSize = 64 << 10;
+            return new SocketTransportFactory(Options.Create(created), loggers).BindAsync(endpoint, cancellationToken);
+        }
+    }
+
+    private sealed class Listener(ClientPortTransport transport, IConnectionListener large, IConnectionListener small) : IConnectionListener
+    {
+        public EndPoint EndPoint => large.EndPoint;
+
+        public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
+        {
+            var isLarge = Interlocked.Read(ref transport.largeBuffersLeft) > 0;
+            if (await (isLarge ? large : small).AcceptAsync(cancellationToken) is not { } connection)
+            {
+                return null;
+            }
+
+            (isLarge ? SendBuffers.Large : SendBuffers.Small).ApplyTo(connection);
+            if (isLarge)
+            {
+                Interlocked.Decrement(ref transport.largeBuffersLeft);
+                connection.ConnectionClosed.Register(() => Interlocked.Increment(ref transport.largeBuffersLeft));
+            }
+
+            return connection;
+        }
+
+        public ValueTask UnbindAsync(CancellationToken cancellationToken = default) => large.UnbindAsync(cancellationToken);
+
+        public async ValueTask DisposeAsync()
+        {
+            await large.DisposeAsync();
+            await small.DisposeAsync();
+        }
+    }
+}

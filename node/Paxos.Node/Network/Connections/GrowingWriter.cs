@@ -1,0 +1,59 @@
+using System.IO.Pipelines;
+
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>
+/// Gives a connection large buffers while much is written to it at once. The web server's own have 4 KiB, which suits small responses; a
+/// large answer would pay for renting, locking, pinning and returning 256 of them for each MiB.
+/// </summary>
+internal sealed class GrowingWriter(PipeWriter writer) : PipeWriter
+{
+    /// <summary>The size of a large buffer. It comes from the runtime's shared pool, and goes back when it is sent.</summary>
+    public const int LargeBytes = 32 << 10;
+
+    // The pieces in which thousands of watchers get a large event stay below this.
+    private const int SmallBytes = 8 << 10;
+
+    private long unflushed;
+
+    // Of the last buffer. Asking for a large one while this has room would waste the rest.
+    private int left;
+
+    public override bool CanGetUnflushedBytes => true;
+
+    public override long UnflushedBytes => unflushed;
+
+    public override void Advance(int bytes)
+    {
+        unflushed = unflushed + bytes;
+        left = left - bytes;
+        writer.Advance(bytes);
+    }
+
+    public override Memory<byte> GetMemory(int sizeHint = 0)
+    {
+        var memory = writer.GetMemory(Enlarge(sizeHint));
+        left = memory.Length;
+        return memory;
+    }
+
+    public override Span<byte> GetSpan(int sizeHint = 0)
+    {
+        var span = writer.GetSpan(Enlarge(sizeHint));
+        left = span.Length;
+        return span;
+    }
+
+    public override ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
+    {
+        unflushed = 0;
+        return writer.FlushAsync(cancellationToken);
+    }
+
+    public override void CancelPendingFlush() => writer.CancelPendingFlush();
+
+    public override void Complete(Exception? exception = null) => writer.Complete(exception);
+
+    private int Enlarge(int sizeHint) =>
+        unflushed >= SmallBytes && left < Math.Max(1, sizeHint) ? Math.Max(sizeHint, LargeBytes) : sizeHint;
+}

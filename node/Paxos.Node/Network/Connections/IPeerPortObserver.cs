@@ -1,0 +1,7 @@
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>Learns of each connection to the peer port, before its handshake.</summary>
+internal interface IPeerPortObserver
+{
+    public void OnConnection();
+}

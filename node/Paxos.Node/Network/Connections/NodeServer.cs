@@ -1,0 +1,64 @@
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.Options;
+using Paxos.Node.Settings;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>
+/// The web server. Kestrel has one size of window for all its ports: applications need small ones, or their requests could not wait
+/// unread, and other nodes need large ones. So the peer port of a client node hands its connections to a second server.
+/// </summary>
+internal sealed class NodeServer : IServer
+{
+    private const string PortsKey = "ports";
+
+    private readonly IServer ports;
+    private readonly KestrelServer? peers;
+
+    private NodeServer(IServiceProvider services)
+    {
+        ports = services.GetRequiredKeyedService<IServer>(PortsKey);
+        var options = services.GetRequiredService<NodeOptions>();
+        if (!options.Roles.Contains(Role.Client))
+        {
+            return;
+        }
+
+        var connections = services.GetRequiredService<HandedConnections>();
+        var kestrel = new KestrelServerOptions { ApplicationServices = services };
+        NodePorts.ConfigureCommon(kestrel, options);
+        kestrel.Listen(connections.EndPoint, listen => listen.Protocols = HttpProtocols.Http2);
+        peers = new KestrelServer(Options.Create(kestrel), connections, services.GetRequiredService<ILoggerFactory>());
+    }
+
+    public IFeatureCollection Features => ports.Features;
+
+    /// <summary>Takes the place of the web server that is registered.</summary>
+    public static IServiceCollection Register(IServiceCollection services)
+    {
+        var first = services.Single(service => service.ServiceType == typeof(IServer));
+        services.Remove(first);
+        services.Add(new ServiceDescriptor(typeof(IServer), PortsKey, first.ImplementationType!, ServiceLifetime.Singleton));
+        services.AddSingleton(_ => new HandedConnections(HandedConnections.Named("peer-ports")));
+        return services.AddSingleton<IServer>(provider => new NodeServer(provider));
+    }
+
+    /// <summary>The last connection middleware of a peer port.</summary>
+    public static ConnectionDelegate HandOver(IServiceProvider services) => services.GetRequiredService<HandedConnections>().ServeAsync;
+
+    public async Task StartAsync<TContext>(IHttpApplication<TContext> application, CancellationToken cancellationToken)
+        where TContext : notnull
+    {
+        await (peers?.StartAsync(application, cancellationToken) ?? Task.CompletedTask);
+        await ports.StartAsync(application, cancellationToken);
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(ports.StopAsync(cancellationToken), peers?.StopAsync(cancellationToken) ?? Task.CompletedTask);
+
+    public void Dispose() => peers?.Dispose();
+}

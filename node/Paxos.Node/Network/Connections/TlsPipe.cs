@@ -1,0 +1,76 @@
+using System.IO.Pipelines;
+using System.Net.Security;
+
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>
+/// The plaintext side of a TLS connection. The web server flushes each response, and its own TLS layer makes a record of each flush. Here
+/// a flush only wakes a task, which encrypts all that is ready by then: the responses of one batch share a record and a packet.
+/// </summary>
+internal sealed class TlsPipe : IDuplexPipe
+{
+    /// <summary>The most plaintext in one record (RFC 8446, section 5.1).</summary>
+    private const int RecordBytes = 16 << 10;
+
+    // An idle connection holds no buffer.
+    private static readonly StreamPipeReaderOptions Reading = new(bufferSize: RecordBytes, leaveOpen: true, useZeroByteReads: true);
+
+    private readonly Pipe output;
+    private readonly Task sending;
+
+    public TlsPipe(SslStream stream, TransportStream transport, SendBuffers buffers)
+    {
+        output = new Pipe(buffers.Plaintext);
+        Input = PipeReader.Create(stream, Reading);
+        sending = SendAsync(stream, transport, buffers.RecordBytes);
+    }
+
+    public PipeReader Input { get; }
+
+    public PipeWriter Output => output.Writer;
+
+    /// <summary>Sends the rest and <c>close_notify</c>. If the other end does not read, it ends when the connection is aborted.</summary>
+    public async Task CloseAsync()
+    {
+        await Output.CompleteAsync();
+        await sending;
+        await Input.CompleteAsync();
+    }
+
+    private async Task SendAsync(SslStream stream, TransportStream transport, int recordBytes)
+    {
+        try
+        {
+            ReadResult read;
+            do
+            {
+                read = await output.Reader.ReadAsync();
+                var left = read.Buffer.Length;
+                foreach (var segment in read.Buffer)
+                {
+                    for (var start = 0; start < segment.Length; start += recordBytes)
+                    {
+                        var record = segment[start..Math.Min(segment.Length, start + recordBytes)];
+                        left -= record.Length;
+
+                        // With small buffers each record would wait for the socket.
+                        transport.IsCorked = left > 0 && recordBytes < RecordBytes;
+                        await stream.WriteAsync(record);
+                    }
+                }
+
+                output.Reader.AdvanceTo(read.Buffer.End);
+            }
+            while (!read.IsCompleted);
+            await stream.ShutdownAsync();
+        }
+        catch (Exception end) when (TlsPort.IsBroken(end))
+        {
+            // The web server learns of it when it reads or flushes.
+        }
+        finally
+        {
+            await output.Reader.CompleteAsync();
+        }
+    }
+}

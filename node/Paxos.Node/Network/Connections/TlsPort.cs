@@ -1,0 +1,168 @@
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>Connection middleware of one port: tells TLS from plaintext, runs the handshake, and counts the connections.</summary>
+#pragma warning disable CA1001 // The semaphore has no wait handle, and lives as long as the process.
+internal sealed partial class TlsPort(
+    NodeListener listener, NodeCertificates certificates, OpenConnections connections, LogThrottle throttle, ILogger<TlsPort> logger)
+#pragma warning restore CA1001
+{
+    /// <summary>Handshakes under way, each with some 100 KiB in OpenSSL. Further callers wait for their turn.</summary>
+    public const int HandshakesMax = 256;
+
+    /// <summary>From accepting a connection to the end of its handshake, or to its first byte of plaintext.</summary>
+    public static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>The content type that a TLS connection begins with (RFC 8446, section 5.1), and no request of HTTP.</summary>
+    private const byte HandshakeRecord = 22;
+
+    /// <summary>How long a handshake keeps its place while all are taken: stalled ones must not shut out those who wait.</summary>
+    private static readonly TimeSpan CrowdedTimeout = TimeSpan.FromSeconds(3);
+
+    /// <summary>How long a connection that is to end has for its calls, or for its last bytes. A watch would never end by itself.</summary>
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly SemaphoreSlim handshakes = new(HandshakesMax);
+    private readonly string port = NodeListener.NameOf(listener.Kind);
+    private readonly TimeProvider timeProvider = certificates.TimeProvider;
+
+    /// <summary>Whether the other end, or the way to it, caused an exception.</summary>
+    public static bool IsBroken(Exception failure) => failure is IOException or SocketException or OperationCanceledException
+        or AuthenticationException or CryptographicException or InvalidOperationException;
+
+    public ConnectionDelegate Wrap(ConnectionDelegate next) => async connection =>
+    {
+        var from = AuditLog.From(AddressOf(connection));
+        var transport = new TransportStream(connection.Transport);
+        await using var stream = listener.TakesTls ? new SslStream(transport) : null;
+        if (stream is not null && !await AdmitAsync(connection, stream, from))
+        {
+            return;
+        }
+
+        var identity = connection.Features.Get<RemoteIdentity>();
+        using var counted = connections.Add(listener.Kind, from, identity);
+        var buffers = connection.Features.Get<SendBuffers>() ?? SendBuffers.Large;
+        await (identity is null ? next(connection) : ServeAsync(connection, new TlsPipe(stream!, transport, buffers), identity, next));
+    };
+
+    private static IPAddress? AddressOf(ConnectionContext connection) => (connection.RemoteEndPoint as IPEndPoint)?.Address;
+
+    /// <returns>Whether the connection is taken; if with TLS, it has its <see cref="RemoteIdentity"/>.</returns>
+    private async Task<bool> AdmitAsync(ConnectionContext connection, SslStream stream, string from)
+    {
+        var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? default;
+        using var limit = new CancellationTokenSource(HandshakeTimeout, timeProvider);
+        await using var onStop = stopping.Register(limit.Cancel);
+        CallerHandshake? handshake = null;
+        TlsRefusal? refusal;
+        try
+        {
+            var received = (await connection.Transport.Input.ReadAsync(limit.Token)).Buffer;
+            byte? first = received.IsEmpty ? null : received.FirstSpan[0];
+            connection.Transport.Input.AdvanceTo(received.Start);
+            if (first != HandshakeRecord)
+            {
+                return first is not null && AdmitPlaintext(from);
+            }
+
+            handshake = new CallerHandshake(certificates, listener);
+            await AuthenticateAsync(stream, handshake, limit);
+            refusal = await handshake.CheckAddressAsync(AddressOf(connection), limit.Token);
+            if (refusal is null)
+            {
+                connection.Features.Set(handshake.Identity ?? throw new AuthenticationException("The caller was not judged."));
+                return true;
+            }
+        }
+        catch (Exception failure) when (IsBroken(failure))
+        {
+            // One who leaves before the first byte is a load balancer's check.
+            refusal = limit.IsCancellationRequested ? new(RefusalReason.Timeout, $"{from} did not finish its handshake in time.")
+                : handshake is null ? null
+                : handshake.Fault ?? new(RefusalReason.Handshake, $"The handshake failed ({failure.GetBaseException().Message}). "
+                    + "The caller must trust this node's certificate, and share a TLS version and a cipher suite with it.");
+        }
+
+        if (refusal is not null && !stopping.IsCancellationRequested)
+        {
+            connections.Refuse(listener.Kind, from, handshake?.ShownSubject, refusal);
+        }
+
+        return false;
+    }
+
+    private bool AdmitPlaintext(string from)
+    {
+        if (!listener.TakesPlaintext)
+        {
+            connections.Refuse(listener.Kind, from, subject: null, new TlsRefusal(
+                RefusalReason.Plaintext,
+                $"{from} speaks plaintext to the {port} port, which takes TLS only. Use TLS there (https://), or set allow-plain here."));
+        }
+        else if (throttle.TryEnter($"plaintext {port}", out var suppressed))
+        {
+            LogPlaintext(from, port, suppressed);
+        }
+
+        return listener.TakesPlaintext;
+    }
+
+    private async Task AuthenticateAsync(SslStream stream, CallerHandshake handshake, CancellationTokenSource limit)
+    {
+        await handshakes.WaitAsync(limit.Token);
+        try
+        {
+            await using var crowded = timeProvider.CreateTimer(_ => EndIfCrowded(limit), null, CrowdedTimeout, CrowdedTimeout / 10);
+            await stream.AuthenticateAsServerAsync(handshake.CreateOptions(), limit.Token);
+        }
+        finally
+        {
+            handshakes.Release();
+        }
+    }
+
+    private void EndIfCrowded(CancellationTokenSource limit)
+    {
+        if (handshakes.CurrentCount == 0)
+        {
+            limit.Cancel();
+        }
+    }
+
+    private async Task ServeAsync(ConnectionContext connection, TlsPipe pipe, RemoteIdentity identity, ConnectionDelegate next)
+    {
+        var transport = connection.Transport;
+        using var overdue = new CancellationTokenSource(Timeout.InfiniteTimeSpan, timeProvider);
+        await using var onOverdue = overdue.Token.Register(connection.Abort);
+        await using var onDistrusted = identity.Distrusted.Register(() =>
+        {
+            overdue.CancelAfter(CloseTimeout);
+            connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
+        });
+        try
+        {
+            connection.Transport = pipe;
+            await next(connection);
+        }
+        finally
+        {
+            overdue.CancelAfter(CloseTimeout);
+            await pipe.CloseAsync();
+            connection.Transport = transport;
+        }
+    }
+
+    [LoggerMessage(3605, LogLevel.Information, "{From} still speaks plaintext to the {Port} port. ({Suppressed} more not logged.)")]
+    private partial void LogPlaintext(string from, string port, long suppressed);
+}

@@ -1,0 +1,65 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Runtime.CompilerServices;
+
+namespace Paxos.Node.Network.Connections;
+
+/// <summary>A connection's pipes as the stream that TLS runs on. Disposing it leaves them open.</summary>
+internal sealed class TransportStream(IDuplexPipe transport) : Stream
+{
+    /// <summary>While this is set, what is written leaves only with the next write after it.</summary>
+    public bool IsCorked { get; set; }
+
+    public override bool CanRead => true;
+
+    public override bool CanWrite => true;
+
+    public override bool CanSeek => false;
+
+    public override long Length => throw new NotSupportedException();
+
+    public override long Position
+    {
+        get => throw new NotSupportedException();
+        set => throw new NotSupportedException();
+    }
+
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        var received = (await transport.Input.ReadAsync(cancellationToken)).Buffer;
+        var length = (int)Math.Min(received.Length, buffer.Length);
+        received = received.Slice(0, length);
+        received.CopyTo(buffer.Span);
+        transport.Input.AdvanceTo(received.End);
+        return length;
+    }
+
+    public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        if (IsCorked)
+        {
+            transport.Output.Write(buffer.Span);
+        }
+        else if ((await transport.Output.WriteAsync(buffer, cancellationToken)).IsCompleted)
+        {
+            throw new IOException("The connection is closed.");
+        }
+    }
+
+    // The runtime sends the alert of a failed handshake through the blocking method. It leaves when the connection is closed.
+    public override void Write(byte[] buffer, int offset, int count) => transport.Output.Write(buffer.AsSpan(offset, count));
+
+    public override Task FlushAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public override void Flush()
+    {
+        // Nothing is buffered here.
+    }
+
+    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+
+    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
+
+    public override void SetLength(long value) => throw new NotSupportedException();
+}

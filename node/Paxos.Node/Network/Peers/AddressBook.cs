@@ -1,0 +1,60 @@
+using System.Collections.Concurrent;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>This process, as its peers know it.</summary>
+/// <param name="PeerAddress">The address where it receives frames, as host:port.</param>
+internal sealed record NodeIdentity(string Name, string PeerAddress, ClusterToken? Token = null)
+{
+    /// <summary>The cluster that certificates must name.</summary>
+    public string ClusterName { get; init; } = TlsOptions.DefaultClusterName;
+}
+
+/// <summary>Where an address comes from.</summary>
+internal enum AddressSource
+{
+    /// <summary>A frame of the process itself.</summary>
+    Frame = 1,
+
+    /// <summary>Gossip.</summary>
+    Gossip = 2,
+}
+
+/// <summary>
+/// The addresses where the processes receive frames. The settings give the first ones; later each process's frames and gossip report its
+/// address, and the report that changed last counts. May be used from any thread.
+/// </summary>
+internal sealed class AddressBook(IEnumerable<NamedEndpoint> settings)
+{
+    /// <summary>The number of names: as many as gossip knows members. Further processes cannot be answered.</summary>
+    public const int NamesMax = 1_024;
+
+    private readonly ConcurrentDictionary<string, string> addresses = new(
+        settings.DistinctBy(node => node.Name).Select(node => KeyValuePair.Create(node.Name, node.Address)), StringComparer.Ordinal);
+
+    private readonly ConcurrentDictionary<(string Name, AddressSource Source), string> reported = new();
+
+    /// <summary>The address of a process as host:port; null when it is unknown.</summary>
+    public string? Find(string name) => addresses.GetValueOrDefault(name);
+
+    /// <summary>Records where a process is according to a source. A repeated report changes nothing.</summary>
+    /// <returns>False when the book is full.</returns>
+    public bool Update(string name, string address, AddressSource source)
+    {
+        var key = (name, source);
+        if (reported.TryGetValue(key, out var last) && string.Equals(last, address, StringComparison.Ordinal))
+        {
+            return true;
+        }
+
+        if (!addresses.ContainsKey(name) && addresses.Count >= NamesMax)
+        {
+            return false;
+        }
+
+        reported[key] = address;
+        addresses[name] = address;
+        return true;
+    }
+}

@@ -1,0 +1,34 @@
+using Grpc.Core;
+using Paxos.Node.Protos;
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>
+/// Rejects frames of other clusters. The roles would drop their messages anyway; this filter lets the sender know why. Only the messages by
+/// which nodes find their cluster pass between clusters, so that a node with the wrong cluster id can notice it.
+/// </summary>
+internal sealed class ClusterIdFilter
+{
+    private ulong own;
+
+    public bool HasCluster => Volatile.Read(ref own) != 0;
+
+    /// <summary>Sets the cluster that all roles of this process belong to; 0 while they know none or differ.</summary>
+    public void SetClusterId(ulong clusterId) => Volatile.Write(ref own, clusterId);
+
+    /// <summary>Whether this is the id of another cluster; false while either of the two is unknown.</summary>
+    public bool IsForeign(ulong clusterId)
+    {
+        var known = Volatile.Read(ref own);
+        return known != 0 && clusterId != 0 && clusterId != known;
+    }
+
+    public bool Rejects(Envelope envelope) =>
+        IsForeign(envelope.ClusterId) && envelope.Message is not (IdentityRequest or IdentityResponse);
+
+    public FrameException Rejection(Frame frame) => new(
+        StatusCode.FailedPrecondition,
+        $"This node belongs to cluster {Volatile.Read(ref own):x16}. The frame of '{frame.Sender}' is of cluster {frame.ClusterId:x16}.");
+}

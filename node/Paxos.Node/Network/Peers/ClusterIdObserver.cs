@@ -1,0 +1,30 @@
+using Paxos.Node.EventLoop;
+using Paxos.Protocol;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>Passes the cluster id from the roles to the peer port, which rejects the nodes of other clusters.</summary>
+internal sealed class ClusterIdObserver(ClusterIdFilter filter, FormerCluster former) : ITickObserver
+{
+    private const int IntervalMilliseconds = 100;
+
+    private Instant updatedAt;
+
+    public void AfterTick(HostedRoles roles, Instant now)
+    {
+        if (roles.Find<Acceptor>() is { } acceptor)
+        {
+            former.SetRecorded(acceptor.Disk.Identity?.Configuration?.ClusterId ?? 0);
+        }
+
+        if (now.Since(updatedAt) >= IntervalMilliseconds)
+        {
+            updatedAt = now;
+
+            // Nothing is filtered until all roles know the same cluster.
+            var known = roles.All.Select(hosted => hosted.Role.Configuration?.ClusterId ?? 0).Distinct().ToList();
+            filter.SetClusterId(known.Count == 1 ? known[0] : 0);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+using Paxos.Node.Network.Connections;
+using Paxos.Node.Protos;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>
+/// The members of a cluster that was there before this node began a new one, as far as they still call it. May be used from any thread.
+/// </summary>
+internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserver
+{
+    private const int CallersMax = 64;
+
+    /// <summary>Several times the longest pause between two attempts of a link.</summary>
+    private static readonly TimeSpan Memory = TimeSpan.FromSeconds(10);
+
+    private readonly Dictionary<string, (FormerMember Member, long At)> callers = new(StringComparer.Ordinal);
+    private volatile bool isRestoring;
+    private volatile bool hasHadConnection;
+    private volatile string? obstacle;
+    private ulong recorded;
+
+    /// <summary>Whether the node has a restored folder to load, and so must not join a cluster that has data.</summary>
+    public bool IsRestoring { get => isRestoring; set => isRestoring = value; }
+
+    /// <summary>Why the node does not serve yet, for the status; null if nothing of this kind is in the way.</summary>
+    public string? Obstacle { get => obstacle; set => obstacle = value; }
+
+    /// <summary>Whether anybody has connected to the peer port. Only a frame tells who, some round trips later.</summary>
+    public bool HasHadConnection => hasHadConnection;
+
+    public IReadOnlyList<FormerMember> Callers
+    {
+        get
+        {
+            lock (callers)
+            {
+                return [.. callers.Values.Where(IsCurrent).Select(call => call.Member).OrderBy(it => it.Name, StringComparer.Ordinal)];
+            }
+        }
+    }
+
+    public void OnConnection() => hasHadConnection = true;
+
+    /// <summary>Sets the cluster that this node's acceptor has recorded. No node belongs to a new one before that (rule F2).</summary>
+    public void SetRecorded(ulong clusterId) => Volatile.Write(ref recorded, clusterId);
+
+    /// <summary>Whether a frame is dropped, because it would lead a restored node to the data from before the restore.</summary>
+    public bool Hides(Frame frame)
+    {
+        var isHidden = isRestoring && frame.ClusterId != 0 && frame.ClusterId != Volatile.Read(ref recorded);
+        if (isHidden)
+        {
+            Add(frame);
+        }
+
+        return isHidden;
+    }
+
+    public void Add(Frame frame)
+    {
+        lock (callers)
+        {
+            if (callers.Count >= CallersMax)
+            {
+                callers.Clear();
+            }
+
+            callers[frame.Sender] = (new FormerMember(frame.Sender, frame.SenderAddress, frame.ClusterId), timeProvider.GetTimestamp());
+        }
+    }
+
+    private bool IsCurrent((FormerMember Member, long At) call) =>
+        timeProvider.GetElapsedTime(call.At) < Memory && call.Member.ClusterId != Volatile.Read(ref recorded);
+}
+
+internal sealed record FormerMember(string Name, string Address, ulong ClusterId);

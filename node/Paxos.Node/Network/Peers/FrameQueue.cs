@@ -1,0 +1,160 @@
+using Paxos.Node.Protos;
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>
+/// The messages from this process to one other, until the link sends them. Bulk has a lane of its own, so that it neither stands before
+/// votes, heartbeats and small answers nor takes their room; within a lane the order is kept. Bounded by count, and by bytes together with
+/// all other links; a message that does not fit is lost and counted. May be used from any thread.
+/// </summary>
+internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
+{
+    /// <summary>Messages that may wait in a lane: seconds of a busy link.</summary>
+    public const int MessagesMax = 8_192;
+
+    /// <summary>Bytes after which a frame takes no further message, so that heartbeats behind it do not wait for long.</summary>
+    public const int FrameBytesTarget = 1 << 20;
+
+    /// <summary>Bytes from which on the answer to a read is bulk.</summary>
+    public const int BulkAnswerBytes = 64 << 10;
+
+    private readonly Lock gate = new();
+    private readonly Lane urgent = new();
+    private readonly Lane bulk = new();
+    private TaskCompletionSource? filled;
+    private long losses;
+
+    // Bytes of urgent messages that have overtaken the oldest bulk.
+    private long overtakingBytes;
+
+    /// <summary>Messages lost here since the start.</summary>
+    public long Losses => Interlocked.Read(ref losses);
+
+    public bool IsEmpty
+    {
+        get
+        {
+            lock (gate)
+            {
+                return Count == 0;
+            }
+        }
+    }
+
+    private int Count => urgent.Items.Count + bulk.Items.Count;
+
+    /// <summary>Adds a message; returns false when there is no room and the message is lost.</summary>
+    public bool TryAdd(Envelope envelope, ReadOnlyMemory<byte> encoded)
+    {
+        var lane = IsBulk(envelope.Message, encoded.Length) ? bulk : urgent;
+        TaskCompletionSource? waiter;
+        lock (gate)
+        {
+            if (encoded.Length > WireMapping.MessageBytesMax || lane.Items.Count >= MessagesMax
+                || !budget.TryTake(encoded.Length, lane.Bytes))
+            {
+                losses++;
+                return false;
+            }
+
+            // Not the envelope: its message would keep the same bytes a second time.
+            lane.Items.Enqueue(new Item(WireMapping.ToParcel(envelope, encoded), envelope.ClusterId, envelope.Epoch));
+            lane.Bytes += encoded.Length;
+            waiter = filled;
+            filled = null;
+        }
+
+        waiter?.TrySetResult();
+        return true;
+    }
+
+    /// <summary>Waits until the queue is not empty.</summary>
+    public Task WaitAsync(CancellationToken cancellationToken)
+    {
+        lock (gate)
+        {
+            if (Count > 0)
+            {
+                return Task.CompletedTask;
+            }
+
+            filled ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return filled.Task.WaitAsync(cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// The messages of one lane that fit into one frame; null when there are none. Bulk goes when nothing else waits, and after each whole
+    /// frame's worth of other messages, so that a learner catches up on a busy link too.
+    /// </summary>
+    public Frame? TakeFrame()
+    {
+        lock (gate)
+        {
+            var lane = urgent.Items.Count == 0 || overtakingBytes >= FrameBytesTarget ? bulk : urgent;
+            Frame? frame = null;
+            var size = 0;
+            while (lane.Items.TryPeek(out var item))
+            {
+                // A frame has one cluster id and epoch, and the roles of a process may learn theirs at different moments.
+                var fits = frame is null
+                    || (size + item.Parcel.Message.Length <= FrameBytesTarget
+                        && frame.Parcels.Count < WireMapping.ParcelsMax
+                        && frame.ClusterId == item.ClusterId
+                        && frame.Epoch == item.Epoch);
+                if (!fits)
+                {
+                    break;
+                }
+
+                lane.Items.Dequeue();
+                frame ??= NewFrame(item);
+                frame.Parcels.Add(item.Parcel);
+                size += item.Parcel.Message.Length;
+            }
+
+            lane.Bytes -= size;
+            budget.Release(size);
+            overtakingBytes = lane == urgent && bulk.Items.Count > 0 ? overtakingBytes + size : 0;
+            return frame;
+        }
+    }
+
+    /// <summary>Drops all queued messages. Without a link they would only delay newer ones.</summary>
+    public void Clear()
+    {
+        lock (gate)
+        {
+            losses += Count;
+            budget.Release(urgent.Bytes + bulk.Bytes);
+            urgent.Items.Clear();
+            bulk.Items.Clear();
+            (urgent.Bytes, bulk.Bytes, overtakingBytes) = (0, 0, 0);
+        }
+    }
+
+    // Responses to one request for slots stay in one lane, whatever their size: the last of them ends the request.
+    private static bool IsBulk(Message message, int bytes) =>
+        message is FetchResponse or VotesResponse or ChunkResponse || (message is QueryResponse && bytes >= BulkAnswerBytes);
+
+    private Frame NewFrame(Item first) => new()
+    {
+        Version = first.Epoch == 0 ? MessageCodec.Version : MessageCodec.ReconfiguredVersion,
+        Sender = self.Name,
+        SenderAddress = self.PeerAddress,
+        ClusterId = first.ClusterId,
+        Epoch = first.Epoch,
+        Date = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
+    };
+
+    private readonly record struct Item(Parcel Parcel, ulong ClusterId, uint Epoch);
+
+    private sealed class Lane
+    {
+        public Queue<Item> Items { get; } = [];
+
+        public long Bytes { get; set; }
+    }
+}

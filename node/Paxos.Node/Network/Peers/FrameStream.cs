@@ -1,0 +1,75 @@
+using Grpc.Core;
+using Paxos.Node.Protos;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>
+/// An open stream to another process. The thread that queued a message also writes the frame, because waking another thread would cost more
+/// than the frame. While one frame is being written, further messages gather in the next one.
+/// </summary>
+internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> call, FrameQueue queue)
+{
+    private readonly TaskCompletionSource broken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private int isWriting;
+    private volatile bool isEnding;
+
+    /// <summary>Whether the receiver has announced the <see cref="EventLoop.LinkFeatures"/>.</summary>
+    public bool HasFeatures { get; init; }
+
+    /// <summary>Whether nothing waits and nothing is being written.</summary>
+    public bool IsIdle => queue.IsEmpty && Volatile.Read(ref isWriting) == 0;
+
+    /// <summary>Writes what is queued, unless another thread is writing already.</summary>
+    public void Flush()
+    {
+        if (!queue.IsEmpty && TryBegin())
+        {
+            _ = WriteAsync();
+        }
+    }
+
+    /// <summary>Ends the stream after the frame that is being written. What is queued stays for the next stream.</summary>
+    public void End()
+    {
+        isEnding = true;
+        if (TryBegin())
+        {
+            _ = WriteAsync();
+        }
+    }
+
+    /// <summary>Completes when the other process ends the stream; throws when the stream breaks.</summary>
+    public async Task UntilEndedAsync() => await await Task.WhenAny(call.ResponseAsync, broken.Task);
+
+    private bool TryBegin() => Interlocked.Exchange(ref isWriting, 1) == 0;
+
+    private async Task WriteAsync()
+    {
+        try
+        {
+            do
+            {
+                while (!isEnding && queue.TakeFrame() is { } frame)
+                {
+                    await call.RequestStream.WriteAsync(frame);
+                }
+
+                if (isEnding)
+                {
+                    await call.RequestStream.CompleteAsync();
+                    return;
+                }
+
+                // A message that was queued after the last TakeFrame is written by the first thread that finds isWriting unset.
+                Interlocked.Exchange(ref isWriting, 0);
+            }
+            while ((isEnding || !queue.IsEmpty) && TryBegin());
+        }
+#pragma warning disable CA1031 // UntilEndedAsync throws it to the link, which distinguishes broken connections from bugs.
+        catch (Exception failure)
+#pragma warning restore CA1031
+        {
+            broken.TrySetException(failure);
+        }
+    }
+}

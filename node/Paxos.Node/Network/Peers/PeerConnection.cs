@@ -1,0 +1,57 @@
+using Grpc.Net.Client;
+using Paxos.Node.Network.Tls;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>One connection to another node's peer port. It is never opened again: the next one may have another address or CA.</summary>
+internal sealed class PeerConnection : IDisposable
+{
+    /// <summary>A part of a snapshot holds a page of the store, and the first one all leases, too.</summary>
+    private const int ResponseBytesMax = 256 << 20;
+
+    private readonly Stream stream;
+    private readonly IDisposable counted;
+    private int uses;
+
+    public PeerConnection(Uri address, Stream stream, RemoteIdentity? identity, OpenConnections connections)
+    {
+        this.stream = stream;
+        Identity = identity;
+        counted = connections.AddDialled(identity);
+        Channel = GrpcChannel.ForAddress(address, new GrpcChannelOptions
+        {
+            HttpHandler = new SocketsHttpHandler
+            {
+                ConnectCallback = (_, _) => Interlocked.Increment(ref uses) == 1
+                    ? ValueTask.FromResult(stream)
+                    : throw new IOException("The connection was closed."),
+                KeepAlivePingDelay = PeerTimes.PingDelay,
+                KeepAlivePingTimeout = PeerTimes.PingTimeout,
+                KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
+                UseProxy = false,
+                UseCookies = false,
+                ActivityHeadersPropagator = null,
+            },
+            DisposeHttpClient = true,
+            MaxSendMessageSize = WireMapping.FrameBytesMax,
+            MaxReceiveMessageSize = ResponseBytesMax,
+        });
+    }
+
+    public GrpcChannel Channel { get; }
+
+    /// <summary>Null for plaintext.</summary>
+    public RemoteIdentity? Identity { get; }
+
+    /// <summary>Why a node may have closed the connection before its first response. A port that refuses a caller does not tell.</summary>
+    public string ExplainClose(string name, string ownName) => $"{name} at {Channel.Target} closes the connection " + (Identity is null
+        ? $"without an answer. If it takes TLS only, {ownName} needs peer-cert-file, peer-key-file and peer-trusted-ca-file."
+        : $"after the TLS handshake. Its log says why; it may not trust the CA of {ownName}, or that certificate has expired.");
+
+    public void Dispose()
+    {
+        Channel.Dispose();
+        stream.Dispose();
+        counted.Dispose();
+    }
+}

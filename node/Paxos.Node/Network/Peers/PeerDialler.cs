@@ -1,0 +1,112 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using Grpc.Core;
+using Paxos.Api.Network;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>A process answers at a node's address, but the two do not accept each other.</summary>
+internal sealed class PeerRefusedException(string sentence) : RpcException(new Status(StatusCode.Unavailable, sentence))
+{
+    /// <summary>Whether it proved to be another node, as when a pod has inherited the address.</summary>
+    public bool IsOtherNode { get; init; }
+}
+
+/// <summary>Opens every connection to another node. May be used from any thread.</summary>
+internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections connections)
+{
+    public HostResolver Resolver { get; init; } = HostResolver.Default;
+
+    /// <summary>What the next connection shows; another object after each renewal, and null without TLS.</summary>
+    public SslStreamCertificateContext? Certificate => certificates.Dialling?.Current.Context;
+
+    /// <summary>Connects to a peer port: with TLS if this node has a peer pair, and then only to the node of that name.</summary>
+    /// <param name="connectTimeout">For TCP; the name's lookup and the handshake have their own, in <see cref="PeerTimes"/>.</param>
+    /// <exception cref="RpcException">Nobody answers in time, or it is a <see cref="PeerRefusedException"/>.</exception>
+    public async Task<PeerConnection> ConnectAsync(
+        string name, string address, TimeSpan connectTimeout, CancellationToken cancellationToken)
+    {
+        PeerHandshake? handshake = null;
+        try
+        {
+            // The scheme stays http because the channel gets a stream that is encrypted already.
+            var uri = new Uri($"http://{address}");
+            handshake = certificates.Dial(name, uri.IdnHost);
+            if (handshake is not null)
+            {
+                if (await SecureAsync(await OpenAsync(uri, connectTimeout, cancellationToken), handshake, cancellationToken) is { } secured)
+                {
+                    return new PeerConnection(uri, secured, handshake.Identity!, connections);
+                }
+
+                if (!certificates.Options.Tls.AllowsPlain(PortKind.Peer))
+                {
+                    throw new PeerRefusedException($"{name} at {address} answers in plaintext, and {certificates.Options.Name} takes TLS "
+                        + "only. Give it a peer certificate, or set allow-plain=peer until it has one.");
+                }
+            }
+
+            return new PeerConnection(uri, await OpenAsync(uri, connectTimeout, cancellationToken), identity: null, connections);
+        }
+        catch (Exception failure) when (failure is AuthenticationException or CryptographicException || handshake?.Fault is not null)
+        {
+            var reason = handshake?.Refusal ?? $"The TLS handshake failed: {failure.GetBaseException().Message}";
+            throw new PeerRefusedException($"The process at {address} is not accepted as {name}. {reason}")
+            {
+                IsOtherNode = handshake?.Fault?.Reason == RefusalReason.Name,
+            };
+        }
+        catch (Exception failure) when (
+            failure is SocketException or IOException or OperationCanceledException or UriFormatException or ArgumentException)
+        {
+            var reason = failure is OperationCanceledException ? "No connection in time." : failure.Message;
+            throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not answer on {address}: {reason}"));
+        }
+    }
+
+    private async Task<Stream> OpenAsync(Uri uri, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        if (certificates.Options.HasPeerSockets)
+        {
+            limit.CancelAfter(timeout);
+            var socket = new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString));
+            return await SocketDialler.ConnectAsync(socket, localAddress: null, limit.Token);
+        }
+
+        limit.CancelAfter(PeerTimes.LookupTimeout);
+        var addresses = await Resolver.ResolveAsync(uri.IdnHost, limit.Token);
+        limit.CancelAfter(timeout);
+        return await SocketDialler.ConnectAsync(addresses, uri.Port, certificates.Options.LocalAddress, limit.Token);
+    }
+
+    /// <returns>Null if the other end answers, but not in TLS.</returns>
+    private static async Task<Stream?> SecureAsync(Stream plain, PeerHandshake handshake, CancellationToken cancellationToken)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(PeerTimes.HandshakeTimeout);
+        var stream = new SslStream(plain);
+        try
+        {
+            await stream.AuthenticateAsClientAsync(handshake.Options, limit.Token);
+            return stream;
+        }
+        catch (Exception failure)
+        {
+            await stream.DisposeAsync();
+
+            // Only bytes that are no TLS record fail without an error of OpenSSL. A busy node that is silent or closes the connection must
+            // not get a plaintext link, which would then stay.
+            if (failure is AuthenticationException { InnerException: null } && handshake is { Fault: null, Identity: null })
+            {
+                return null;
+            }
+
+            throw;
+        }
+    }
+}

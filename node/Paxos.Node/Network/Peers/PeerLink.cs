@@ -1,0 +1,349 @@
+using System.Net.Security;
+using Grpc.Core;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Protos;
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>
+/// The outgoing stream to one process. It is opened when there is a message to send, and opened again after a failure, with growing delays;
+/// while it cannot be opened, queued messages are lost.
+/// </summary>
+internal sealed partial class PeerLink : IAsyncDisposable
+{
+    /// <summary>The trailer that tells a rejected node the address of the other node of its name.</summary>
+    public const string DuplicateNameTrailer = "paxos-namesake";
+
+    /// <summary>The header with the hash of the sender's cluster token, if it has one.</summary>
+    public const string TokenHeader = "paxos-cluster-token";
+
+    /// <summary>The status by which a receiver asks for a new connection, with the sender's present certificate.</summary>
+    public const StatusCode ReconnectCode = StatusCode.Aborted;
+
+    /// <summary>Connections in a row that are closed without an answer before that counts as a refusal, and not as a stop.</summary>
+    private const int ClosesMax = 3;
+
+    private readonly string name;
+    private readonly LinkContext context;
+    private readonly PeerMeter meter;
+    private readonly ILogger logger;
+    private readonly CancellationTokenSource stopping = new();
+    private readonly Task running;
+    private volatile FrameStream? open;
+    private Dialled? successor;
+    private int closes;
+
+    /// <summary>Starts the link to the process <paramref name="name"/>.</summary>
+    public PeerLink(string name, LinkContext context)
+    {
+        this.name = name;
+        this.context = context;
+        Queue = new FrameQueue(context.Self, context.Budget);
+        meter = context.Meters.ForPeer(name);
+        logger = context.Logger;
+        running = Task.Run(() => RunAsync(stopping.Token));
+    }
+
+    private enum StreamEnd
+    {
+        /// <summary>It could not be opened, or was refused.</summary>
+        Failed,
+
+        /// <summary>It was open, and the other process is gone.</summary>
+        Lost,
+
+        /// <summary>One of its certificates was replaced or is trusted no longer. Both processes run.</summary>
+        Outdated,
+    }
+
+    /// <summary>The messages that wait to be sent.</summary>
+    public FrameQueue Queue { get; }
+
+    /// <summary>Whether nothing waits and nothing is being written.</summary>
+    public bool IsIdle => open?.IsIdle ?? Queue.IsEmpty;
+
+    /// <summary>Whether the stream is open, and its receiver knows the <see cref="LinkFeatures"/>.</summary>
+    public bool HasFeatures => open is { HasFeatures: true };
+
+    /// <summary>Queues a message, or loses it when the queue is full.</summary>
+    public void Send(Envelope envelope, ReadOnlyMemory<byte> encoded)
+    {
+        meter.OnSent(envelope.Message, encoded.Length);
+        Queue.TryAdd(envelope, encoded);
+    }
+
+    /// <summary>Sends what is queued, if the stream is open.</summary>
+    public void Flush() => open?.Flush();
+
+    public async ValueTask DisposeAsync()
+    {
+        await stopping.CancelAsync();
+        await running;
+        successor?.Dispose();
+        stopping.Dispose();
+    }
+
+    private async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var backoff = PeerTimes.BackoffMinimum;
+        try
+        {
+            while (true)
+            {
+                await (successor is null ? Queue.WaitAsync(cancellationToken) : Task.CompletedTask);
+                var end = await ConnectAndRunAsync(cancellationToken);
+                backoff = end == StreamEnd.Failed ? backoff : PeerTimes.BackoffMinimum;
+                if (end == StreamEnd.Outdated)
+                {
+                    continue;
+                }
+
+                Queue.Clear();
+                meter.Failures.Add();
+                await Task.Delay(backoff, context.TimeProvider, cancellationToken);
+                backoff = TimeSpan.FromTicks(Math.Min(backoff.Ticks * 2, PeerTimes.BackoffMaximum.Ticks));
+            }
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The process stops.
+        }
+#pragma warning disable CA1031 // The top of the task: nothing awaits it before the process stops.
+        catch (Exception bug)
+#pragma warning restore CA1031
+        {
+            context.OnBug(bug);
+        }
+    }
+
+    private async Task<StreamEnd> ConnectAndRunAsync(CancellationToken cancellationToken)
+    {
+        if (context.Addresses.Find(name) is not { } address)
+        {
+            return StreamEnd.Failed;
+        }
+
+        try
+        {
+            using var dialled = successor ?? await DialAsync(address, cancellationToken);
+            successor = null;
+            return await RunStreamAsync(dialled, address, cancellationToken);
+        }
+        catch (PeerRefusedException refusal)
+        {
+            context.Refusals.Set(name, refusal.Status.Detail);
+            if (context.Throttle.TryEnter($"Refused {name}", out var suppressed))
+            {
+                LogRefused(name, refusal.Status.Detail, suppressed);
+            }
+        }
+        catch (RpcException failure)
+        {
+            ForgetRefusal();
+            LogUnreachable(name, address, failure.Status.Detail);
+        }
+
+        return StreamEnd.Failed;
+    }
+
+    private async Task<Dialled> DialAsync(string address, CancellationToken cancellationToken)
+    {
+        var shown = context.Dialler.Certificate;
+        var connection = await context.Dialler.ConnectAsync(name, address, PeerTimes.ConnectTimeout, cancellationToken);
+        var headers = context.Self.Token is { } token ? new Metadata { { TokenHeader, token.Hash } } : null;
+        var call = new Peer.PeerClient(connection.Channel).Frames(headers, cancellationToken: cancellationToken);
+        return new Dialled(connection, call, shown);
+    }
+
+    /// <summary>Keeps the stream open until it breaks or is replaced.</summary>
+    private async Task<StreamEnd> RunStreamAsync(Dialled dialled, string address, CancellationToken cancellationToken)
+    {
+        var isOpen = false;
+        var (connection, call, _) = dialled;
+        try
+        {
+            await call.ResponseHeadersAsync.WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
+            isOpen = true;
+            ForgetRefusal();
+            LogOpened(name, address);
+            await WriteAsync(dialled, address, cancellationToken);
+        }
+        catch (Exception failure) when (IsBroken(failure))
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var rejection = await ReadRejectionAsync(call, failure);
+            if (rejection.Trailers.GetValue(DuplicateNameTrailer) is { } other)
+            {
+                context.OnDuplicateName(other);
+            }
+
+            if (!isOpen && failure is not TimeoutException && ++closes >= ClosesMax)
+            {
+                throw new PeerRefusedException(connection.ExplainClose(name, context.Self.Name));
+            }
+
+            return IsOutdated(dialled) || (connection.Identity is not null && rejection.StatusCode == ReconnectCode)
+                ? StreamEnd.Outdated
+                : OnBroken(address, isOpen, rejection.Status);
+        }
+
+        if (IsOutdated(dialled))
+        {
+            return StreamEnd.Outdated;
+        }
+
+        // The other process ends the stream when it stops.
+        context.OnLost(name);
+        return StreamEnd.Lost;
+    }
+
+    // After a change of certificates the next stream is opened while this one still carries the frames. All links change at about the
+    // same time, and on a busy machine their handshakes take longer than a leader may be silent.
+    private async Task WriteAsync(Dialled dialled, string address, CancellationToken cancellationToken)
+    {
+        var headers = await dialled.Call.ResponseHeadersAsync;
+        var stream = open = new FrameStream(dialled.Call, Queue) { HasFeatures = headers.Get(LinkFeatures.Header) is not null };
+        try
+        {
+            stream.Flush();
+            var ended = stream.UntilEndedAsync();
+            while (dialled.Connection.Identity is not null
+                && await Task.WhenAny(ended, Task.Delay(PeerTimes.RenewalInterval, context.TimeProvider, CancellationToken.None)) != ended)
+            {
+                if (!dialled.IsDistrusted && dialled.Shown == context.Dialler.Certificate)
+                {
+                    continue;
+                }
+
+                successor = await TryOpenAsync(address, cancellationToken);
+                if (IsOutdated(dialled))
+                {
+                    // If the stream just broke, the receiver would take this node for dead, and might elect another leader.
+                    stream.End();
+                    ended = ended.WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
+                    break;
+                }
+            }
+
+            await ended;
+        }
+        finally
+        {
+            open = null;
+        }
+    }
+
+    private bool IsOutdated(Dialled dialled) => successor is not null || dialled.IsDistrusted;
+
+    private async Task<Dialled?> TryOpenAsync(string address, CancellationToken cancellationToken)
+    {
+        Dialled? next = null;
+        try
+        {
+            next = await DialAsync(address, cancellationToken);
+            await next.Call.ResponseHeadersAsync.WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
+            return next;
+        }
+        catch (Exception failure) when (IsBroken(failure))
+        {
+            next?.Dispose();
+            LogUnreachable(name, address, failure.Message);
+            return null;
+        }
+    }
+
+    private void ForgetRefusal()
+    {
+        closes = 0;
+        context.Refusals.Clear(name);
+    }
+
+    private StreamEnd OnBroken(string address, bool wasOpen, Status status)
+    {
+        if (status.StatusCode == StatusCode.PermissionDenied)
+        {
+            throw new PeerRefusedException($"{name} at {address} refuses {context.Self.Name}. {status.Detail}");
+        }
+
+        if (status.StatusCode is StatusCode.InvalidArgument or StatusCode.FailedPrecondition or StatusCode.Unimplemented)
+        {
+            if (context.Throttle.TryEnter($"Refused {name}", out var suppressed))
+            {
+                LogRejected(name, address, status.StatusCode, status.Detail, suppressed);
+            }
+
+            return StreamEnd.Failed;
+        }
+
+        if (!wasOpen)
+        {
+            LogUnreachable(name, address, status.Detail);
+            return StreamEnd.Failed;
+        }
+
+        // The kernel, or a ping without an answer for seconds, shows that the other end is gone.
+        LogLost(name, address);
+        LogUnreachable(name, address, status.Detail);
+        context.OnLost(name);
+        return StreamEnd.Lost;
+    }
+
+    /// <summary>
+    /// Whether a call failed because of its connection or its other end. A write may also fail with an error of its HTTP/2 stream, or
+    /// because the call has ended meanwhile.
+    /// </summary>
+    private static bool IsBroken(Exception failure) => failure is RpcException or TimeoutException or IOException
+        or HttpRequestException or InvalidOperationException or OperationCanceledException;
+
+    /// <summary>
+    /// The status of the call itself is more precise than the exception of a write that failed because the call had ended.
+    /// </summary>
+    private async Task<RpcException> ReadRejectionAsync(AsyncClientStreamingCall<Frame, FramesEnd> call, Exception failure)
+    {
+        if (failure is RpcException rpc)
+        {
+            return rpc;
+        }
+
+        try
+        {
+            await call.ResponseAsync.WaitAsync(PeerTimes.StatusTimeout, context.TimeProvider);
+            return new RpcException(Status.DefaultSuccess);
+        }
+        catch (Exception ended) when (IsBroken(ended))
+        {
+            return ended as RpcException ?? new RpcException(new Status(StatusCode.Unknown, failure.Message));
+        }
+    }
+
+    [LoggerMessage(2001, LogLevel.Debug, "Opened the stream to {Peer} at {Address}.")]
+    private partial void LogOpened(string peer, string address);
+
+    [LoggerMessage(2002, LogLevel.Information, "The stream to {Peer} at {Address} broke: that node has ended, or cannot be reached.")]
+    private partial void LogLost(string peer, string address);
+
+    [LoggerMessage(2003, LogLevel.Debug, "{Peer} at {Address} cannot be reached: {Detail}")]
+    private partial void LogUnreachable(string peer, string address, string detail);
+
+    [LoggerMessage(2005, LogLevel.Warning, "No link to {Peer}: {Reason} ({Suppressed} more not logged.)")]
+    private partial void LogRefused(string peer, string reason, long suppressed);
+
+    [LoggerMessage(
+        2004, LogLevel.Warning, "{Peer} at {Address} refuses this node's frames with {Status}: {Detail} ({Suppressed} more not logged.)")]
+    private partial void LogRejected(string peer, string address, StatusCode status, string detail, long suppressed);
+
+    /// <param name="Shown">This node's certificate at that time.</param>
+    private sealed record Dialled(
+        PeerConnection Connection, AsyncClientStreamingCall<Frame, FramesEnd> Call, SslStreamCertificateContext? Shown) : IDisposable
+    {
+        public bool IsDistrusted => Connection.Identity is { Distrusted.IsCancellationRequested: true };
+
+        public void Dispose()
+        {
+            Call.Dispose();
+            Connection.Dispose();
+        }
+    }
+}

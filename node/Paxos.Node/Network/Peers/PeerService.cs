@@ -1,0 +1,213 @@
+using Grpc.Core;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Protos;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>
+/// Receives the frames of other processes, checks them, and puts their messages into the inbox. When the inbox is full the messages are
+/// lost, as in a network.
+/// </summary>
+internal sealed partial class PeerService(
+    NodeIdentity self,
+    Inbox inbox,
+    ClusterIdFilter clusterIdFilter,
+    FormerCluster former,
+    SenderRegistry senders,
+    AddressBook addresses,
+    PeerEvents events,
+    EventCounters counters,
+    NodeMeters meters,
+    IHostApplicationLifetime lifetime,
+    LogThrottle throttle,
+    AuditLog audit,
+    ILogger<PeerService> logger) : Peer.PeerBase
+{
+    public override async Task<FramesEnd> Frames(IAsyncStreamReader<Frame> requestStream, ServerCallContext context)
+    {
+        Frame? last = null;
+        var batches = new OmittedBatches();
+        var http = context.GetHttpContext();
+        var caller = http.Features.Get<RemoteIdentity>();
+        var senderCheck = caller is null ? null : new SenderCheck(caller, self.ClusterName, AuditLog.From(http), audit);
+        var distrusted = caller?.Distrusted ?? CancellationToken.None;
+
+        // When this process stops, it ends the streams itself, because their senders would keep them open.
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(
+            context.CancellationToken, lifetime.ApplicationStopping, distrusted);
+        try
+        {
+            // The sender considers the stream open when it receives these.
+            await context.WriteResponseHeadersAsync(new Metadata { { LinkFeatures.Header, "1" } });
+            var hasOtherToken = CheckToken(context);
+            while (await requestStream.MoveNext(ending.Token))
+            {
+                Receive(requestStream.Current, senderCheck, batches, hasOtherToken);
+                last = requestStream.Current;
+            }
+
+            OnEnded(last);
+        }
+        catch (FrameException rejection)
+        {
+            OnEnded(last);
+            OnRejected(context.Peer, last?.Sender, rejection);
+            throw new RpcException(new Status(rejection.Status, rejection.Message), TrailersOf(rejection));
+        }
+        catch (Exception failure) when (failure is IOException or OperationCanceledException)
+        {
+            OnEnded(last);
+            if (distrusted.IsCancellationRequested)
+            {
+                throw new RpcException(new Status(PeerLink.ReconnectCode, "The certificate of this connection is no longer trusted."));
+            }
+
+            // The other end is gone, or this process stops and closes its ports.
+            if (last is not null)
+            {
+                events.OnLost(last.Sender);
+            }
+        }
+
+        return new FramesEnd();
+    }
+
+    // When a process is gone, its next incarnation may use the name from another address at once.
+    private void OnEnded(Frame? last)
+    {
+        if (last is not null)
+        {
+            senders.Forget(last.Sender, last.SenderAddress);
+        }
+    }
+
+    private void Receive(Frame frame, SenderCheck? senderCheck, OmittedBatches batches, bool hasOtherToken)
+    {
+        WireMapping.CheckHead(frame);
+        senderCheck?.Check(frame);
+        if (former.Hides(frame))
+        {
+            return;
+        }
+
+        CheckName(frame);
+        addresses.Update(frame.Sender, frame.SenderAddress, AddressSource.Frame);
+        var meter = meters.ForPeer(frame.Sender);
+        var losses = 0;
+        var isForeign = false;
+        foreach (var parcel in frame.Parcels)
+        {
+            var envelope = WireMapping.ToEnvelope(frame, parcel, self.Name);
+            if (clusterIdFilter.Rejects(envelope))
+            {
+                isForeign = true;
+                if (envelope.To.Role == Role.Acceptor && !hasOtherToken)
+                {
+                    former.Add(frame);
+                }
+            }
+            else
+            {
+                if (meter.OnReceived(envelope.Message, parcel.Message.Length) is { } roundTrip)
+                {
+                    meters.Clock.Observe(frame.Sender, frame.Date, roundTrip);
+                }
+
+                var (restored, bytes) = batches.Restore(envelope, parcel.Message.Length);
+                losses += inbox.TryPost(restored, bytes) ? 0 : 1;
+            }
+        }
+
+        inbox.Announce();
+        if (losses > 0)
+        {
+            counters.Count("InboxOverflowed", LogLevel.Warning);
+            if (throttle.TryEnter("InboxOverflowed", out var suppressed))
+            {
+                LogOverflow(losses, frame.Sender, suppressed);
+            }
+        }
+
+        if (isForeign)
+        {
+            throw clusterIdFilter.Rejection(frame);
+        }
+    }
+
+    // Once this node has a cluster, the cluster's id keeps others away.
+    private bool CheckToken(ServerCallContext context)
+    {
+        var differs = self.Token is { } own && context.RequestHeaders.GetValue(PeerLink.TokenHeader) is { } other && other != own.Hash;
+        if (differs && self.Token!.IsRequired && !clusterIdFilter.HasCluster)
+        {
+            throw new FrameException(
+                StatusCode.FailedPrecondition,
+                $"'{self.Name}' forms a new cluster, and the sender has another --initial-cluster-token. If they belong together, give "
+                    + $"them the same token, or start '{self.Name}' with --initial-cluster-state existing.");
+        }
+
+        return differs;
+    }
+
+    private void CheckName(Frame frame)
+    {
+        if (!string.Equals(frame.Sender, self.Name, StringComparison.Ordinal))
+        {
+            // Names are unique only within a cluster: a node of another cluster must not block this cluster's node of the same name.
+            if (!clusterIdFilter.IsForeign(frame.ClusterId) && senders.Observe(frame.Sender, frame.SenderAddress) is { } firstAddress)
+            {
+                events.OnDuplicatePeerName(frame.Sender, firstAddress, frame.SenderAddress);
+                throw DuplicateName(frame, firstAddress);
+            }
+
+            return;
+        }
+
+        if (string.Equals(frame.SenderAddress, self.PeerAddress, StringComparison.Ordinal))
+        {
+            throw new FrameException(
+                StatusCode.FailedPrecondition,
+                $"An address that should lead to another node leads to '{self.Name}' itself, at {self.PeerAddress}.");
+        }
+
+        // Its cluster looks for another node at this address, which that node had before.
+        if (clusterIdFilter.IsForeign(frame.ClusterId))
+        {
+            throw clusterIdFilter.Rejection(frame);
+        }
+
+        events.OnDuplicateName(frame.SenderAddress, frame.ClusterId);
+        throw DuplicateName(frame, self.PeerAddress);
+    }
+
+    private static FrameException DuplicateName(Frame frame, string firstAddress) => new(
+        StatusCode.FailedPrecondition,
+        $"Two nodes are named '{frame.Sender}': at {firstAddress} and at {frame.SenderAddress}. Names must differ.")
+    {
+        DuplicateNameAddress = firstAddress,
+    };
+
+    private static Metadata TrailersOf(FrameException rejection) =>
+        rejection.DuplicateNameAddress is { } address ? new Metadata { { PeerLink.DuplicateNameTrailer, address } } : Metadata.Empty;
+
+    private void OnRejected(string peer, string? sender, FrameException rejection)
+    {
+        counters.Count("FrameRefused", LogLevel.Warning);
+        if (throttle.TryEnter("FrameRefused", out var suppressed))
+        {
+            LogRejected(sender ?? "an unknown node", peer, rejection.Message, suppressed);
+        }
+    }
+
+    [LoggerMessage(2101, LogLevel.Warning, "Refused a frame of {Sender} from {Peer}: {Reason} ({Suppressed} more not logged.)")]
+    private partial void LogRejected(string sender, string peer, string reason, long suppressed);
+
+    [LoggerMessage(
+        2102, LogLevel.Warning, "The inbox is full: {Count} messages of {Sender} were lost. ({Suppressed} more not logged.)")]
+    private partial void LogOverflow(int count, string sender, long suppressed);
+}

@@ -1,0 +1,48 @@
+using Grpc.Core;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Protos;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>Holds the name and the roles that the frames of one stream claim against the certificate of its connection.</summary>
+internal sealed class SenderCheck(RemoteIdentity caller, string cluster, string from, AuditLog audit)
+{
+    // What the certificate grants to the last frame's sender, so that a frame costs one comparison of names.
+    private string? sender;
+    private RoleSet granted;
+
+    /// <exception cref="FrameException">The frame claims more than the certificate has.</exception>
+    public void Check(Frame frame)
+    {
+        if (frame.Sender != sender)
+        {
+            sender = frame.Sender;
+            granted = RoleSet.Of([.. Enum.GetValues<Role>().Where(role => caller.Names(cluster, role, sender))]);
+        }
+
+        if (granted == RoleSet.None)
+        {
+            throw Refuse(sender);
+        }
+
+        for (var index = 0; index < frame.Parcels.Count; index++)
+        {
+            // WireMapping refuses other numbers, except none for gossip.
+            if ((Role)frame.Parcels[index].FromRole is >= Role.Proposer and <= Role.Client and var claimed && !granted.Has(claimed))
+            {
+                throw Refuse($"{sender} as {NodeOptions.NameOf(claimed)}");
+            }
+        }
+    }
+
+    private FrameException Refuse(string claim)
+    {
+        var sentence = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. The frame claims to be from {claim}. "
+            + "Give each node a certificate with its own name and roles.";
+        audit.Refuse(caller.Subject ?? from, from, $"frame of {claim}", sentence);
+        return new FrameException(StatusCode.PermissionDenied, AuditLog.Escape(sentence));
+    }
+}

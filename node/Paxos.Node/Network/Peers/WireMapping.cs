@@ -1,0 +1,108 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Paxos.Node.Protos;
+using Paxos.Node.Settings;
+using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.Network.Peers;
+
+/// <summary>A frame that breaks a rule. The call that carried it ends with this status; the message names the rule and the value.</summary>
+internal sealed class FrameException(StatusCode status, string message) : Exception(message)
+{
+    /// <summary>
+    /// FAILED_PRECONDITION for an impossible version, cluster or name; INVALID_ARGUMENT for a malformed frame; PERMISSION_DENIED for a
+    /// sender that the certificate does not name.
+    /// </summary>
+    public StatusCode Status { get; } = status;
+
+    /// <summary>The address of another process with the sender's name, if that is why the frame was rejected.</summary>
+    public string? DuplicateNameAddress { get; init; }
+}
+
+/// <summary>Converts between frames of peer.proto and envelopes. Every field of a frame is checked here and nowhere else.</summary>
+internal static class WireMapping
+{
+    /// <summary>Bytes of one message: ten times the largest value, and far more than the 1 MiB chunks of promises and responses.</summary>
+    public const int MessageBytesMax = 16 << 20;
+
+    /// <summary>Bytes of one frame: one message and the frame's own fields.</summary>
+    public const int FrameBytesMax = MessageBytesMax + (64 << 10);
+
+    /// <summary>Messages in one frame.</summary>
+    public const int ParcelsMax = 4_096;
+
+    /// <summary>A message as part of a frame; its bytes are not copied.</summary>
+    public static Parcel ToParcel(Envelope envelope, ReadOnlyMemory<byte> encoded) => new()
+    {
+        FromRole = (uint)envelope.From.Role,
+        ToRole = (uint)envelope.To.Role,
+        Message = UnsafeByteOperations.UnsafeWrap(encoded),
+    };
+
+    /// <summary>Checks the fields of a frame that belong to no message.</summary>
+    /// <exception cref="FrameException">A rule is broken.</exception>
+    public static void CheckHead(Frame frame)
+    {
+        if (frame.Version is not (MessageCodec.Version or MessageCodec.ReconfiguredVersion))
+        {
+            throw new FrameException(
+                StatusCode.FailedPrecondition,
+                $"A frame's version must be {MessageCodec.Version} or {MessageCodec.ReconfiguredVersion}. It is {frame.Version}.");
+        }
+
+        if (!SettingRule.Name.IsValid(frame.Sender))
+        {
+            throw Malformed($"A frame's sender must be {SettingRule.Name.Requirement}. It has {frame.Sender.Length} characters.");
+        }
+
+        if (!NamedEndpoint.IsAddress(frame.SenderAddress))
+        {
+            throw Malformed($"A frame's sender address must be host:port. It has {frame.SenderAddress.Length} characters.");
+        }
+
+        if (frame.Parcels.Count > ParcelsMax)
+        {
+            throw Malformed($"A frame must hold at most {ParcelsMax} messages. It holds {frame.Parcels.Count}.");
+        }
+    }
+
+    /// <summary>Reads one message of a frame whose head was checked.</summary>
+    /// <param name="receiver">The name of this process.</param>
+    /// <exception cref="FrameException">A rule is broken.</exception>
+    public static Envelope ToEnvelope(Frame frame, Parcel parcel, string receiver)
+    {
+        if (parcel.Message.Length > MessageBytesMax)
+        {
+            throw Malformed($"A message must have at most {MessageBytesMax} bytes. It has {parcel.Message.Length}.");
+        }
+
+        var message = Decode(parcel.Message.Memory);
+        var isGossip = message is GossipMessage;
+        var from = ToRole(parcel.FromRole, allowNone: isGossip);
+        var to = ToRole(parcel.ToRole, allowNone: isGossip);
+        return new Envelope(
+            new NodeId(frame.Sender, from), new NodeId(receiver, to), frame.ClusterId, frame.Epoch, message);
+    }
+
+    private static Message Decode(ReadOnlyMemory<byte> bytes)
+    {
+        try
+        {
+            return MessageCodec.Decode(bytes);
+        }
+        catch (EncodingException failure)
+        {
+            throw Malformed($"A message cannot be read: {failure.Message}");
+        }
+    }
+
+    private static Role ToRole(uint number, bool allowNone) =>
+        number is >= (uint)Role.Proposer and <= (uint)Role.Client || (number == 0 && allowNone)
+            ? (Role)number
+            : throw Malformed($"A role must be 1 to 4, and 0 in gossip alone. It is {number}.");
+
+    private static FrameException Malformed(string message) => new(StatusCode.InvalidArgument, message);
+}

@@ -1,0 +1,37 @@
+using System.Net;
+using DnsClient;
+
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>
+/// All names of an address, as Go finds them. The system's resolver gives only one, and a pod has one for each Service that selects it.
+/// </summary>
+/// <param name="servers">Null: those of the system.</param>
+internal sealed class AddressNames(string hostsFile = "/etc/hosts", NameServer[]? servers = null)
+{
+    /// <returns>None if there are none, or nobody answers.</returns>
+    public async Task<IReadOnlyList<string>> FindAsync(IPAddress address, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var lines = File.Exists(hostsFile) ? await File.ReadAllLinesAsync(hostsFile, cancellationToken) : [];
+            List<string> listed = [.. lines
+                .Select(line => line.Split('#')[0].Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
+                .Where(words => words is [var first, ..] && IPAddress.TryParse(first, out var own) && own.Equals(address))
+                .SelectMany(words => words.Skip(1))];
+            if (listed.Count > 0)
+            {
+                return listed;
+            }
+
+            var client = new LookupClient(new LookupClientOptions(servers ?? []) { AutoResolveNameServers = servers is null });
+            var response = await client.QueryReverseAsync(address, cancellationToken);
+            return [.. response.Answers.PtrRecords().Select(record => record.PtrDomainName.Value.TrimEnd('.'))];
+        }
+        catch (Exception failure) when (failure is DnsResponseException or IOException or UnauthorizedAccessException
+            or InvalidOperationException or ArgumentException or AggregateException)
+        {
+            return [];
+        }
+    }
+}

@@ -1,0 +1,32 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>What a certificate says, in the forms that rules and sentences need.</summary>
+internal static class CertificateNames
+{
+    private const string CommonNameOid = "2.5.4.3";
+
+    public static string Fingerprint(this X509Certificate2 certificate) =>
+        Convert.ToHexStringLower(certificate.GetCertHash(HashAlgorithmName.SHA256));
+
+    /// <summary>The last of several, as in Go. The runtime's "simple name" would fall back to other fields.</summary>
+    public static string? CommonName(this X509Certificate2 certificate) => certificate.SubjectName.EnumerateRelativeDistinguishedNames()
+        .FirstOrDefault(name => !name.HasMultipleElements && name.GetSingleElementType().Value == CommonNameOid)
+        ?.GetSingleElementValue() is { Length: > 0 } value ? value : null;
+
+    /// <summary>The host names and addresses among its alternative names.</summary>
+    public static IReadOnlyList<string> Hosts(this X509Certificate2 certificate) =>
+    [
+        .. certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>()
+            .SelectMany(names => names.EnumerateDnsNames().Concat(names.EnumerateIPAddresses().Select(address => address.ToString()))),
+    ];
+
+    public static bool IsValidFor(this X509Certificate2 certificate, string host) => Uri.CheckHostName(host) == UriHostNameType.Unknown
+        ? certificate.Hosts().Contains(host, StringComparer.OrdinalIgnoreCase)
+        : certificate.MatchesHostname(host, allowWildcards: true, allowCommonName: false);
+
+    public static string Format(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+}

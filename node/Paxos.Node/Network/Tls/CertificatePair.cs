@@ -1,0 +1,75 @@
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>One of the node's own certificates, with its key.</summary>
+/// <param name="name">The pair's name in the status and in metrics.</param>
+/// <param name="findFault">Given the certificate and its intermediates, says why this node cannot use them; null if it can.</param>
+internal sealed class CertificatePair(
+    string name, PairOptions options, Func<X509Certificate2, X509Certificate2Collection, string?> findFault, TimeProvider timeProvider)
+    : WatchedFiles([options.Certificate, options.Key])
+{
+    private volatile LoadedCertificate? current;
+
+    public string Name => name;
+
+    public LoadedCertificate Current => current ?? throw new InvalidOperationException($"{File} is not loaded.");
+
+    public override string Summary => $"serial {Current.Serial}, valid until {CertificateNames.Format(Current.NotAfter)}";
+
+    /// <summary>Also if the certificate is not valid, or in the last third of its life.</summary>
+    public override string? FindWarning()
+    {
+        var loaded = Current;
+        var now = timeProvider.GetUtcNow();
+        return base.FindWarning() ?? TlsRefusal.ForTime($"The certificate of {File}", loaded.NotBefore, loaded.NotAfter, now)?.Text
+            ?? (loaded.NotAfter - now < (loaded.NotAfter - loaded.NotBefore) / 3
+                ? $"The certificate of {File} expires at {CertificateNames.Format(loaded.NotAfter)}. Renew it; the node needs no restart."
+                : null);
+    }
+
+    protected override void Take(IReadOnlyList<FileContent> contents, bool isFirst)
+    {
+        var intermediates = contents[0].ToCertificates();
+        using var leaf = intermediates[0];
+        intermediates.RemoveAt(0);
+
+        // A node starts with an expired certificate: its other ports may work, and it takes the renewed file as soon as that comes.
+        var fault = findFault(leaf, intermediates)
+            ?? (isFirst ? null : TlsRefusal.ForTime("It", leaf.NotBefore, leaf.NotAfter, timeProvider.GetUtcNow())?.Text);
+        if (fault is not null)
+        {
+            throw new TlsFileException($"{File} cannot be used. {fault}");
+        }
+
+        // The former context is left to the collector: handshakes under way still use it.
+        var context = SslStreamCertificateContext.Create(AddKey(leaf, contents[1]), intermediates, offline: true);
+        current = new LoadedCertificate(
+            context, leaf.SerialNumber, leaf.Fingerprint(), leaf.NotBefore.ToUniversalTime(), leaf.NotAfter.ToUniversalTime());
+    }
+
+    private X509Certificate2 AddKey(X509Certificate2 leaf, FileContent key)
+    {
+        const string Expected = "a private key in PEM (-----BEGIN PRIVATE KEY-----)";
+        var text = key.ToText(Expected);
+        try
+        {
+            return X509Certificate2.CreateFromPem(leaf.ExportCertificatePem(), text);
+        }
+        catch (Exception failure) when (failure is CryptographicException or ArgumentException)
+        {
+            throw new TlsFileException(
+                !text.Contains("PRIVATE KEY-----", StringComparison.Ordinal) ? $"{key.File} must have {Expected}. It has none."
+                : text.Contains("ENCRYPTED", StringComparison.Ordinal) ? $"{key.File} is encrypted. Decrypt it with 'openssl pkey'."
+                : $"{key.File} is not the RSA or ECDSA key of '{leaf.Subject}', the first certificate in {File}. "
+                    + "Give the two files that were made together.");
+        }
+    }
+}
+
+/// <summary>A certificate that is ready for handshakes.</summary>
+internal sealed record LoadedCertificate(
+    SslStreamCertificateContext Context, string Serial, string Fingerprint, DateTimeOffset NotBefore, DateTimeOffset NotAfter);

@@ -1,0 +1,79 @@
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>Reads the files of TLS again, judges open connections by them, and warns of certificates that end.</summary>
+internal sealed partial class CertificateWatcher(
+    NodeCertificates certificates, OpenConnections connections, AuditLog audit, ILogger<CertificateWatcher> logger)
+{
+    /// <summary>A round reads a few kilobytes from the page cache, and whoever renews certificates waits for it at each node.</summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan WarningInterval = TimeSpan.FromDays(1);
+
+    private readonly Dictionary<WatchedFiles, (string Text, long At)> warned = [];
+
+    /// <summary>Loads the files, and watches them until the node stops.</summary>
+    /// <exception cref="TlsFileException">One is of no use.</exception>
+    public void Start(CancellationToken stopping)
+    {
+        certificates.Load();
+        Report(certificates.Files);
+        if (certificates is { PeerCas: not null, Dialling: { } pair } && NodeUri.ReadAll(pair.Current.Context.TargetCertificate).Count == 0)
+        {
+            LogUnnamed(pair.File.Path);
+        }
+
+        if (certificates.Files.Any())
+        {
+            // Its own thread, because a volume that hangs must hold up neither the small pool nor the node's stop.
+            new Thread(() => Run(stopping)) { IsBackground = true, Name = "certificates" }.Start();
+        }
+    }
+
+    private void Run(CancellationToken stopping)
+    {
+        while (!stopping.WaitHandle.WaitOne(Interval))
+        {
+            Report([.. certificates.Files.Where(files => files.Refresh())]);
+            connections.JudgeAgain();
+        }
+    }
+
+    private void Report(IEnumerable<WatchedFiles> taken)
+    {
+        foreach (var files in taken)
+        {
+            audit.Write(certificates.Options.Name, "local", $"read {files.File.Setting}", $"taken: {files.Summary}");
+        }
+
+        foreach (var files in certificates.Files)
+        {
+            Warn(files);
+        }
+    }
+
+    private void Warn(WatchedFiles files)
+    {
+        if (files.FindWarning() is not { } text)
+        {
+            warned.Remove(files);
+        }
+        else if (!warned.TryGetValue(files, out var last) || last.Text != text
+            || certificates.TimeProvider.GetElapsedTime(last.At) >= WarningInterval)
+        {
+            warned[files] = (text, certificates.TimeProvider.GetTimestamp());
+            LogWarning(text);
+        }
+    }
+
+    [LoggerMessage(3603, LogLevel.Warning, "{Warning}")]
+    private partial void LogWarning(string warning);
+
+    [LoggerMessage(
+        3604,
+        LogLevel.Warning,
+        "The peer certificate {Path} has no paxos:// URI. Such certificates are checked by etcd's rules (CA, host, allowed names), so "
+        + "whoever holds one can speak as any member. Keep the peers' CA for members, or set --peer-cert-allowed-cn.")]
+    private partial void LogUnnamed(string path);
+}

@@ -1,0 +1,118 @@
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Certificates;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>The node's certificates, whom it trusts, and the page's password, as their files have them. Each may be absent.</summary>
+internal sealed class NodeCertificates
+{
+    private static readonly TlsCipherSuite[] Tls13Suites =
+        [TlsCipherSuite.TLS_AES_128_GCM_SHA256, TlsCipherSuite.TLS_AES_256_GCM_SHA384, TlsCipherSuite.TLS_CHACHA20_POLY1305_SHA256];
+
+    private readonly List<(PortKind Port, WatchedFiles Files)> watched = [];
+
+    /// <summary>Reads nothing yet.</summary>
+    public NodeCertificates(NodeOptions options, TimeProvider timeProvider)
+    {
+        Options = options;
+        TimeProvider = timeProvider;
+        if (options.Tls.Server is { } server)
+        {
+            ClientCas = WatchCas(PortKind.Client, server);
+            Server = Watch(PortKind.Client, new CertificatePair("server", server, (leaf, _) => FindServerFault(leaf), timeProvider));
+        }
+
+        if (options.Tls.Peer is { } peer)
+        {
+            PeerCas = WatchCas(PortKind.Peer, peer);
+            Peer = Watch(PortKind.Peer, new CertificatePair("peer", peer, FindPeerFault, timeProvider));
+            Dialling = peer.Dialling is null
+                ? Peer
+                : Watch(PortKind.Peer, new CertificatePair("peer-client", peer.Dialling, FindPeerFault, timeProvider));
+        }
+
+        Password = options.Tls.WebPasswordFile is { } path ? Watch(PortKind.Web, new WebPassword(path)) : null;
+    }
+
+    public NodeOptions Options { get; }
+
+    public TimeProvider TimeProvider { get; }
+
+    public CertificatePair? Server { get; }
+
+    public CertificatePair? Peer { get; }
+
+    /// <summary>The pair that this node shows when it dials another.</summary>
+    public CertificatePair? Dialling { get; }
+
+    public TrustedCas? ClientCas { get; }
+
+    public TrustedCas? PeerCas { get; }
+
+    public WebPassword? Password { get; }
+
+    /// <summary>Null: the runtime's defaults.</summary>
+    public CipherSuitesPolicy? CipherSuites { get; private set; }
+
+    /// <summary>All files, each CA file before the pair that is checked against it.</summary>
+    public IEnumerable<WatchedFiles> Files => watched.Select(entry => entry.Files);
+
+    /// <summary>Reads all files for the first time.</summary>
+    /// <exception cref="TlsFileException">One is of no use.</exception>
+    public void Load()
+    {
+        if (Options.Tls.HasCertificates && OperatingSystem.IsLinux())
+        {
+            CipherSuites = Options.Tls.CipherSuites is [_, ..] suites ? new CipherSuitesPolicy(suites.Union(Tls13Suites)) : null;
+            SelfSignedPair.Ensure(Options.Tls.Server, TimeProvider.GetUtcNow());
+            SelfSignedPair.Ensure(Options.Tls.Peer, TimeProvider.GetUtcNow());
+        }
+
+        watched.ForEach(entry => entry.Files.Load());
+    }
+
+    /// <summary>Why a changed file of the client ports or of the peer port is not in use; null if all are.</summary>
+    public string? FindRefused(PortKind port) => watched.Where(entry => entry.Port == port)
+        .Select(entry => entry.Files.Refused).FirstOrDefault(refused => refused is not null);
+
+    /// <summary>The handshake of one connection to another node; null without a peer pair.</summary>
+    /// <param name="node">Whom the other end's certificate must name.</param>
+    /// <param name="host">The host that is dialled. It only counts for a certificate that comes from etcd.</param>
+    public PeerHandshake? Dial(string node, string host) => Dialling is null ? null : new PeerHandshake(this, node, host.Trim('[', ']'));
+
+    // etcd starts with such a certificate, and clients that verify nothing work with it.
+    private string? FindServerFault(X509Certificate2 leaf) => !Options.IsEtcd && leaf.Extensions.OfType<X509EnhancedKeyUsageExtension>()
+        .Any(usages => usages.EnhancedKeyUsages.Cast<Oid>().All(usage => usage.Value != CertificateChain.ServerUsage.Value))
+        ? $"The certificate '{leaf.Subject}' lacks the extended key usage serverAuth. Give the server's certificate, not a client's."
+        : null;
+
+    private string? FindPeerFault(X509Certificate2 leaf, X509Certificate2Collection intermediates)
+    {
+        var uris = NodeUri.ReadAll(leaf);
+        var missing = Options.Roles.Select(role => new NodeUri(Options.Tls.ClusterName, NodeOptions.NameOf(role), Options.Name))
+            .Where(wanted => !uris.Any(uri => uri.Role == wanted.Role && uri.Names(wanted.Cluster, wanted.Name))).ToList();
+        if (missing.Count > 0 && !(Options.IsEtcd && uris.Count == 0))
+        {
+            return $"It must name this node with {NodeUri.Describe(missing)}. It has {NodeUri.Describe(uris)}. "
+                + "Give this node's certificate ('paxosctl tls create'), or correct name, role or cluster-name.";
+        }
+
+        // Nodes trust the same CAs, so the others would refuse what this one refuses.
+        return Options.IsEtcd ? null : (PeerCas!.Verify(leaf, intermediates, CertificateChain.ServerUsage, now: null, out _)
+            ?? PeerCas.Verify(leaf, intermediates, CertificateChain.ClientUsage, now: null, out _))?.Text;
+    }
+
+    private TrustedCas? WatchCas(PortKind port, PairOptions pair) => pair.CaFile is { } file
+        ? Watch(port, new TrustedCas(file, pair.CrlFile is { } list ? Watch(port, new RevocationList(list)) : null))
+        : null;
+
+    private T Watch<T>(PortKind port, T files)
+        where T : WatchedFiles
+    {
+        watched.Add((port, files));
+        return files;
+    }
+}

@@ -1,0 +1,77 @@
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Certificates;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>The handshake of a connection that this node dials.</summary>
+internal sealed class PeerHandshake : Handshake
+{
+    private readonly NodeCertificates certificates;
+    private readonly PairOptions rules;
+    private readonly string node;
+    private readonly string host;
+
+    public PeerHandshake(NodeCertificates certificates, string node, string host)
+    {
+        this.certificates = certificates;
+        this.node = node;
+        this.host = host;
+        rules = certificates.Options.Tls.Peer!;
+        Options = new SslClientAuthenticationOptions
+        {
+            TargetHost = host,
+            EnabledSslProtocols = SslProtocols.Tls13,
+            ApplicationProtocols = [SslApplicationProtocol.Http2],
+            ClientCertificateContext = certificates.Dialling!.Current.Context,
+            CertificateChainPolicy = CertificateChain.CreatePolicy(),
+            RemoteCertificateValidationCallback = Validate,
+            AllowTlsResume = false,
+        };
+
+        // Only etcd's flags can leave out the CAs, and there that means the system's.
+        if (certificates.PeerCas is null)
+        {
+            Options.CertificateChainPolicy = CertificateChain.CreateSystemPolicy();
+        }
+    }
+
+    public SslClientAuthenticationOptions Options { get; }
+
+    /// <summary>Why the other end's certificate was refused, fit for the log; null if it was not.</summary>
+    public string? Refusal => Fault is null ? null : AuditLog.Escape(Fault.Text);
+
+    protected override TlsRefusal? Judge(X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
+    {
+        if (rules.SelfSigned is not null)
+        {
+            Identity = new RemoteIdentity { IsEtcdMember = true };
+            return null;
+        }
+
+        if (leaf is null || (certificates.PeerCas is null && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)))
+        {
+            return new TlsRefusal(RefusalReason.Untrusted, "It shows no certificate that the system trusts. Set peer-trusted-ca-file.");
+        }
+
+        VerifiedChain? chain = null;
+        var refusal = certificates.PeerCas?.Verify(
+            leaf, intermediates, CertificateChain.ServerUsage, certificates.TimeProvider.GetUtcNow(), out chain);
+        var uris = NodeUri.ReadAll(leaf);
+        var cluster = certificates.Options.Tls.ClusterName;
+        Identity = new RemoteIdentity
+        {
+            Subject = leaf.Subject,
+            CommonName = leaf.CommonName(),
+            Uris = uris,
+            IsEtcdMember = certificates.Options.IsEtcd && uris.Count == 0,
+            Chain = chain,
+        };
+        return refusal ?? (Identity.IsEtcdMember && !leaf.IsValidFor(host) ? WrongHost(leaf, host)
+            : !Identity.Names(cluster, node) ? WrongName(leaf, NodeUri.Describe(uris), $"{node} of cluster {cluster}")
+            : CheckAllowed(leaf, rules));
+    }
+}

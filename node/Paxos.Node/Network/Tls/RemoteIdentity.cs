@@ -1,0 +1,43 @@
+using Paxos.Node.Settings;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>What the handshake proved about the other end. A feature of each TLS connection; plaintext ones have none.</summary>
+#pragma warning disable CA1001 // A source without a timer holds nothing to release, and its token may outlive the connection.
+internal sealed class RemoteIdentity
+#pragma warning restore CA1001
+{
+    private readonly CancellationTokenSource distrusted = new();
+
+    /// <summary>Null without a certificate.</summary>
+    public string? Subject { get; init; }
+
+    /// <summary>Null without a certificate, or if its subject has none.</summary>
+    public string? CommonName { get; init; }
+
+    /// <summary>The common name, with <c>client-cert-auth</c> and in a certificate without our URIs; else null.</summary>
+    public string? User { get; init; }
+
+    public IReadOnlyList<NodeUri> Uris { get; init; } = [];
+
+    /// <summary>A peer without our URIs that etcd's rules accept. These do not say which member it is, so it may speak as any.</summary>
+    public bool IsEtcdMember { get; init; }
+
+    /// <summary>Why its certificate is trusted; null if none was verified.</summary>
+    public VerifiedChain? Chain { get; init; }
+
+    /// <summary>Cancelled when the certificate is trusted no longer. An accepted connection is aborted a few seconds later.</summary>
+    public CancellationToken Distrusted => distrusted.Token;
+
+    /// <summary>Whether it is that node of the cluster.</summary>
+    public bool Names(string cluster, string node) => IsEtcdMember || Uris.Any(uri => uri.Names(cluster, node));
+
+    /// <summary>Whether it is that node, in that role.</summary>
+    public bool Names(string cluster, Role role, string node) =>
+        IsEtcdMember || Uris.Any(uri => uri.Names(cluster, node) && uri.Role == NodeOptions.NameOf(role));
+
+    public bool HasRole(string cluster, string role) => IsEtcdMember || Uris.Any(uri => uri.Cluster == cluster && uri.Role == role);
+
+    public void Distrust() => distrusted.Cancel();
+}

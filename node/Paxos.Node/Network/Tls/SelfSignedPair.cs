@@ -1,0 +1,79 @@
+using System.Net;
+using System.Runtime.Versioning;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Paxos.Node.Settings;
+
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>The pair of etcd's <c>--auto-tls</c>. It is kept in files as etcd's is, because clients may pin the certificate.</summary>
+[SupportedOSPlatform("linux")]
+internal static class SelfSignedPair
+{
+    private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    /// <summary>Makes the files if <paramref name="pair"/> asks for that and they are missing.</summary>
+    /// <exception cref="TlsFileException">They cannot be written.</exception>
+    public static void Ensure(PairOptions? pair, DateTimeOffset now)
+    {
+        if (pair?.SelfSigned is not { } wanted || (File.Exists(pair.Certificate.Path) && File.Exists(pair.Key.Path)))
+        {
+            return;
+        }
+
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("O=paxos-node", key, HashAlgorithmName.SHA256);
+        var names = new SubjectAlternativeNameBuilder();
+        foreach (var host in wanted.Hosts.Append("localhost").Distinct())
+        {
+            if (IPAddress.TryParse(host, out var address))
+            {
+                names.AddIpAddress(address);
+            }
+            else if (Uri.CheckHostName(host) == UriHostNameType.Dns)
+            {
+                names.AddDnsName(host);
+            }
+        }
+
+        request.CertificateExtensions.Add(names.Build());
+        using var certificate = request.CreateSelfSigned(now.AddHours(-1), now.AddYears(wanted.Years));
+        Write(pair.Key, key.ExportPkcs8PrivateKeyPem());
+        Write(pair.Certificate, certificate.ExportCertificatePem());
+    }
+
+    private static void Write(SettingFile file, string pem)
+    {
+        try
+        {
+            CreateFolder(new FileInfo(file.Path).Directory!);
+            var creation = new FileStreamOptions
+            {
+                Mode = FileMode.Create,
+                Access = FileAccess.Write,
+                Options = FileOptions.WriteThrough,
+                UnixCreateMode = Private,
+            };
+            using (var writer = new StreamWriter($"{file.Path}.new", creation))
+            {
+                writer.WriteLine(pem);
+            }
+
+            File.Move($"{file.Path}.new", file.Path, overwrite: true);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new TlsFileException($"{file} cannot be written: {failure.Message} Give a data folder that the node's user may write.");
+        }
+    }
+
+    // The runtime gives the mode to the last folder only, and the data folder may be among the new ones.
+    private static void CreateFolder(DirectoryInfo folder)
+    {
+        if (!folder.Exists)
+        {
+            CreateFolder(folder.Parent!);
+            Directory.CreateDirectory(folder.FullName, Private | UnixFileMode.UserExecute);
+        }
+    }
+}

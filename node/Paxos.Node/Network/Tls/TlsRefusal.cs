@@ -1,0 +1,41 @@
+namespace Paxos.Node.Network.Tls;
+
+/// <summary>Why a connection is not taken.</summary>
+/// <param name="Text">Sentences: what was shown, what was expected, and what to do.</param>
+internal sealed record TlsRefusal(RefusalReason Reason, string Text)
+{
+    /// <summary>Null if <paramref name="now"/> is within the life of what <paramref name="name"/> describes.</summary>
+    public static TlsRefusal? ForTime(string name, DateTimeOffset notBefore, DateTimeOffset notAfter, DateTimeOffset now)
+    {
+        if (now > notAfter)
+        {
+            return new(RefusalReason.Expired, $"{name} expired at {CertificateNames.Format(notAfter)}. Renew it.");
+        }
+
+        if (now < notBefore)
+        {
+            return new(RefusalReason.Early, $"{name} is not valid before {CertificateNames.Format(notBefore)}. Check the clocks.");
+        }
+
+        return null;
+    }
+}
+
+/// <summary>In lower case, the label <c>reason</c> of <c>paxos_tls_refused_total</c>.</summary>
+internal enum RefusalReason
+{
+    Plaintext,
+
+    /// <summary>No common version or suite, or the caller gave up.</summary>
+    Handshake,
+    Timeout,
+
+    /// <summary>No certificate.</summary>
+    Missing,
+    Untrusted,
+    Expired,
+    Early,
+    Usage,
+    Revoked,
+    Name,
+}

@@ -1,0 +1,88 @@
+using Grpc.Core;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.Observability.Collecting;
+
+/// <summary>What this node contributes to the view of the cluster. May be used from any thread.</summary>
+internal sealed class OwnReports(
+    INodeStatusSource status, EventHistory events, ClientRequests requests, LogRing logs, TimeProvider timeProvider)
+{
+    public const int LinesMax = 2_000;
+
+    private const int DefaultLines = 200;
+
+    /// <summary>With a reserve below the 4 MiB that clients of gRPC take by default.</summary>
+    private const int LogBytesMax = 3 << 20;
+
+    /// <exception cref="RpcException">The request breaks a rule.</exception>
+    public static void Check(GetLogRequest request)
+    {
+        var mistake = request.Limit is < 0 or > LinesMax ? $"limit must be 0 to {LinesMax}. It is {request.Limit}."
+            : request.Level is < 0 or > (int)LogLevel.Critical ? $"level must be 0 to {(int)LogLevel.Critical}. It is {request.Level}."
+            : null;
+        if (mistake is not null)
+        {
+            throw new RpcException(new Status(StatusCode.InvalidArgument, mistake));
+        }
+    }
+
+    /// <summary>Adds the newest of some lines to a log, and counts the others.</summary>
+    /// <param name="lines">The oldest first.</param>
+    public static ClusterLog AddNewest(ClusterLog log, IReadOnlyList<NodeLogLine> lines, GetLogRequest request)
+    {
+        var bytes = 0;
+        var newest = lines.Reverse().Take(request.Limit == 0 ? DefaultLines : request.Limit);
+        log.Lines.Add(newest.TakeWhile(line => (bytes += line.CalculateSize()) <= LogBytesMax).Reverse());
+        log.Omitted += lines.Count - log.Lines.Count;
+        return log;
+    }
+
+    public NodeActivity ReadActivity()
+    {
+        var current = status.Last;
+        return new()
+        {
+            Events = { events.Read() },
+            Periods = { requests.Traffic.Periods.Read(timeProvider.GetUtcNow()) },
+            StoreLimitBytes = current.Client is null ? 0 : current.EffectiveQuota.Bytes,
+            BackupTime = current.Archive?.BackupAt?.ToUnixTimeMilliseconds() ?? 0,
+            HasArchive = current.Archive is not null,
+            FullestQuota = current.Learner?.Quotas.Fullest ?? 0,
+        };
+    }
+
+    public ClusterLog ReadLog(GetLogRequest request)
+    {
+        var name = status.Last.Name;
+        var position = request.After.FirstOrDefault(one => one.Node == name && one.Instance == logs.Instance);
+        var page = logs.Read(Math.Clamp(position?.Sequence ?? 0, 0, long.MaxValue - 1), (LogLevel)request.Level);
+
+        // Before the search, which would otherwise tell whether a guessed prefix is in a line.
+        var shown = request.WithoutAudit ? page.Lines.Select(LogRedaction.Redact) : page.Lines;
+        var lines = shown.Select(line => new NodeLogLine
+        {
+            Node = name,
+            Time = line.Time.ToUnixTimeMilliseconds(),
+            Level = (int)line.Level,
+            Category = line.Category,
+            EventId = line.EventId,
+            Message = line.Message,
+            Sequence = line.Sequence,
+        });
+        var log = new ClusterLog
+        {
+            Positions = { new LogPosition { Node = name, Instance = page.Instance, Sequence = page.Last } },
+            Omitted = position is null ? 0 : page.Missed,
+        };
+        return AddNewest(log, [.. lines.Where(line => IsWanted(line, request))], request);
+    }
+
+    private static bool IsWanted(NodeLogLine line, GetLogRequest request) =>
+        line.Time >= request.Since && (request.Until == 0 || line.Time <= request.Until)
+        && !(request.WithoutAudit && line.Category == AuditLog.Category)
+        && line.Message.Contains(request.Search, StringComparison.OrdinalIgnoreCase);
+}

@@ -1,0 +1,27 @@
+using Grpc.Core;
+using Paxos.Node.ClientApi.Browsing;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
+
+namespace Paxos.Node.Observability.Collecting;
+
+/// <summary>The service Reports of activity.proto, on the peer port.</summary>
+/// <param name="questions">Null unless this is a client node.</param>
+internal sealed class ReportsService(INodeStatusSource status, OwnReports own, ClientRequests requests, PageQueries? questions = null)
+    : Reports.ReportsBase
+{
+    public override Task<NodeActivity> GetReport(GetReportRequest request, ServerCallContext context) =>
+        Task.FromResult(own.ReadActivity());
+
+    public override Task<JsonText> GetNodeStatus(GetReportRequest request, ServerCallContext context) =>
+        Task.FromResult(new JsonText { Json = NodeJson.Serialize(status.Current) });
+
+    public override Task<ClusterLog> GetNodeLog(GetLogRequest request, ServerCallContext context) => Task.FromResult(own.ReadLog(request));
+
+    public override Task<Top> GetNodeTop(GetTopRequest request, ServerCallContext context) => Task.FromResult(requests.Traffic.ReadTop());
+
+    public override async Task<JsonText> AskStore(PageQuestion request, ServerCallContext context) => questions is null
+        ? throw new RpcException(new Status(StatusCode.Unimplemented, $"{status.Current.Name} is no client node."))
+        : new JsonText { Json = await questions.AnswerAsync(request, context) };
+}

@@ -1,0 +1,60 @@
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Connections;
+using Paxos.Node.Observability.Collecting;
+using Paxos.Node.Observability.Pages;
+using Paxos.Node.Observability.Reporting;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Observability;
+
+/// <summary>Registers and maps what shows the node's state: its status, the web UI, probes and metrics.</summary>
+internal static class ObservabilityServices
+{
+    /// <summary>Call it last, so that the status is built after the other features have handled a tick.</summary>
+    public static IServiceCollection AddObservability(this IServiceCollection services)
+    {
+        services.AddHook<IStatusContributor, SecurityReporter>();
+        services.AddHook<ITickObserver, StatusReporter>();
+        services.AddHook<INodeStatusSource, StatusReporter>();
+        services.OnStartup<EventHistory>((history, _) => history.AddStart());
+        services.OnShutdown<StatusReporter>(ShutdownPhase.ReportStopping, (reporter, _) =>
+        {
+            reporter.IsStopping = true;
+            return Task.CompletedTask;
+        });
+        services.AddSingleton<PageGuard>();
+        services.AddSingleton<OwnReports>();
+        services.AddSingleton<ReportsService>();
+        services.AddSingleton<ActivityService>();
+        return services;
+    }
+
+    public static void MapObservability(this WebApplication app, NodeOptions options)
+    {
+        var pages = app.Services.GetRequiredService<PageGuard>();
+
+        // Where a port serves both these pages and etcd's, /metrics and /readyz are etcd's.
+        var web = WebEndpoints.Map(
+            pages.Guard(app, isOn: options.Tls.GuardsPage),
+            app.Services.GetRequiredService<INodeStatusSource>(),
+            app.Services.GetRequiredService<LogRing>(),
+            app.Services.GetRequiredService<EventCounters>(),
+            new NodeWebOptions()).WithMetadata(new ServedPorts(PortServices.Web)).WithOrder(1);
+        ActivatorUtilities.CreateInstance<ClusterEndpoints>(app.Services).Map(web);
+        ActivatorUtilities.CreateInstance<RelayedNodePages>(app.Services).Map(web);
+        app.MapGrpcService<ReportsService>().WithMetadata(new ServedPorts(PortServices.Peers));
+        if (options.Roles.Contains(Role.Client))
+        {
+            ((IEndpointConventionBuilder)web).Add(ActivatorUtilities.CreateInstance<AuditGuard>(app.Services).Guard);
+            app.MapGrpcService<ActivityService>().WithMetadata(new ServedPorts(PortServices.Grpc));
+
+            // With etcd's flags, collectors read a plaintext URL for metrics beside client URLs that demand certificates.
+            var guardsMetrics = options.IsEtcd ? options.Tls.WebPasswordFile is not null : options.Tls.GuardsPage;
+            ClientPortPages.Map(pages.Guard(app, isOn: guardsMetrics), new ServedPorts(PortServices.Health));
+        }
+    }
+}

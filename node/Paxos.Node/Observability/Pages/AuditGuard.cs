@@ -1,0 +1,96 @@
+using System.Text;
+using Grpc.Core;
+using Paxos.Node.ClientApi.Guarding;
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.Observability.Pages;
+
+/// <summary>
+/// While authentication is enabled, the audit with its users, roles and keys is for root and for whoever has the page's password. A client
+/// port refuses others the log. The web port gives it to them without those lines, because people and the operator need the rest.
+/// </summary>
+internal sealed class AuditGuard(
+    NodeCertificates certificates, KnownAccess access, StoreGateway store, CallGuard calls, LoginCheck logins, CallAudit audit)
+{
+    private const string Basic = "Basic ";
+
+    private static readonly string[] Paths =
+        ["/logs", "/logs/stream", "/view-logs", ClusterEndpoints.LogPath, ClusterEndpoints.NodeLogPath];
+    private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>What the caller may see of some lines now. A stream may outlast the time without users.</summary>
+    public static IEnumerable<LogLine> Filter(HttpContext http, IEnumerable<LogLine> lines) => http.Features.Get<Outsider>() is { } outsider
+        ? lines.Where(line => line.Category != AuditLog.Category || !outsider.Access.IsEnabled).Select(LogRedaction.Redact)
+        : lines;
+
+    public void Guard(EndpointBuilder endpoint)
+    {
+        if (endpoint is RouteEndpointBuilder { RequestDelegate: { } page } route && Paths.Contains(route.RoutePattern.RawText))
+        {
+            endpoint.RequestDelegate = http => RespondAsync(http, page);
+        }
+    }
+
+    private async Task RespondAsync(HttpContext http, RequestDelegate page)
+    {
+        if (!await IsPrivilegedAsync(http))
+        {
+            if (access.IsEnabled && http.Features.Get<NodeListener>()?.Services != PortServices.Web)
+            {
+                http.Response.StatusCode = StatusCodes.Status401Unauthorized;
+                http.Response.Headers.WWWAuthenticate = PageGuard.Challenge;
+                await WebEndpoints.WriteAsync(
+                    http,
+                    WebEndpoints.PlainText,
+                    "Authentication is enabled, so the log needs a user with the role root, or the password of web-password-file.\n");
+                return;
+            }
+
+            http.Features.Set(new Outsider(access));
+        }
+
+        await page(http);
+    }
+
+    private async Task<bool> IsPrivilegedAsync(HttpContext http)
+    {
+        var shown = PageGuard.AuthorizationOf(http);
+        var identity = http.Features.Get<RemoteIdentity>();
+        if (certificates.Password?.Accepts(shown) == true || identity?.Uris.Any(uri => uri.Role == NodeUri.OperatorRole) == true)
+        {
+            return true;
+        }
+
+        try
+        {
+            return access.IsEnabled && (shown.StartsWith(Basic, StringComparison.OrdinalIgnoreCase)
+                ? await IsRootsLoginAsync(http, Encoding.UTF8.GetString(Convert.FromBase64String(shown[Basic.Length..])).Split(':', 2))
+                : Credentials.Of(http).Identify(access) is not null && await calls.IsRootAsync(http));
+        }
+        catch (Exception failure) when (failure is RpcException or FormatException)
+        {
+            return false;
+        }
+    }
+
+    private async Task<bool> IsRootsLoginAsync(HttpContext http, string[] login)
+    {
+        var known = await store.ReadSecretsAsync(login[0], RequestKind.SerializableRead, LookupTimeout, http.RequestAborted);
+        var user = known.Users is [var found] ? found : null;
+        if (await logins.IsRightAsync(login[0], login[^1], user?.PasswordHash ?? default, http.Connection.RemoteIpAddress))
+        {
+            return user!.IsRoot;
+        }
+
+        var refusal = new Status(StatusCode.Unauthenticated, "wrong user or password");
+        audit.RecordRefusal(Credentials.Of(http), refusal, user: user?.Name ?? "an unknown user");
+        return false;
+    }
+
+    private sealed record Outsider(KnownAccess Access);
+}

@@ -1,0 +1,69 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Paxos.Node.Observability.Pages;
+
+/// <summary>
+/// One document without external assets, composed of files in <c>Assets/</c>, which are embedded in the program. Its policy allows exactly
+/// its own script and styles, by their hashes, so that a log line or a value that got past the escaping would still not run.
+/// </summary>
+internal sealed class EmbeddedPage
+{
+    private readonly byte[] body;
+    private readonly string policy;
+
+    /// <param name="name">The HTML file. Its style and its script each hold a comment that lists their files.</param>
+    private EmbeddedPage(string name)
+    {
+        var html = Read(name);
+        var style = Insert("style");
+        var script = Insert("script");
+        body = Encoding.UTF8.GetBytes(html);
+        policy = string.Join(
+            "; ",
+            "default-src 'none'",
+            $"script-src '{HashOf(script)}'",
+            $"style-src '{HashOf(style)}'",
+            "connect-src 'self'",
+            "img-src data:",
+            "base-uri 'none'",
+            "form-action 'none'",
+            "frame-ancestors 'none'");
+
+        string Insert(string element)
+        {
+            var start = html.IndexOf($"<{element}>/* ", StringComparison.Ordinal) + element.Length + 2;
+            var end = html.IndexOf($"</{element}>", start, StringComparison.Ordinal);
+            var content = string.Concat(html[(start + 3)..(end - 3)].Split(", ").Select(Read));
+            html = html[..start] + content + html[end..];
+            return content;
+        }
+    }
+
+    /// <summary>The page at <c>/view-logs</c>.</summary>
+    public static EmbeddedPage Node => field ??= new("page.html");
+
+    /// <summary>The page at <c>/</c>.</summary>
+    public static EmbeddedPage Cluster => field ??= new("cluster.html");
+
+    public async Task WriteAsync(HttpContext context)
+    {
+        context.Response.ContentType = "text/html; charset=utf-8";
+        context.Response.ContentLength = body.Length;
+        context.Response.Headers.ContentSecurityPolicy = policy;
+        await context.Response.Body.WriteAsync(body, context.RequestAborted);
+    }
+
+    private static string Read(string name)
+    {
+        using var stream = typeof(EmbeddedPage).Assembly.GetManifestResourceStream($"page/{name}")
+            ?? throw new InvalidOperationException($"The program was built without its resource page/{name}.");
+        using var reader = new StreamReader(stream, Encoding.UTF8);
+
+        // A browser hashes what it has parsed, and parsing turns every line end into a line feed.
+        return reader.ReadToEnd().ReplaceLineEndings("\n");
+    }
+
+    private static string HashOf(string content) =>
+        $"sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(content)))}";
+}

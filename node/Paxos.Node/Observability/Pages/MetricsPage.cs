@@ -1,0 +1,331 @@
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Observability.Pages;
+
+/// <summary>Composes <c>/metrics</c> from the node's status, the counts of log lines and events, and the runtime's own figures.</summary>
+internal static class MetricsPage
+{
+    private static readonly string[] ProposerStates = ["Standby", "Preparing", "Leading"];
+
+    /// <param name="hidesPrefixes">Whether the reader may not know which prefixes have quotas.</param>
+    public static string Write(NodeStatus status, LogRing logs, EventCounters events, bool hidesPrefixes = false)
+    {
+        var text = new PrometheusText();
+        WriteNode(text, status);
+        WriteMembers(text, status);
+        WriteProposer(text, status.Proposer);
+        WriteAcceptor(text, status.Acceptor);
+        WriteLearner(text, status.Learner);
+        WriteQuotas(text, status.Learner?.Quotas, hidesPrefixes);
+        WriteArchive(text, status.Archive);
+        WriteClient(text, status.Client);
+        WriteTls(text, status.Tls);
+        WriteTelemetry(text, logs, events);
+        WriteMemory(text, status);
+        WriteProcess(text, status);
+        return text.ToString();
+    }
+
+    private static void WriteNode(PrometheusText text, NodeStatus status)
+    {
+        text.Gauge("paxos_node_info", "Always 1; the labels say which node this is.").Sample(
+            1,
+            ("name", status.Name),
+            ("roles", string.Join(',', status.Roles)),
+            ("version", status.Version),
+            ("cluster_id", status.ClusterId));
+        text.Gauge("paxos_ready", "1 when the node can do its role's work.", Flag(status.Ready));
+        text.Gauge("paxos_condition", "1 for the condition that the node is in, 0 for all others.")
+            .StateSet("condition", Enum.GetValues<NodeCondition>(), status.Condition);
+        text.Gauge("paxos_service_state", "1 for how the whole cluster serves, as this node judges, 0 for the others.")
+            .StateSet("state", Enum.GetValues<ClusterHealthState>(), status.Service.State);
+        text.Gauge("paxos_service_may_fail", "How many nodes of any kind may fail at once.", status.Service.MayFail);
+        text.Gauge("paxos_write_limit", "1 for the limit that refuses writes, with the node that has it; None while they are taken.");
+        foreach (var limit in Enum.GetValues<LimitKind>())
+        {
+            var isReached = limit == status.Writes.Limit;
+            text.Sample(Flag(isReached), ("limit", limit.ToString()), ("member", isReached ? status.Writes.Node : ""));
+        }
+
+        text.Gauge("paxos_alarm", "1 for an alarm of the store, until a person ends it.");
+        foreach (var alarm in Enum.GetValues<AlarmKind>().Select(NodeStatus.NameOf))
+        {
+            text.Sample(Flag(status.Alarms.Contains(alarm)), ("alarm", alarm));
+        }
+
+        text.Gauge("paxos_leader", "1 while this node leads.", Flag(status.Leader == status.Name));
+        text.Gauge("paxos_leader_known", "1 while this node knows a leader.", Flag(status.Leader is not null));
+        text.Gauge(
+            "paxos_clock_offset_seconds",
+            "How far this node's clock is ahead of the median of all; 0 within half a second.",
+            Seconds(status.ClockOffsetMilliseconds));
+        text.Gauge("paxos_epoch", "The epoch of the configuration.", status.Epoch);
+        text.Gauge("paxos_acceptors", "The number of acceptors in the configuration.", status.Acceptors.Count);
+        text.Gauge(
+            "paxos_acceptors_changing",
+            "1 on the leader while a change of the acceptors is not complete.",
+            Flag(status.Proposer?.ChangesAcceptors == true));
+        text.Gauge("paxos_ballot_round", "The round of the highest ballot known.", NodeStatus.RoundOf(status.Ballot));
+        text.Gauge("paxos_chosen_slot", "The last slot up to which all are known to be chosen.", status.ChosenSlot);
+        text.Gauge("paxos_applied_slot", "The last slot known to be applied.", status.AppliedSlot);
+    }
+
+    private static void WriteMembers(PrometheusText text, NodeStatus status)
+    {
+        text.Gauge("paxos_members", "Members that gossip knows, by state.");
+        var states = status.Members.GroupBy(member => member.State).OrderBy(group => group.Key, StringComparer.Ordinal);
+        foreach (var group in states)
+        {
+            text.Sample(group.Count(), ("state", group.Key));
+        }
+    }
+
+    private static void WriteProposer(PrometheusText text, ProposerStatus? proposer)
+    {
+        if (proposer is null)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_proposer_state", "1 for the state that the proposer is in, 0 for the others.")
+            .StateSet("state", ProposerStates, proposer.State);
+        text.Gauge("paxos_proposer_in_flight_slots", "Slots proposed and not yet known to be chosen.", proposer.InFlightSlots);
+        text.Gauge("paxos_proposer_queued_commands", "Commands that wait for a slot.", proposer.QueuedCommands);
+        text.Gauge("paxos_proposer_next_slot", "The slot of the next batch; 0 unless it leads.", proposer.NextSlot);
+        text.Gauge("paxos_proposer_last_election_seconds", "How long its last election took.", Seconds(proposer.LastElectionMs));
+        text.Gauge("paxos_proposer_trim_slot", "The last slot whose votes acceptors may delete; 0 unless it leads.", proposer.TrimTo);
+        text.Gauge(
+            "paxos_proposer_trim_blocked",
+            "1 while it leads and waits for learners' snapshots, so that the acceptors' disks fill.",
+            Flag(proposer.TrimBlockedBy.Length > 0));
+    }
+
+    private static void WriteAcceptor(PrometheusText text, AcceptorStatus? acceptor)
+    {
+        if (acceptor is null)
+        {
+            return;
+        }
+
+        var round = NodeStatus.RoundOf(acceptor.PromisedBallot);
+        text.Gauge("paxos_acceptor_promised_ballot_round", "The round of the promised ballot.", round);
+        text.Gauge("paxos_acceptor_votes", "Slots that it holds a vote for.", acceptor.Votes);
+        text.Gauge("paxos_acceptor_chosen_slot", "The last slot that it knows to be chosen.", acceptor.ChosenTo);
+        text.Gauge("paxos_acceptor_trimmed_slot", "The last slot whose votes were trimmed.", acceptor.TrimmedTo);
+        text.Gauge("paxos_acceptor_active", "1 when its disk is in the configuration.", Flag(acceptor.DiskState == "Active"));
+        text.Gauge("paxos_acceptor_no_space", "1 while it cannot vote for want of disk.", Flag(acceptor.SpaceState != "Ok"));
+        text.Gauge("paxos_acceptor_faulty_slots", "Damaged slots not yet repaired.", acceptor.FaultySlots);
+        text.Gauge("paxos_acceptor_journal_bytes", "Bytes of the journal on disk.", acceptor.JournalBytes);
+        if (acceptor.DiskFullInSeconds is { } left)
+        {
+            text.Gauge("paxos_acceptor_disk_full_in_seconds", "While trimming is blocked: when its disk is full at this rate.", left);
+        }
+
+        text.Counter("paxos_acceptor_journal_groups_total", "Groups written, one fsync each.", acceptor.JournalGroups);
+        text.Gauge("paxos_acceptor_fsync_last_seconds", "How long the newest fsync took.", Seconds(acceptor.FsyncLastMs));
+        text.Gauge(
+            "paxos_acceptor_fsync_under_way_seconds",
+            "How long an fsync has been under way; 0 when none is.",
+            Seconds(acceptor.FsyncUnderWayMs));
+        text.Gauge("paxos_acceptor_fsync_max_seconds", "How long the slowest fsync took.", Seconds(acceptor.FsyncMaxMs));
+    }
+
+    private static void WriteArchive(PrometheusText text, ArchiveStatus? archive)
+    {
+        if (archive is null)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_archive_healthy", "1 while the state of twice the interval ago could be restored.", Flag(archive.Healthy));
+        text.Gauge("paxos_archive_uploads", "1 on the learner that uploads.", Flag(archive.Uploads));
+        text.Gauge("paxos_archive_slot", "The slot up to which the archive has every write.", archive.ArchivedSlot);
+        text.Gauge("paxos_archive_lag_seconds", "The age of the oldest slot that it lacks.", Seconds(archive.LagMilliseconds));
+        text.Gauge("paxos_archive_backup_time_seconds", "The date of the newest backup; 0 without one.", UnixTime(archive.BackupAt));
+        text.Gauge("paxos_archive_verified_time_seconds", "When it was last verified; 0 if never.", UnixTime(archive.VerifiedAt));
+        text.Gauge("paxos_archive_damaged", "1 while the newest state needs an object that is damaged or missing.", Flag(archive.Damaged));
+        text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or came to no result.", Flag(archive.IsVerificationMissing));
+        text.Counter("paxos_archive_uploaded_bytes_total", "Bytes that this learner has uploaded.", archive.UploadedBytes);
+        text.Counter("paxos_archive_gaps_total", "How often this learner has met a gap or damage, or begun a timeline.", archive.Gaps);
+
+        static long UnixTime(DateTimeOffset? date) => date?.ToUnixTimeSeconds() ?? 0;
+    }
+
+    private static void WriteLearner(PrometheusText text, LearnerStatus? learner)
+    {
+        if (learner is null)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_learner_applied_slot", "The last slot that it applied.", learner.AppliedTo);
+        text.Gauge("paxos_learner_chosen_slot", "The last slot that it knows to be chosen.", learner.ChosenTo);
+        text.Gauge("paxos_learner_revision", "The store's revision.", learner.Revision);
+        text.Gauge("paxos_learner_compact_revision", "The revision up to which old versions are gone.", learner.CompactRevision);
+        text.Gauge("paxos_learner_keys", "Keys at the newest revision.", learner.Keys);
+        text.Gauge("paxos_learner_sessions", "Client sessions that the replicated state remembers.", learner.Sessions);
+        text.Gauge(
+            "paxos_learner_lease_overdue_seconds",
+            "For how long a lease has been due by its own clock while cluster time stood still.",
+            learner.LeaseOverdueMilliseconds / 1_000.0);
+        text.Gauge("paxos_learner_store_bytes", "Bytes of keys and values, old revisions included.", learner.StoreBytes);
+        text.Gauge("paxos_learner_snapshot_slot", "The last slot in its newest durable snapshot.", learner.SnapshotSlot);
+        text.Gauge("paxos_learner_snapshot_bytes", "Bytes of its newest durable snapshot.", learner.SnapshotBytes);
+        text.Gauge(
+            "paxos_learner_snapshot_failed",
+            "1 while there is no room for a new snapshot.",
+            Flag(learner.SnapshotState == "Failed"));
+        WriteValues(text, learner.Values ?? new(0, 0, 0, 0, 0, 0, new(0, 0, 0, 0, 0, false, string.Empty)));
+    }
+
+    private static void WriteValues(PrometheusText text, ValuesStatus values)
+    {
+        text.Gauge("paxos_learner_value_bytes", "Bytes of the values that it keeps apart, in value files.", values.Bytes);
+        text.Gauge("paxos_learner_value_cached_bytes", "The part of those that is in memory.", values.CachedBytes);
+        text.Gauge("paxos_learner_value_file_bytes", "Bytes of its value files, with dead values.", values.Files.FileBytes);
+        text.Gauge("paxos_learner_values_missing", "Values that are damaged, or have not come from another learner yet.", values.Missing);
+        text.Gauge(
+            "paxos_learner_values_lost", "Missing values that no running learner has.", values.Files.AreMissingLost ? values.Missing : 0);
+        text.Counter(
+            "paxos_learner_value_reads_total", "Values that were read from the files, except for large answers.", values.Files.Reads);
+        text.Counter("paxos_learner_value_packed_bytes_total", "Bytes of values that were written anew.", values.Files.PackedBytes);
+        text.Counter("paxos_learner_values_damaged_total", "Values that were found damaged.", values.Files.Damaged);
+    }
+
+    private static void WriteQuotas(PrometheusText text, QuotaStatus? quotas, bool hidesPrefixes)
+    {
+        if (quotas is null)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_quota_fullest_ratio", "How much of its quota the fullest prefix uses; 0 without quotas.", quotas.Fullest);
+        WriteEach("paxos_quota_limit_bytes", "The quota of a prefix.", use => use.Quota.BytesMax);
+        WriteEach("paxos_quota_used_bytes", "What the present keys of that prefix take.", use => use.Bytes);
+
+        void WriteEach(string name, string help, Func<QuotaUse, long> read)
+        {
+            text.Gauge(name, help);
+            foreach (var use in hidesPrefixes ? [] : quotas.Uses)
+            {
+                text.Sample(read(use), ("prefix", KeyText.Escape(use.Quota.Prefix.Span)));
+            }
+        }
+    }
+
+    private static void WriteClient(PrometheusText text, ClientStatus? client)
+    {
+        if (client is null)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_client_sessions", "Sessions that the client node holds.", client.Sessions);
+        text.Gauge("paxos_client_pending", "Requests that wait for their answer.", client.Pending);
+        text.Counter("paxos_client_requests_total", "Requests taken.", client.RequestsTotal);
+        text.Counter("paxos_client_failures_total", "Requests that ended in an error.", client.FailuresTotal);
+    }
+
+    private static void WriteTls(PrometheusText text, TlsStatus? tls)
+    {
+        if (tls is null)
+        {
+            return;
+        }
+
+        void WritePairs(string name, string help, Func<CertificateStatus, double> read)
+        {
+            text.Gauge(name, help);
+            foreach (var certificate in tls.Certificates)
+            {
+                text.Sample(read(certificate), ("pair", certificate.Pair));
+            }
+        }
+
+        WritePairs("paxos_certificate_start_timestamp_seconds", "When it became valid.", pair => pair.NotBefore.ToUnixTimeSeconds());
+        WritePairs("paxos_certificate_end_timestamp_seconds", "When the certificate expires.", pair => pair.NotAfter.ToUnixTimeSeconds());
+        WritePairs("paxos_certificate_refused", "1 while a changed file is not in use.", pair => Flag(pair.Refused is not null));
+        text.Gauge("paxos_connections", "Open connections, with those dialled to other nodes.");
+        foreach (var (port, plain) in tls.PlainConnections)
+        {
+            text.Sample(plain, ("port", port), ("tls", "no")).Sample(tls.TlsConnections[port], ("port", port), ("tls", "yes"));
+        }
+
+        text.Counter("paxos_tls_refused_total", "Connections that were refused, or ended for their certificate.");
+        foreach (var refused in tls.RefusedConnections)
+        {
+            text.Sample(refused.Count, ("port", refused.Port), ("reason", refused.Reason));
+        }
+    }
+
+    private static void WriteTelemetry(PrometheusText text, LogRing logs, EventCounters events)
+    {
+        text.Counter("paxos_events_total", "What the protocol reported, by type.");
+        foreach (var count in events.Read())
+        {
+            text.Sample(count.Count, ("event", count.Name), ("level", count.Level.ToString()));
+        }
+
+        text.Counter("paxos_log_lines_total", "Lines logged, by level.");
+        foreach (var (level, count) in logs.Counts())
+        {
+            text.Sample(count, ("level", level.ToString()));
+        }
+
+        text.Gauge("paxos_log_streams", "Live readers of the log.", logs.SubscriptionCount);
+    }
+
+    private static void WriteMemory(PrometheusText text, NodeStatus status)
+    {
+        if (status.Memory is not { } memory)
+        {
+            return;
+        }
+
+        text.Gauge("paxos_memory_limit_bytes", "Memory that the process may take; the label says what sets it.")
+            .Sample(memory.LimitBytes, ("source", memory.Source.ToString()));
+        text.Gauge("paxos_memory_heap_limit_bytes", "The part of it for the collected heap.", memory.HeapLimitBytes);
+        text.Gauge("paxos_memory_heap_bytes", "What the heap held after the last full collection.", memory.HeapBytes);
+        if (memory.Callers is { } callers)
+        {
+            text.Gauge("paxos_memory_caller_bytes", "What applications' connections, streams and watches are charged.", callers.Bytes);
+            text.Gauge("paxos_memory_caller_limit_bytes", "What they may take beside the present store.", callers.LimitBytes);
+            text.Counter("paxos_memory_caller_refusals_total", "Connections, streams and watches that did not fit.", callers.Refusals);
+        }
+
+        if (status.Learner is not null)
+        {
+            text.Gauge("paxos_learner_store_room_bytes", "How large a store its memory holds.", memory.StoreRoomBytes);
+        }
+
+        if (status.Client is not null)
+        {
+            var limit = status.EffectiveQuota;
+            text.Gauge("paxos_store_limit_bytes", "The size beyond which writes are refused, or 0; the label says what sets it.")
+                .Sample(limit.Bytes, ("source", limit.IsMemory ? "Memory" : "Quota"));
+        }
+    }
+
+    private static void WriteProcess(PrometheusText text, NodeStatus status)
+    {
+        text.Counter("process_cpu_seconds_total", "Processor time, user and system.", Environment.CpuUsage.TotalTime.TotalSeconds);
+        text.Gauge("process_resident_memory_bytes", "Memory that the process occupies.", status.ResidentBytes);
+        text.Gauge("process_start_time_seconds", "When the process started, since 1970.").Sample(
+            Seconds(status.StartedAt.ToUnixTimeMilliseconds()));
+        text.Gauge("dotnet_gc_heap_bytes", "Bytes that the garbage collector's heap holds.", GC.GetTotalMemory(false));
+        text.Counter("dotnet_gc_allocated_bytes_total", "Bytes allocated on that heap.", GC.GetTotalAllocatedBytes());
+        text.Counter(
+            "dotnet_gc_pause_seconds_total",
+            "Time for which the collector stopped the process.",
+            GC.GetTotalPauseDuration().TotalSeconds);
+        text.Gauge("dotnet_threadpool_threads", "Threads of the runtime's pool.", ThreadPool.ThreadCount);
+    }
+
+    private static double Flag(bool value) => value ? 1 : 0;
+
+    private static double Seconds(double milliseconds) => milliseconds / 1_000;
+}

@@ -1,0 +1,86 @@
+using Microsoft.Net.Http.Headers;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.Observability.Pages;
+
+/// <summary>Asks for the password or a certificate before a page. Every node can check both, also one that knows no users.</summary>
+internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
+{
+    /// <summary>Takes the place of Authorization behind Kubernetes' API server, whose proxy removes that header.</summary>
+    public const string ProxiedHeader = "Paxos-Authorization";
+
+    public const string Challenge = "Basic realm=\"paxos\", charset=\"UTF-8\"";
+
+    /// <summary>How the paths of probes begin. A page that is not named here is guarded.</summary>
+    private static readonly string[] Probes = ["healthz", "readyz", "health", "livez", "version"];
+
+    /// <summary>Whether a probe's caller may not see the page, and so is told no reasons.</summary>
+    public static bool IsStranger(HttpContext context) => context.Features.Get<Stranger>() is not null;
+
+    /// <summary>Whether the caller has the page's password, which only administrators and their collectors have.</summary>
+    public static bool HasShownPassword(HttpContext context) => context.Features.Get<Administrator>() is not null;
+
+    public static string AuthorizationOf(HttpContext context) =>
+        context.Request.Headers[context.Request.Headers.ContainsKey(ProxiedHeader) ? ProxiedHeader : HeaderNames.Authorization].ToString();
+
+    /// <summary>Where to map pages so that they are guarded, if <paramref name="isOn"/>.</summary>
+    public IEndpointRouteBuilder Guard(IEndpointRouteBuilder endpoints, bool isOn)
+    {
+        var group = endpoints.MapGroup("");
+        ((IEndpointConventionBuilder)group).Add(endpoint =>
+        {
+            var page = endpoint.RequestDelegate!;
+            var isProbe = Probes.Contains(((RouteEndpointBuilder)endpoint).RoutePattern.RawText?.TrimStart('/').Split('/')[0]);
+            endpoint.RequestDelegate = isOn ? context => RespondAsync(context, page, isProbe) : page;
+        });
+        return group;
+    }
+
+    private Task RespondAsync(HttpContext context, RequestDelegate page, bool isProbe)
+    {
+        var hasCertificate = context.Features.Get<RemoteIdentity>()?.Chain is not null;
+        var hasPassword = hasCertificate ? certificates.Password?.Accepts(AuthorizationOf(context)) == true : HasPassword(context);
+        if (hasCertificate || hasPassword)
+        {
+            context.Features.Set(hasPassword ? new Administrator() : null);
+            return page(context);
+        }
+
+        context.Features.Set(new Stranger());
+        return isProbe ? page(context) : RefuseAsync(context);
+    }
+
+    private bool HasPassword(HttpContext context)
+    {
+        var shown = AuthorizationOf(context);
+        var isRight = certificates.Password?.Accepts(shown) == true;
+
+        // A browser always asks without a password first.
+        if (!isRight && shown.Length > 0)
+        {
+            audit.Refuse(AuditLog.From(context), AuditLog.From(context), "page", "wrong user or password");
+        }
+
+        return isRight;
+    }
+
+    private Task RefuseAsync(HttpContext context)
+    {
+        if (certificates.Password is null)
+        {
+            context.Response.StatusCode = StatusCodes.Status403Forbidden;
+            return WebEndpoints.WriteAsync(
+                context, WebEndpoints.PlainText, "This page needs https and a client certificate. For a password set web-password-file.\n");
+        }
+
+        context.Response.StatusCode = StatusCodes.Status401Unauthorized;
+        context.Response.Headers.WWWAuthenticate = Challenge;
+        return WebEndpoints.WriteAsync(
+            context, WebEndpoints.PlainText, $"This page needs the user {WebPassword.User} with the password of web-password-file.\n");
+    }
+
+    private sealed class Stranger;
+
+    private sealed class Administrator;
+}

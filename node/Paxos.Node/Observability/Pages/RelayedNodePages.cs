@@ -1,0 +1,111 @@
+using Grpc.Core;
+using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Http;
+using Paxos.Node.Observability.Collecting;
+using Paxos.Node.Protos;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Logging;
+
+namespace Paxos.Node.Observability.Pages;
+
+/// <summary>
+/// The page of any member below <c>/nodes/NAME/</c>, for a browser that reaches only this node. Its log is without the audit.
+/// </summary>
+internal sealed class RelayedNodePages(
+    INodeStatusSource status, ActivityService activity, MemberCalls members, IHostApplicationLifetime lifetime, TimeProvider timeProvider)
+{
+    private const int StreamsMax = 16;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
+    private int streams;
+
+    public void Map(IEndpointRouteBuilder group)
+    {
+        Map("/nodes/{name}", WritePageAsync);
+        Map("/nodes/{name}/status.json", WriteStatusAsync);
+        Map(ClusterEndpoints.NodeLogPath, WriteLogAsync);
+
+        void Map(string path, Func<HttpContext, string, Task> write) =>
+            group.Map(path, http => WebEndpoints.RespondAsync(http, _ => RespondAsync(http, write)));
+    }
+
+    // The page asks for what lies beside it, so its address must end with a slash.
+    private static Task WritePageAsync(HttpContext http, string name)
+    {
+        if (http.Request.Path.Value!.EndsWith('/'))
+        {
+            return EmbeddedPage.Node.WriteAsync(http);
+        }
+
+        http.Response.Redirect($"{name}/");
+        return Task.CompletedTask;
+    }
+
+    private static string Format(ClusterLog log, string? instance)
+    {
+        var lines = log.Lines.Select(line => new LogLine(
+            line.Sequence, DateTimeOffset.FromUnixTimeMilliseconds(line.Time), (LogLevel)line.Level, line.Category, line.EventId,
+            line.Message));
+        var current = log.Positions[0].Instance;
+        return (current == instance ? "" : LogStream.Hello(current)) + (log.Omitted > 0 ? LogStream.Missed(log.Omitted) : "")
+            + (log.Lines.Count > 0 ? LogStream.Lines([.. lines]) : LogStream.Heartbeat);
+    }
+
+    private async Task RespondAsync(HttpContext http, Func<HttpContext, string, Task> write)
+    {
+        var names = status.Current.Members.Select(member => member.Name).ToList();
+        try
+        {
+            await write(http, http.Request.RouteValues["name"] is string name && names.Contains(name)
+                ? name
+                : throw new RpcException(new Status(StatusCode.NotFound, $"There is no such node. There are {string.Join(", ", names)}.")));
+        }
+        catch (RpcException failure) when (!http.Response.HasStarted)
+        {
+            await WebEndpoints.WriteErrorAsync(http, JsonErrors.HttpCode(failure.StatusCode), failure.Status.Detail);
+        }
+        catch (Exception failure) when (failure is RpcException or OperationCanceledException)
+        {
+            // The reader or the member has gone, or this node stops. The page connects again.
+        }
+    }
+
+    private async Task WriteStatusAsync(HttpContext http, string name)
+    {
+        var options = members.OptionsFor(name);
+        await WebEndpoints.WriteAsync(http, "application/json", name == status.Current.Name
+            ? NodeJson.Serialize(status.Current)
+            : (await members.AskAsync(name, (node, it) => node.GetNodeStatusAsync(new(), it), options)).Json);
+    }
+
+    // The page drops the lines that it has already, so a stream always begins with the whole log.
+    private async Task WriteLogAsync(HttpContext http, string name)
+    {
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
+        var request = new GetLogRequest { Nodes = { name }, Limit = OwnReports.LinesMax, WithoutAudit = true };
+        try
+        {
+            if (Interlocked.Increment(ref streams) > StreamsMax)
+            {
+                throw new RpcException(new Status(StatusCode.Unavailable, $"This node relays at most {StreamsMax} logs. Close one."));
+            }
+
+            LogStream.SetHeaders(http.Response);
+            while (!HttpMethods.IsHead(http.Request.Method))
+            {
+                var log = await activity.GetLog(request, new HttpCallContext(http, DateTime.MaxValue)) is { Missing.Count: 0 } answer
+                    ? answer
+                    : throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not answer."));
+                await http.Response.WriteAsync(Format(log, request.After.FirstOrDefault()?.Instance), ending.Token);
+                request.After.Clear();
+                request.After.Add(log.Positions);
+                await Task.Delay(PollInterval, timeProvider, ending.Token);
+            }
+        }
+        finally
+        {
+            Interlocked.Decrement(ref streams);
+        }
+    }
+}

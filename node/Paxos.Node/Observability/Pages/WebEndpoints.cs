@@ -1,0 +1,207 @@
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Node.Telemetry.Metering;
+
+namespace Paxos.Node.Observability.Pages;
+
+/// <summary>The web port's timings.</summary>
+internal sealed record NodeWebOptions
+{
+    /// <summary>
+    /// How often a live tail without lines gets a comment. Common proxies cut a silent connection after 60 seconds; and a failing write is
+    /// how the node notices that a browser has gone.
+    /// </summary>
+    public TimeSpan Heartbeat { get; init; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>
+    /// The age of the newest status at which <c>/healthz</c> reports the process as stuck. Generous, because the process is then killed,
+    /// which would not help a loop that waits for a slow disk.
+    /// </summary>
+    public TimeSpan ReportAgeMax { get; init; } = TimeSpan.FromSeconds(30);
+}
+
+/// <summary>
+/// The web port: the pages, the log, the status, the metrics and the two probes. Everything is read-only and answers GET and HEAD.
+/// </summary>
+internal sealed class WebEndpoints
+{
+    public const string PlainText = "text/plain; charset=utf-8";
+
+    private readonly INodeStatusSource status;
+    private readonly LogRing logs;
+    private readonly NodeWebOptions options;
+    private readonly TimeProvider timeProvider;
+    private readonly CancellationToken stopping;
+    private readonly Dictionary<string, RequestDelegate> handlers;
+
+    private WebEndpoints(
+        INodeStatusSource status, LogRing logs, EventCounters events, NodeWebOptions options, IServiceProvider services)
+    {
+        this.status = status;
+        this.logs = logs;
+        this.options = options;
+        timeProvider = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+        handlers = new Dictionary<string, RequestDelegate>(StringComparer.Ordinal)
+        {
+            ["/"] = context => EmbeddedPage.Cluster.WriteAsync(context),
+            ["/view-logs"] = context => EmbeddedPage.Node.WriteAsync(context),
+            ["/logs"] = WriteLogsAsync,
+            ["/logs/stream"] = WriteLogStreamAsync,
+            ["/status.json"] = context => WriteAsync(context, "application/json", NodeJson.Serialize(status.Current)),
+            ["/metrics"] = CreateMetricsHandler(status, logs, events, services.GetRequiredService<NodeMeters>()),
+            ["/healthz"] = WriteHealthAsync,
+            ["/readyz"] = WriteReadinessAsync,
+        };
+    }
+
+    /// <summary>Maps all pages.</summary>
+    /// <returns>What was mapped, so that the host can bind it to the web port.</returns>
+    public static RouteGroupBuilder Map(
+        IEndpointRouteBuilder endpoints, INodeStatusSource status, LogRing logs, EventCounters events, NodeWebOptions options)
+    {
+        var pages = new WebEndpoints(status, logs, events, options, endpoints.ServiceProvider);
+        var group = endpoints.MapGroup("");
+        foreach (var (path, handler) in pages.handlers)
+        {
+            group.Map(path, context => RespondAsync(context, handler));
+        }
+
+        group.MapFallback("/{**path}", pages.WriteUnknownPathAsync);
+        return group;
+    }
+
+    public static RequestDelegate CreateMetricsHandler(INodeStatusSource status, LogRing logs, EventCounters events, NodeMeters meters) =>
+        async context =>
+        {
+            var now = await status.ReadFreshAsync(context.RequestAborted);
+            var hidesPrefixes = now.Learner?.Quotas.NeedRights == true && !PageGuard.HasShownPassword(context);
+            var own = MetricsPage.Write(now, logs, events, hidesPrefixes);
+            await WriteAsync(context, PrometheusText.ContentType, own + EtcdMetrics.Write(now, meters));
+        };
+
+    public static Task WriteAsync(HttpContext context, string contentType, string text)
+    {
+        // With a length the answer leaves in one write. In chunks its end would follow in a second one.
+        context.Response.ContentType = contentType;
+        context.Response.ContentLength = System.Text.Encoding.UTF8.GetByteCount(text);
+        return context.Response.WriteAsync(text, context.RequestAborted);
+    }
+
+    /// <summary>Answers GET and HEAD, with the headers of every page.</summary>
+    public static async Task RespondAsync(HttpContext context, RequestDelegate handler)
+    {
+        var method = context.Request.Method;
+        SetSecurityHeaders(context.Response);
+        if (HttpMethods.IsGet(method) || HttpMethods.IsHead(method))
+        {
+            await handler(context);
+            return;
+        }
+
+        context.Response.Headers.Allow = "GET, HEAD";
+        await WriteErrorAsync(
+            context, StatusCodes.Status405MethodNotAllowed, $"{context.Request.Path} answers GET and HEAD. The method was {method}.");
+    }
+
+    public static void SetSecurityHeaders(HttpResponse response)
+    {
+        var headers = response.Headers;
+        headers.ContentSecurityPolicy = "default-src 'none'; frame-ancestors 'none'";
+        headers.XContentTypeOptions = "nosniff";
+        headers.CacheControl = "no-store";
+        headers["Referrer-Policy"] = "no-referrer";
+        headers["Cross-Origin-Resource-Policy"] = "same-origin";
+    }
+
+    private Task WriteLogsAsync(HttpContext context)
+    {
+        if (!LogQuery.TryParse(context.Request.Query, out var query, out var error))
+        {
+            return WriteErrorAsync(context, StatusCodes.Status400BadRequest, error);
+        }
+
+        var all = logs.Read(query.AfterInInstance(logs.Instance) ?? 0, query.Level);
+        var shown = all with { Lines = [.. AuditGuard.Filter(context, all.Lines)] };
+        return WriteAsync(context, "application/json", NodeJson.Serialize(shown));
+    }
+
+    private async Task WriteLogStreamAsync(HttpContext context)
+    {
+        if (!LogQuery.TryParse(context.Request.Query, out var query, out var error))
+        {
+            await WriteErrorAsync(context, StatusCodes.Status400BadRequest, error);
+            return;
+        }
+
+        using var subscription = logs.TrySubscribe(query.AfterInInstance(logs.Instance));
+        if (subscription is null)
+        {
+            context.Response.Headers.RetryAfter = "5";
+            await WriteErrorAsync(
+                context,
+                StatusCodes.Status503ServiceUnavailable,
+                $"This node serves at most {logs.SubscriptionsMax} log streams at a time, and as many are open. "
+                    + "Close one, or read /logs.");
+            return;
+        }
+
+        if (HttpMethods.IsHead(context.Request.Method))
+        {
+            context.Response.ContentType = "text/event-stream";
+            return;
+        }
+
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
+        var stream = new LogStream(context.Response, logs, query, options.Heartbeat, timeProvider);
+        await stream.RunAsync(subscription, ending.Token);
+    }
+
+    private Task WriteHealthAsync(HttpContext context)
+    {
+        var age = timeProvider.GetUtcNow() - status.Current.ReportedAt;
+        return age <= options.ReportAgeMax
+            ? WriteAsync(context, PlainText, "ok\n")
+            : WriteErrorAsync(
+                context,
+                StatusCodes.Status503ServiceUnavailable,
+                PageGuard.IsStranger(context) ? "stuck" : $"The node's loop must report every {(long)options.ReportAgeMax.TotalSeconds} s. "
+                    + $"Its last report is {(long)age.TotalSeconds} s old.");
+    }
+
+    private Task WriteReadinessAsync(HttpContext context)
+    {
+        // A node that can do its part stays ready while the cluster does not serve, because people need the nodes to repair the cluster.
+        // The rest of the text is for them.
+        var current = status.Current;
+        if (PageGuard.IsStranger(context))
+        {
+            return current.Ready
+                ? WriteAsync(context, PlainText, "ready\n")
+                : WriteErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{current.Condition}");
+        }
+
+        var service = current.Service.State >= ClusterHealthState.ReadsOnly ? $"\nThe cluster {current.Service.Sentence}." : "";
+        if (current.Ready)
+        {
+            return WriteAsync(context, PlainText, $"ready{service}\n");
+        }
+
+        var reason = current.Reason.Length == 0 ? "The node gives no reason." : current.Reason;
+        return WriteErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{current.Condition}: {reason}{service}");
+    }
+
+    private Task WriteUnknownPathAsync(HttpContext context)
+    {
+        SetSecurityHeaders(context.Response);
+        var known = string.Join("\n", handlers.Keys.Order(StringComparer.Ordinal));
+        return WriteErrorAsync(context, StatusCodes.Status404NotFound, $"There is nothing at this path. There is:\n{known}");
+    }
+
+    public static Task WriteErrorAsync(HttpContext context, int statusCode, string text)
+    {
+        context.Response.StatusCode = statusCode;
+        return WriteAsync(context, PlainText, $"{text}\n");
+    }
+}

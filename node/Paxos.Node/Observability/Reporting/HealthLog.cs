@@ -1,0 +1,30 @@
+using Paxos.Node.Telemetry;
+using Paxos.Protocol;
+
+namespace Paxos.Node.Observability.Reporting;
+
+/// <summary>Decides which changes of the health summary are logged.</summary>
+/// <param name="write">Logs a summary, given the one that was logged before.</param>
+internal sealed class HealthLog(Action<ClusterHealth, ClusterHealth> write)
+{
+    /// <summary>The timings of a slow cluster may change all the time.</summary>
+    private const int StillSlowIntervalMilliseconds = 60_000;
+
+    private ClusterHealth last = ClusterHealth.Starting;
+    private ClusterHealth logged = ClusterHealth.Starting;
+    private Instant loggedAt;
+
+    /// <summary>Called once a second. A state that lasts for less, as an election does, gets no line.</summary>
+    public void Observe(ClusterHealth health, Instant now)
+    {
+        var isStillSlow = health.IsSlow && logged.IsSlow && (health.State, health.MayFail) == (logged.State, logged.MayFail);
+        if (health == last && health != logged && (!isStillSlow || now.Since(loggedAt) >= StillSlowIntervalMilliseconds))
+        {
+            write(health, logged);
+            logged = health;
+            loggedAt = now;
+        }
+
+        last = health;
+    }
+}

@@ -1,0 +1,57 @@
+using Paxos.Node.EventLoop;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Health;
+using Paxos.Protocol;
+using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.Observability.Reporting;
+
+/// <summary>Why a role cannot do its work.</summary>
+/// <param name="Condition">The reason in one word.</param>
+/// <param name="Reason">The reason in a sentence, for a person.</param>
+/// <param name="Detail">What gossip spreads beside the word; mostly nothing.</param>
+internal sealed record NotReadyReason(NodeCondition Condition, string Reason, string Detail = "")
+{
+    /// <summary>The reason that a role or its disk gives; null when the role is ready.</summary>
+    public static NotReadyReason? Find(HostedRole hosted)
+    {
+        var role = hosted.Role;
+        if (role.NotReadyReason.Length > 0)
+        {
+            var condition = ConditionOf(role);
+            var isClientStarting = condition == NodeCondition.Starting && role is Client;
+            var cause = condition == NodeCondition.NoSpace ? hosted.Disk?.Statistics.SpaceError : null;
+            return new NotReadyReason(
+                condition,
+                string.IsNullOrEmpty(cause) ? role.NotReadyReason : $"{role.NotReadyReason}: {cause}",
+                isClientStarting ? NodeOptions.NameOf(Role.Client) : "");
+        }
+
+        return role is Acceptor && hosted.Disk is { Statistics.SyncUnderWay: var time } disk && time >= disk.StalledAfter
+            ? DiskStalled(time)
+            : null;
+    }
+
+    /// <summary>The reason of an acceptor whose disk does not answer.</summary>
+    public static NotReadyReason DiskStalled(TimeSpan time) => new(
+        NodeCondition.DiskStalled,
+        $"a sync of the disk has been under way for {(long)time.TotalSeconds} s; until it ends this acceptor does not vote",
+        ReportedCondition.FormatRoundedDown(time));
+
+    private static NodeCondition ConditionOf(BaseNode role) => role switch
+    {
+        Learner { DivergedReason.Length: > 0 } => NodeCondition.Diverged,
+        Acceptor { Disk.QuarantineReason.Length: > 0 } => NodeCondition.Quarantined,
+        Acceptor { Disk.IsRemoved: true } => NodeCondition.Removed,
+        Acceptor { Disk.IsForeign: true } => NodeCondition.Blank,
+        { Configuration: null } => NodeCondition.Forming,
+        Acceptor { Disk.IsConfirmed: false } => NodeCondition.Starting,
+        Acceptor { HasSpace: false } => NodeCondition.NoSpace,
+        Client { LearnerName.Length: 0 } => NodeCondition.CatchingUp,
+        Learner { Leader.Length: > 0 } => NodeCondition.CatchingUp,
+        Client { Leader.Length: > 0 } => NodeCondition.Starting,
+        _ => NodeCondition.NoLeader,
+    };
+}

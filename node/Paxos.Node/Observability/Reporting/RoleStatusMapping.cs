@@ -1,0 +1,81 @@
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Disk.Journals;
+using Paxos.Node.Disk.Threads;
+using Paxos.Node.Telemetry;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Roles;
+
+namespace Paxos.Node.Observability.Reporting;
+
+/// <summary>Makes the roles' parts of the status; only the owner of the event loop may call it.</summary>
+internal static class RoleStatusMapping
+{
+    public static ProposerStatus? ToStatus(Proposer? proposer) => proposer is null ? null : new ProposerStatus
+    {
+        State = proposer.Activity.ToString(),
+        Ballot = proposer.HighestBallot.ToString(),
+        InFlightSlots = proposer.InFlightCount,
+        QueuedCommands = proposer.QueuedCount,
+        NextSlot = proposer.NextSlot.Number,
+        LastElectionMs = proposer.LastElectionMilliseconds,
+        TrimTo = proposer.TrimTo.Number,
+        TrimBlockedBy = proposer.TrimWaitsFor,
+        ChangesAcceptors = proposer.Acceptors?.Phase is > ChangePhase.Recovering and < ChangePhase.Complete,
+    };
+
+    public static AcceptorStatus ToStatus(Acceptor acceptor, RoleDisk? disk, TimeSpan? diskFullIn)
+    {
+        var statistics = disk?.Statistics ?? new JournalStatistics();
+        return new AcceptorStatus
+        {
+            DiskId = acceptor.Disk.Identity?.Disk.ToString() ?? string.Empty,
+            DiskState = (acceptor.Disk.Identity?.State ?? DiskState.Blank).ToString(),
+            PromisedBallot = acceptor.Promised.ToString(),
+            Votes = acceptor.VoteCount,
+            ChosenTo = acceptor.ChosenTo.Number,
+            TrimmedTo = acceptor.TrimmedTo.Number,
+            JournalBytes = statistics.JournalBytes,
+            JournalGroups = statistics.Groups,
+            FsyncLastMs = statistics.LastSync.TotalMilliseconds,
+            FsyncMaxMs = statistics.MaxSync.TotalMilliseconds,
+            FsyncUnderWayMs = statistics.SyncUnderWay.TotalMilliseconds,
+            FaultySlots = acceptor.FaultyCount,
+            SpaceState = acceptor.HasSpace ? "Ok" : "NoSpace",
+            DiskFullInSeconds = (long?)diskFullIn?.TotalSeconds,
+        };
+    }
+
+    public static LearnerStatus? ToStatus(Learner? learner) => learner is null ? null : new LearnerStatus
+    {
+        DiskId = learner.Disk?.ToString() ?? string.Empty,
+        AppliedTo = learner.AppliedTo.Number,
+        ChosenTo = learner.KnownChosenTo.Number,
+        Revision = learner.Store.Revision,
+        CompactRevision = learner.Store.CompactRevision,
+        Keys = learner.Store.KeyCount,
+        Sessions = learner.SessionCount,
+        LeaseOverdueMilliseconds = learner.LeaseOverdueMilliseconds,
+        StoreBytes = learner.Store.Bytes,
+        Values = learner.Store is { KeepsValuesApart: true, Values: var it }
+            ? new(it.Count, it.Bytes, it.CachedBytes, it.MissingCount, it.UnplacedCount, it.BlockingReads, learner.Values)
+            : null,
+        Operations = learner.Store.Counts,
+        ChainHash = learner.Hash.ToString(),
+        SnapshotSlot = learner.Snapshot?.Slot.Number ?? 0,
+        SnapshotBytes = learner.SnapshotBytes,
+        SnapshotState = learner.SnapshotState,
+        Quotas = new() { Uses = [.. learner.Store.Quotas], NeedRights = learner.Store.Access.State.IsEnabled },
+    };
+
+    public static ClientStatus? ToStatus(Client? client, ClientRequests requests) => client is null ? null : new ClientStatus
+    {
+        Learner = client.LearnerName.Length > 0 ? client.LearnerName : null,
+        Sessions = client.SessionCount,
+        Pending = requests.PendingCount,
+        RequestsTotal = requests.Total,
+        FailuresTotal = requests.Failures,
+        PendingWrites = requests.PendingWrites,
+        FailedWritesTotal = requests.FailedWrites,
+    };
+}

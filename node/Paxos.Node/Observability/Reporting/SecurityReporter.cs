@@ -1,0 +1,47 @@
+using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Network.Tls;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
+
+namespace Paxos.Node.Observability.Reporting;
+
+/// <summary>The part of the node's status that says how well it is protected. May be used from any thread.</summary>
+internal sealed class SecurityReporter(NodeOptions options, NodeCertificates certificates, OpenConnections connections, KnownAccess access)
+    : IStatusContributor
+{
+    private const string Plaintext =
+        "Users are on over plaintext: passwords and tokens can be read on the way. Use TLS on client and peer ports.";
+
+    public NodeStatus AddTo(NodeStatus status)
+    {
+        string[] faults = [.. certificates.Files.Select(files => files.FindWarning()).OfType<string>()];
+        return status with
+        {
+            UsersEnabled = access.IsEnabled,
+            PageIsOpen = !options.Tls.GuardsPage,
+            Warnings = access.IsEnabled && options.TakesPlaintext
+                ? [.. faults, Plaintext, .. status.Warnings]
+                : [.. faults, .. status.Warnings],
+            Tls = !options.Tls.HasCertificates ? null : new TlsStatus
+            {
+                AllowPlain = [.. options.Tls.AllowPlain.Select(NodeListener.NameOf)],
+                Certificates = [.. certificates.Files.OfType<CertificatePair>().Select(ToStatus)],
+                CertificatesValid = faults.Length == 0,
+                PlainConnections = Count(isTls: false),
+                TlsConnections = Count(isTls: true),
+                RefusedConnections = [.. connections.Refused.Select(each => new RefusedConnections(each.Port, each.Reason, each.Count))],
+            },
+        };
+    }
+
+    private Dictionary<string, int> Count(bool isTls) =>
+        Enum.GetValues<PortKind>().ToDictionary(NodeListener.NameOf, port => connections.Count(port, isTls));
+
+    private CertificateStatus ToStatus(CertificatePair pair)
+    {
+        var (port, cas) = pair == certificates.Server ? (PortKind.Client, certificates.ClientCas) : (PortKind.Peer, certificates.PeerCas);
+        var used = pair.Current;
+        var refused = certificates.FindRefused(port);
+        return new(pair.Name, used.Serial, used.NotBefore, used.NotAfter, used.Fingerprint, cas?.Fingerprints ?? [], refused);
+    }
+}

@@ -1,0 +1,339 @@
+using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Disk.Linux;
+using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Peers;
+using Paxos.Node.Settings;
+using Paxos.Node.Settings.Memory;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Events;
+using Paxos.Node.Telemetry.Health;
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Observability.Reporting;
+
+/// <summary>
+/// Reads the roles and publishes the node's status: four times a second while somebody reads it, otherwise once. Once a second it also
+/// gives gossip this node's condition, and the links the other nodes' addresses.
+/// </summary>
+internal sealed class StatusReporter : INodeStatusSource, ITickObserver
+{
+    private const int RequestedIntervalMilliseconds = 250;
+    private const int IdleIntervalMilliseconds = 1_000;
+    private const int RequestMemoryMilliseconds = 5_000;
+
+    private readonly NodeOptions options;
+    private readonly IReadOnlyList<HostedRole> roles;
+    private readonly Membership membership;
+    private readonly AddressBook addresses;
+    private readonly PeerEvents peerEvents;
+    private readonly FormerCluster former;
+    private readonly ClientRequests requests;
+    private readonly NodeMeters meters;
+    private readonly Client? client;
+    private readonly EventLog eventLog;
+    private readonly HealthLog healthLog;
+    private readonly IEnumerable<IStatusContributor> contributors;
+    private readonly TimeProvider timeProvider;
+    private readonly ProgressHistory progress = new();
+    private readonly MemoryShares memory;
+    private readonly JournalGrowth journalGrowth = new();
+    private readonly DateTimeOffset startedAt;
+    private readonly Learner? ownLearner;
+    private FreeSpace? freeSpace;
+    private TimeSpan? diskFullIn;
+    private ReportedTimings timings;
+    private long requestedAt = long.MinValue;
+    private Instant reportedAt;
+    private Instant publishedAt;
+    private string? lastLeader;
+    private (string? Leader, bool IsOpen) clientState;
+    private TaskCompletionSource? nextReport;
+    private volatile NodeStatus current;
+
+    /// <summary>A reporter whose first status is that the node starts.</summary>
+    public StatusReporter(
+        NodeOptions options,
+        HostedRoles roles,
+        AddressBook addresses,
+        PeerEvents peerEvents,
+        FormerCluster former,
+        ClientRequests requests,
+        NodeMeters meters,
+        EventLog eventLog,
+        IEnumerable<IStatusContributor> contributors,
+        TimeProvider timeProvider)
+    {
+        this.options = options;
+        memory = options.Memory;
+        this.roles = roles.All;
+        membership = roles.Membership;
+        this.addresses = addresses;
+        this.peerEvents = peerEvents;
+        this.former = former;
+        this.requests = requests;
+        this.meters = meters;
+        client = Find<Client>()?.Role as Client;
+        ownLearner = Find<Learner>()?.Role as Learner;
+        this.eventLog = eventLog;
+        healthLog = new HealthLog(eventLog.Write);
+        timings = new ReportedTimings(Sync: null, RoundTrip: null, options.Protocol.ElectionMinimumMilliseconds);
+        this.contributors = contributors;
+        this.timeProvider = timeProvider;
+        startedAt = timeProvider.GetUtcNow();
+        current = CreateFullStatus() with { Condition = NodeCondition.Starting, Reason = "the process starts", Ready = false };
+    }
+
+    /// <summary>Set once when the process begins to stop.</summary>
+    public bool IsStopping { get; set; }
+
+    public NodeStatus Current
+    {
+        get
+        {
+            Volatile.Write(ref requestedAt, timeProvider.GetTimestamp());
+            return current;
+        }
+    }
+
+    public NodeStatus Last => current;
+
+    public async Task<NodeStatus> ReadFreshAsync(CancellationToken cancellationToken)
+    {
+        var own = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var report = Interlocked.CompareExchange(ref nextReport, own, null) ?? own;
+        var limit = TimeSpan.FromMilliseconds(RequestedIntervalMilliseconds);
+        await Task.WhenAny(report.Task, Task.Delay(limit, timeProvider, cancellationToken));
+        return current;
+    }
+
+    public void AfterTick(HostedRoles roles, Instant now)
+    {
+        var lastRequest = Volatile.Read(ref requestedAt);
+        var isRequested = lastRequest != long.MinValue
+            && timeProvider.GetElapsedTime(lastRequest).TotalMilliseconds < RequestMemoryMilliseconds;
+        var awaited = Interlocked.Exchange(ref nextReport, null);
+
+        // Tools ask who leads right after a start or a move of the leadership.
+        var state = (client?.Leader, requests.IsOpen);
+        if (awaited is not null || state != clientState
+            || now.Since(reportedAt) >= (isRequested ? RequestedIntervalMilliseconds : IdleIntervalMilliseconds))
+        {
+            reportedAt = now;
+            clientState = state;
+            current = CreateFullStatus();
+            meters.LeaderChanges.Add(current.Leader is { } leader && leader != lastLeader ? 1 : 0);
+            lastLeader = current.Leader ?? lastLeader;
+            awaited?.SetResult();
+        }
+
+        if (now.Since(publishedAt) >= IdleIntervalMilliseconds)
+        {
+            publishedAt = now;
+            progress.Add(now.Milliseconds, current.ChosenSlot);
+            diskFullIn = ForecastDisk(now);
+            timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
+            PublishByGossip(current);
+            healthLog.Observe(current.Service, now);
+            if (current.Learner is { } learner)
+            {
+                requests.Traffic.Periods.SetStored(current.ReportedAt, learner.StoreBytes);
+                eventLog.History.FollowQuotas(learner.Quotas.Fullest);
+            }
+        }
+    }
+
+    private TimeSpan? ReadRoundTrip(string? leader) =>
+        leader is null || leader == options.Name ? null : meters.ForPeer(leader).MedianRoundTrip.Read();
+
+    private void PublishByGossip(NodeStatus status)
+    {
+        var facts = RoleFacts.FromRoles(roles, memory.StoreBytes);
+        membership.SetHints(new MemberHints(
+            facts.Configuration?.ClusterId ?? 0,
+            facts.Configuration?.Epoch ?? 0,
+            facts.Ballot,
+            facts.Progress,
+            FormatConditions(facts, status.Condition),
+            facts.Leader));
+        foreach (var member in status.Members)
+        {
+            if (member.PeerAddress.Length > 0 && member.Name != options.Name)
+            {
+                addresses.Update(member.Name, member.PeerAddress, AddressSource.Gossip);
+            }
+        }
+    }
+
+    private TimeSpan? ForecastDisk(Instant now)
+    {
+        if (current.Acceptor is not { } acceptor || options.Data is not { } data)
+        {
+            return null;
+        }
+
+        journalGrowth.Add(now.Milliseconds, acceptor.JournalBytes);
+        var isBlocked = membership.Members.Any(
+            member => ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, ReportedCondition.TrimBlocked) is not null);
+        freeSpace = isBlocked ? freeSpace ?? new FreeSpace(data) : null;
+        return freeSpace?.Poll() is { } free ? journalGrowth.FindTimeLeft(now.Milliseconds, free) : null;
+    }
+
+    private string FormatConditions(RoleFacts facts, NodeCondition condition)
+    {
+        var statistics = CapacityText.Format(requests.Writes.Read(control => control.Report))
+            .Select(entry => new ReportedCondition(entry.Name, entry.Detail))
+            .ToList();
+        if (diskFullIn is { } left)
+        {
+            statistics.Add(new ReportedCondition(ReportedCondition.DiskFullIn, ReportedCondition.FormatRoundedDown(left)));
+        }
+
+        statistics.AddRange(ArchiveWarnings.Report(current));
+        return ReportedCondition.Format(CombineConditions(facts, condition), statistics, timings);
+    }
+
+    // A condition of the whole process comes before those of its roles.
+    private static IReadOnlyList<ReportedCondition> CombineConditions(RoleFacts facts, NodeCondition condition) =>
+        condition == facts.Condition
+        ? facts.ReportedConditions
+        : [new ReportedCondition(condition.ToString()), .. facts.ReportedConditions];
+
+    private ClusterFacts CreateClusterFacts(RoleFacts facts, NodeCondition condition, IReadOnlyList<Member> members)
+    {
+        // Gossip's entry for this node is up to a second old.
+        var own = FormatConditions(facts, condition);
+        return new ClusterFacts(
+            options.Name,
+            [.. members.Select(member => member.Name == options.Name
+                ? member with { Hints = member.Hints with { Condition = own } }
+                : member)],
+            facts.Configuration?.Acceptors.Select(acceptor => acceptor.Name).ToList()
+                ?? options.Acceptors.Select(acceptor => acceptor.Name).ToList(),
+            facts.Configuration is { } configuration
+                ? Math.Max(configuration.Phase1Quorum, configuration.Phase2Quorum)
+                : Quorum.Majority(options.Acceptors.Count),
+            facts.Leader.Length > 0
+                || members.Any(member => member.State == MemberState.Alive && member.Hints.Leader == member.Name),
+            facts.Alarms);
+    }
+
+    private NodeStatus CreateFullStatus() => contributors.Aggregate(CreateStatus(), (status, contributor) => contributor.AddTo(status));
+
+    private NodeStatus CreateStatus()
+    {
+        var facts = RoleFacts.FromRoles(roles, memory.StoreBytes);
+        var (condition, reason) = ConditionOf(facts);
+        var now = timeProvider.GetUtcNow();
+        var members = membership.Members;
+        var applied = facts.AppliedTo is { } own ? own.Number : NewestApplied(members);
+
+        // A slot that another node has applied is chosen, even if this process does not know the newest slots itself.
+        var chosen = Math.Max(facts.ChosenTo.Number, applied);
+        var cluster = CreateClusterFacts(facts, condition, members) with { Writes = requests.Writes.Verdict };
+        var service = former.Obstacle is { } obstacle ? HealthEvaluator.Down(obstacle) : HealthEvaluator.Evaluate(cluster);
+        requests.Health = service;
+        var size = ownLearner?.Store is { } store
+            ? new StoreSize(store.Bytes, store.Bytes - store.IndexBytes)
+            : requests.Writes.Read(control => control.Credit.Size) ?? default;
+        var quota = new EffectiveQuota(options.QuotaBytes, requests.Writes.Capacity.ProjectMemory(size));
+        return new NodeStatus
+        {
+            Name = options.Name,
+            MemberName = options.MemberName,
+            ClientUrls = options.AdvertiseClientUrls,
+            QuotaBytes = options.QuotaBytes,
+            StoreMemory = quota.Memory,
+            Writes = cluster.Writes,
+            Warnings = client is not null && quota.Warning is { } warning ? [warning] : [],
+            Roles = [.. options.Roles.Select(NodeOptions.NameOf)],
+            Version = ProgramVersion.Text,
+            ClusterId = $"{facts.Configuration?.ClusterId ?? 0:x16}",
+            Epoch = facts.Configuration?.Epoch ?? 0,
+            Acceptors = [.. facts.Configuration?.Acceptors.Select(it => new NamedDisk(it.Name, it.Disk.ToString())) ?? []],
+            Expected = client?.Expected ?? ReconfigurationState.Initial.Expected,
+            Leader = facts.Leader.Length > 0 ? facts.Leader : null,
+            Ballot = members.Select(member => member.Hints.Ballot).Aggregate(facts.Ballot, Ballot.Max).ToString(),
+            ChosenSlot = chosen,
+            AppliedSlot = applied,
+            Condition = condition,
+            Reason = reason,
+            Ready = condition == NodeCondition.Ready,
+            Service = service,
+            Alarms = [.. Enum.GetValues<AlarmKind>().Where(cluster.HasAlarm).Select(NodeStatus.NameOf)],
+            ClockOffsetMilliseconds = meters.Clock.OffsetMilliseconds,
+            StartedAt = startedAt,
+            ReportedAt = now,
+            UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,
+            ResidentBytes = Environment.WorkingSet,
+            Memory = MemoryStatus.Read(memory, meters.Callers) with { StoreRoomBytes = StoreCapacity.Project(memory.StoreBytes, size) },
+            Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
+            Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
+            Acceptor = Find<Acceptor>() is { } it ? RoleStatusMapping.ToStatus((Acceptor)it.Role, it.Disk, diskFullIn) : null,
+            Learner = RoleStatusMapping.ToStatus(ownLearner),
+            Client = RoleStatusMapping.ToStatus(client, requests),
+        };
+    }
+
+    private (NodeCondition Condition, string Reason) ConditionOf(RoleFacts facts)
+    {
+        if (IsStopping)
+        {
+            return (NodeCondition.Stopping, "the process stops");
+        }
+
+        if (peerEvents.DuplicateNameAddress is { } other)
+        {
+            return (NodeCondition.NameConflict, $"another node named {options.Name} runs at {other}; stop or rename one of them");
+        }
+
+        if (former.Obstacle is { } obstacle)
+        {
+            return (NodeCondition.Forming, obstacle);
+        }
+
+        return (facts.Condition, facts.Reason);
+    }
+
+    private HostedRole? Find<TRole>()
+        where TRole : BaseNode => roles.FirstOrDefault(hosted => hosted.Role is TRole);
+
+    private static ulong NewestApplied(IReadOnlyList<Member> members) => members
+        .Where(member => member.Roles.Has(Role.Learner))
+        .Select(member => member.Hints.Applied.Number)
+        .DefaultIfEmpty()
+        .Max();
+
+    private ClusterMember ToStatus(Member member, string leader)
+    {
+        var reported = ReportedCondition.Parse(member.Hints.Condition);
+        var measured = ReportedTimings.Of(member);
+        return new ClusterMember
+        {
+            Name = member.Name,
+            Roles = [.. member.Roles.ToList().Select(NodeOptions.NameOf)],
+            State = member.State == MemberState.Alive && reported.Count > 0 ? reported[0].Name : member.State.ToString(),
+            Incarnation = member.IncarnationNumber,
+            WebAddress = member.WebAddress,
+            PeerAddress = member.PeerAddress,
+            ClientAddress = member.ClientAddress,
+            Leader = string.Equals(member.Name, leader, StringComparison.Ordinal),
+            Applied = member.Hints.Applied.Number,
+            Version = member.Version,
+            AgeMilliseconds = member.AgeMilliseconds,
+            AwayMilliseconds = member.State == MemberState.Alive ? 0 : member.StateMilliseconds,
+            BehindMilliseconds = member.State == MemberState.Alive && member.Roles.Has(Role.Learner)
+                ? progress.MillisecondsBehind(reportedAt.Milliseconds, member.Hints.Applied.Number)
+                : 0,
+            SyncMilliseconds = measured.Sync,
+            RoundTripMilliseconds = measured.RoundTrip,
+        };
+    }
+}

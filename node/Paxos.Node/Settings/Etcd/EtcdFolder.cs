@@ -1,0 +1,28 @@
+using System.Text.Json;
+
+namespace Paxos.Node.Settings.Etcd;
+
+/// <summary>The entry <c>member</c> of a data folder, where etcd keeps its files.</summary>
+internal static class EtcdFolder
+{
+    public const string Name = "member";
+
+    /// <summary>The name of the snapshot of Raft that only a restore writes, in term 1; null if there is none.</summary>
+    public static string? FindRestoreMark(string data) =>
+        Directory.Exists($"{data}/{Name}/snap") && Directory.GetFiles($"{data}/{Name}/snap", $"{1:x16}-*.snap") is [var raft] ? raft : null;
+
+    /// <summary>The members that were named to a restore, each with its first peer URL; null if the folder is not from one.</summary>
+    /// <remarks>A restore has at least one member, so none means that they cannot be read.</remarks>
+    public static List<(string Name, string Url)>? ReadMembers(string data)
+    {
+        try
+        {
+            return FindRestoreMark(data) is null ? null : RestoreWal.ReadMembers($"{data}/{Name}/wal/{0:x16}-{0:x16}.wal");
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or JsonException or KeyNotFoundException
+            or InvalidOperationException or IndexOutOfRangeException)
+        {
+            return [];
+        }
+    }
+}

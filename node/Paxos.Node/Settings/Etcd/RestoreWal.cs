@@ -1,0 +1,73 @@
+using System.Buffers.Binary;
+using System.Text.Json;
+using Google.Protobuf;
+
+namespace Paxos.Node.Settings.Etcd;
+
+/// <summary>
+/// The WAL that a restore of etcd writes, which begins with a change of Raft's configuration for each member. It is the one place where all
+/// versions put them: the database of 3.4 keeps those from before the restore.
+/// </summary>
+internal static class RestoreWal
+{
+    private const int HeadBytes = 1 << 20;
+    private const ulong EntryRecord = 2;
+    private const ulong ConfChangeEntry = 1;
+
+    /// <summary>Each member with its first peer URL, by name.</summary>
+    public static List<(string Name, string Url)> ReadMembers(string path)
+    {
+        using var file = File.OpenRead(path);
+        var head = new byte[HeadBytes];
+        var length = file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
+        return [.. Split(head, length).Select(ReadFields)
+            .Where(record => record.Numbers.GetValueOrDefault(1) == EntryRecord).Select(record => ReadFields(record.Bytes[3]))
+            .TakeWhile(entry => entry.Numbers.GetValueOrDefault(1) == ConfChangeEntry && entry.Numbers.GetValueOrDefault(2) == 1)
+            .Select(entry => Decode(ReadFields(entry.Bytes[4]).Bytes[4]))
+            .OrderBy(member => member.Name, StringComparer.Ordinal)];
+    }
+
+    // Each record follows its length in seven bytes, and is padded to a multiple of eight. Zeros end the file.
+    private static IEnumerable<byte[]> Split(byte[] wal, int length)
+    {
+        for (var at = 0; at + sizeof(long) <= length;)
+        {
+            var size = BinaryPrimitives.ReadInt64LittleEndian(wal.AsSpan(at)) & ((1L << 56) - 1);
+            at += sizeof(long);
+            if (size == 0 || size > length - at)
+            {
+                yield break;
+            }
+
+            yield return wal[at..(at + (int)size)];
+            at += ((int)size + 7) & ~7;
+        }
+    }
+
+    private static (Dictionary<int, ulong> Numbers, Dictionary<int, byte[]> Bytes) ReadFields(byte[] message)
+    {
+        var numbers = new Dictionary<int, ulong>();
+        var bytes = new Dictionary<int, byte[]>();
+        using var input = new CodedInputStream(message);
+        while (input.ReadTag() is > 0 and var tag)
+        {
+            if (WireFormat.GetTagWireType(tag) == WireFormat.WireType.Varint)
+            {
+                numbers[WireFormat.GetTagFieldNumber(tag)] = input.ReadUInt64();
+            }
+            else
+            {
+                bytes[WireFormat.GetTagFieldNumber(tag)] = input.ReadBytes().ToByteArray();
+            }
+        }
+
+        return (numbers, bytes);
+    }
+
+    private static (string Name, string Url) Decode(byte[] json)
+    {
+        using var document = JsonDocument.Parse(json);
+        var member = document.RootElement;
+        return (member.GetProperty("name").GetString() ?? "", member.GetProperty("peerURLs")[0].GetString() ?? "");
+    }
+}

@@ -1,0 +1,58 @@
+namespace Paxos.Node.Settings.Memory;
+
+/// <summary>How much memory the process may take.</summary>
+/// <param name="Bytes">The limit.</param>
+/// <param name="Source">Where it comes from, and so how it is raised.</param>
+internal sealed record MemoryLimit(long Bytes, MemorySource Source)
+{
+    // Machine code, stacks and OpenSSL.
+    private const long ProgramBytes = 48 << 20;
+
+    /// <summary>
+    /// The part for the collected heap. The runtime's own rule, three quarters, leaves a small container too little for the program, and a
+    /// fifth of a large one unused. The sixteenth is for the collector's tables, sockets, and written pages on their way to the disk.
+    /// </summary>
+    public long HeapBytes => Source == MemorySource.HeapLimit ? Bytes : Math.Max(Bytes / 2, Bytes - ProgramBytes - (Bytes / 16));
+
+    /// <summary>What raises the limit, as the object of "raise".</summary>
+    public string Origin => NameOf(Source);
+
+    public static string NameOf(MemorySource source) => source switch
+    {
+        MemorySource.Setting => "memory-mebibytes",
+        MemorySource.Container => "the container's memory limit",
+        MemorySource.HeapLimit => "DOTNET_GCHeapHardLimit",
+        _ => "the machine's memory",
+    };
+
+    /// <summary>The tightest of the limits that there are: a setting above the container's would get the process killed.</summary>
+    /// <param name="setting">Bytes of <c>memory-mebibytes</c>.</param>
+    /// <param name="container">Bytes that the process's control group may take.</param>
+    /// <param name="heap">Bytes that the runtime's own variable gives the heap.</param>
+    /// <param name="machine">Bytes of the machine.</param>
+    public static MemoryLimit Choose(long? setting, long? container, long? heap, long machine)
+    {
+        (long? Bytes, MemorySource Source)[] limits =
+        [
+            (setting, MemorySource.Setting), (container, MemorySource.Container), (heap, MemorySource.HeapLimit),
+            (machine, MemorySource.Machine),
+        ];
+        return limits.Where(limit => limit.Bytes is not null)
+            .Select(limit => new MemoryLimit(limit.Bytes!.Value, limit.Source))
+            .MinBy(limit => limit.HeapBytes)!;
+    }
+
+    /// <summary>The limit with its origin, for messages.</summary>
+    public override string ToString() => $"{Bytes >> 20} MiB ({Origin})";
+}
+
+/// <summary>Where a <see cref="MemoryLimit"/> comes from. The names travel between nodes.</summary>
+internal enum MemorySource
+{
+    Machine = 0,
+    Container = 1,
+    Setting = 2,
+
+    /// <summary>The runtime's variable, which limits the heap alone.</summary>
+    HeapLimit = 3,
+}

@@ -1,0 +1,126 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Settings.Memory;
+
+/// <summary>
+/// How a process divides its memory. Whatever grows with the load takes its bytes from one of these shares, and the shares of the process's
+/// roles fit into its heap together. A share of a role that the process does not hold has a size too, but is not counted.
+/// </summary>
+internal sealed record MemoryShares
+{
+    /// <summary>No share of requests or answers is smaller: the largest request must fit twice.</summary>
+    public const long ShareBytesMin = 8 << 20;
+
+    /// <summary>The heap of a node without load: the youngest generation, the web server, the log's ring.</summary>
+    public const long IdleBytes = 16 << 20;
+
+    /// <summary>The heap that a learner needs for each byte of its store.</summary>
+    public const int HeapPerStoreByte = 2;
+
+    /// <summary>One object of the archive as it is read, joined and compressed.</summary>
+    public const long ArchiveBytes = 32 << 20;
+
+    // More makes nothing faster, and a queue of this size already takes a second to drain.
+    private const long ShareBytesMax = 256 << 20;
+    private const long TailBytesMax = 32 << 20;
+    private const long QueueBytesMax = 64 << 20;
+    private const long BlockBytesMax = 16 << 20;
+
+    public required MemoryLimit Limit { get; init; }
+
+    /// <summary>The memory of the whole process.</summary>
+    public long LimitBytes => Limit.Bytes;
+
+    /// <summary>The web server's large blocks. They are few enough to be a part of <see cref="IdleBytes"/> where memory is short.</summary>
+    public long BlockBytes => Math.Min(LimitBytes / 128, BlockBytesMax);
+
+    /// <summary>How large the store's index may be, as the quota counts it; cached values take the rest. 0 without a learner.</summary>
+    public required long StoreBytes { get; init; }
+
+    /// <summary>Requests of applications that a client node has read and not yet answered.</summary>
+    public required long RequestBytes { get; init; }
+
+    /// <summary>Slices of large answers on their way from a learner to the caller.</summary>
+    public required long AnswerBytes { get; init; }
+
+    /// <summary>Events that wait for their watchers.</summary>
+    public required long WatchBytes { get; init; }
+
+    /// <summary>Old versions that only the frozen views of a learner keep alive.</summary>
+    public required long ViewBytes { get; init; }
+
+    /// <summary>Commands that wait at a leader.</summary>
+    public required long QueueBytes { get; init; }
+
+    /// <summary>The tail of an acceptor's votes that it keeps in memory.</summary>
+    public required long VoteBytes { get; init; }
+
+    /// <summary>The tail of a learner's log that it keeps in memory.</summary>
+    public required long LogBytes { get; init; }
+
+    /// <summary>Messages from other nodes; as much again for those to them.</summary>
+    public required long MessageBytes { get; init; }
+
+    /// <summary>The heap that the process's roles need with all their shares in use, apart from the store.</summary>
+    public required long WorkingBytes { get; init; }
+
+    /// <summary>
+    /// The memory for connections, streams and watches: what the shares and the store leave, but at least a quarter of the limit. The
+    /// store counts with the gaps in its pages.
+    /// </summary>
+    /// <param name="storedBytes">The index and the cached values of the process's learner.</param>
+    public long CallerBytes(long storedBytes) => Math.Max(LimitBytes / 4, Limit.HeapBytes - WorkingBytes - (storedBytes * 3 / 2));
+
+    /// <summary>The bounds of the roles, within these shares.</summary>
+    public ProtocolOptions ApplyTo(ProtocolOptions options) => options with
+    {
+        QueuedBytesMax = (int)Math.Min(options.QueuedBytesMax, QueueBytes),
+        VoteTailBytesMax = Math.Min(options.VoteTailBytesMax, VoteBytes),
+        LogBytesMax = (int)Math.Min(options.LogBytesMax, LogBytes),
+        Views = new(ViewBytes, StoreBytes) { RetainedMilliseconds = ViewLimits.UsualRetainedMilliseconds },
+        Values = options.Values with
+        {
+            // Early enough that the store does not outgrow the memory while the command is on its way.
+            ApartBytes = Math.Min(options.Values.ApartBytes, Math.Min(options.Values.CacheBytes, StoreBytes / 4)),
+            QueueBytes = Math.Min(options.Values.QueueBytes, QueueBytes),
+        },
+
+        // What waits there has left the inbox, and becomes a part of the store.
+        LearnWindowBytesMax = Math.Min(options.LearnWindowBytesMax, MessageBytes),
+    };
+
+    /// <summary>The shares of a process.</summary>
+    public static MemoryShares For(MemoryLimit limit, IReadOnlyCollection<Role> roles, bool archives = false)
+    {
+        var learns = roles.Contains(Role.Learner);
+        var serves = roles.Contains(Role.Client);
+
+        // A learner leaves most to its store. Other processes leave a third to the copies that a message goes through, and to garbage.
+        var part = limit.HeapBytes / (learns ? 48 : 12);
+        var share = Math.Clamp(part, ShareBytesMin, ShareBytesMax);
+        var tail = Math.Clamp(part, ShareBytesMin / 2, TailBytesMax);
+        var queue = Math.Min(share, QueueBytesMax);
+        var working = IdleBytes + (4 * queue)
+            + (serves ? share : 0)
+            + (serves || learns ? 2 * share : 0)
+            + (learns ? share + tail : 0)
+            + (archives ? ArchiveBytes : 0)
+            + (roles.Contains(Role.Proposer) ? queue : 0)
+            + (roles.Contains(Role.Acceptor) ? tail : 0);
+        return new MemoryShares
+        {
+            Limit = limit,
+            StoreBytes = learns ? Math.Max(1 << 20, (limit.HeapBytes - working) / HeapPerStoreByte) >> 20 << 20 : 0,
+            RequestBytes = share,
+            AnswerBytes = share,
+            WatchBytes = share,
+            ViewBytes = share,
+            QueueBytes = queue,
+            VoteBytes = tail,
+            LogBytes = tail,
+            MessageBytes = 2 * queue,
+            WorkingBytes = working,
+        };
+    }
+}

@@ -1,0 +1,75 @@
+using Paxos.Backup.Writing;
+
+namespace Paxos.Node.Telemetry;
+
+/// <summary>A learner's archive, as that learner knows it.</summary>
+internal sealed record ArchiveStatus
+{
+    public required string Url { get; init; }
+
+    /// <summary>Whether this learner uploads; the others repeat what it has logged.</summary>
+    public required bool Uploads { get; init; }
+
+    /// <summary>Whether the state of twice the interval ago could be restored.</summary>
+    public required bool Healthy { get; init; }
+
+    /// <summary>The same for a person, with the cause and since when.</summary>
+    public required string Sentence { get; init; }
+
+    /// <summary>The slot up to which it has everything but the learners' notes about the archive itself.</summary>
+    public required ulong ArchivedSlot { get; init; }
+
+    /// <summary>The age of the oldest slot that the archive lacks; 0 if it lacks none.</summary>
+    public required long LagMilliseconds { get; init; }
+
+    /// <summary>The date of the newest backup; null without one.</summary>
+    public required DateTimeOffset? BackupAt { get; init; }
+
+    /// <summary>When the archive was last verified; null if never.</summary>
+    public required DateTimeOffset? VerifiedAt { get; init; }
+
+    /// <summary>Whether the newest state needs an object that is damaged or missing.</summary>
+    public required bool Damaged { get; init; }
+
+    /// <summary>Since the process started.</summary>
+    public required long UploadedBytes { get; init; }
+
+    /// <summary>How often since then this learner has met a gap or damage, or begun a timeline.</summary>
+    public required int Gaps { get; init; }
+
+    /// <summary>8 hexadecimal digits.</summary>
+    public required string Timeline { get; init; }
+
+    /// <summary>A sentence if the cluster began blank beside another one's backups; else empty.</summary>
+    public required string OtherClusters { get; init; }
+
+    public required VerificationState Verification { get; init; }
+
+    /// <summary>The same for a person.</summary>
+    public required string VerificationSentence { get; init; }
+
+    /// <summary>Whether it is not healthy for another reason than a start.</summary>
+    internal bool NeedsAttention { get; init; }
+
+    internal bool IsVerificationMissing => Verification is VerificationState.Failed or VerificationState.Overdue;
+
+    public static ArchiveStatus Of(string url, ArchiveProgress progress, LearnerPosition? learner, ArchiveHealth health) => new()
+    {
+        Url = url,
+        Uploads = progress.IsUploader,
+        Healthy = health.IsHealthy,
+        NeedsAttention = health.Condition == ArchiveCondition.Unhealthy,
+        Sentence = health.Sentence,
+        ArchivedSlot = (learner?.ChangedAt <= progress.Tail?.End ? learner.AppliedTo : progress.Tail?.End)?.Number ?? 0,
+        LagMilliseconds = (long)health.Lag.TotalMilliseconds,
+        BackupAt = progress.Record.Tail.Base?.Date,
+        VerifiedAt = progress.Record.Verified?.Date,
+        Damaged = health.Verification == VerificationState.Damaged,
+        UploadedBytes = progress.UploadedBytes,
+        Gaps = progress.GapCount,
+        Timeline = $"{progress.Record.Timeline:x8}",
+        OtherClusters = ArchiveHealth.DescribeOtherCluster(progress.Record),
+        Verification = health.Verification,
+        VerificationSentence = health.VerificationSentence,
+    };
+}

@@ -1,0 +1,73 @@
+using System.Globalization;
+using Paxos.Node.Settings.Memory;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Gossip;
+
+namespace Paxos.Node.Telemetry;
+
+/// <summary>
+/// A <see cref="CapacityReport"/> in gossip, where it is a part of a member's list of conditions. Every version passes over the entries
+/// that it does not know; 0.5.0 knows all but <c>Limit</c>.
+/// </summary>
+internal static class CapacityText
+{
+    public const string Alarm = "StoreFull";
+
+    /// <summary>Follows <see cref="Alarm"/> on a learner whose memory is used up.</summary>
+    public const string BeyondMemory = "memory";
+
+    private const string AcceptorFull = "NoSpace";
+    private const string MemoryEntry = "Room";
+    private const string DiskEntry = "DiskRoom";
+    private const string LimitEntry = "Limit";
+
+    /// <summary>The report's figures. The alarm and a full acceptor are in the list already, as conditions of their roles.</summary>
+    public static IEnumerable<(string Name, string Detail)> Format(CapacityReport report)
+    {
+        if (report.Memory is { } memory)
+        {
+            yield return (MemoryEntry, $"{memory.Bytes >> 20} MiB {SourceOf(memory)}");
+        }
+
+        if (report.DiskBytes is { } disk)
+        {
+            yield return (DiskEntry, $"{disk >> 20} MiB");
+        }
+
+        if (report.Reached.Kind != LimitKind.None)
+        {
+            yield return (LimitEntry, $"{report.Reached.Kind} {report.Reached.QuotaBytes}");
+        }
+    }
+
+    public static CapacityReport Parse(Member member)
+    {
+        var report = new CapacityReport(member.Name, member.Roles)
+        {
+            AwayMilliseconds = member.State is MemberState.Alive or MemberState.Suspect ? null : member.StateMilliseconds,
+        };
+        return member.Hints.Condition.Split(", ").Aggregate(report, Add);
+    }
+
+    public static SizeLimit MemoryOf(string learner, long bytes, MemorySource source) =>
+        new(LimitKind.Memory, learner, bytes, MemoryLimit.NameOf(source));
+
+    public static MemorySource SourceOf(SizeLimit memory) =>
+        Enum.GetValues<MemorySource>().First(source => MemoryLimit.NameOf(source) == memory.Setting);
+
+    private static CapacityReport Add(CapacityReport report, string entry) => entry.Split(' ') switch
+    {
+        [MemoryEntry, var size, "MiB", var origin, ..] when Number(size) is > 0 and <= int.MaxValue and long mebibytes
+            && Enum.TryParse<MemorySource>(origin, out var source) =>
+            report with { Memory = MemoryOf(report.Node, mebibytes << 20, source) },
+        [DiskEntry, var size, "MiB"] when Number(size) is <= int.MaxValue and long mebibytes => report with { DiskBytes = mebibytes << 20 },
+        [LimitEntry, var name, var size, ..] when Enum.TryParse<LimitKind>(name, out var kind) && Number(size) is { } bytes =>
+            report with { Reached = new(kind, bytes) },
+        [Alarm, .. var detail] => report with { HasAlarm = true, IsBeyondMemory = detail is [BeyondMemory] },
+        [AcceptorFull, ..] => report with { IsAcceptorFull = true },
+        _ => report,
+    };
+
+    private static long? Number(string text) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+}

@@ -1,0 +1,130 @@
+using Paxos.Node.Protos;
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.Telemetry.Events;
+
+/// <summary>
+/// The few events that concern the whole cluster, as this node has seen them. They name no keys and no users. May be used from any thread.
+/// </summary>
+internal sealed class EventHistory(string node, TimeProvider timeProvider)
+{
+    public const int EventsMax = 200;
+
+    // A prefix that is written and emptied in turns must not push all other events out.
+    private const double FullShare = 0.99;
+    private const double FreeShare = 0.9;
+
+    private readonly Lock gate = new();
+    private readonly Queue<ClusterEvent> events = new();
+    private bool isPrefixFull;
+
+    public void AddStart() => Add($"start {node}", $"{node} started");
+
+    /// <summary>Notes the first sentence of a warning in the log.</summary>
+    public void AddWarning(string warning)
+    {
+        var text = char.ToLowerInvariant(warning[0]) + warning[1..].Split(". ")[0].TrimEnd('.');
+        Add(text, text, isWarning: true);
+    }
+
+    public void Add(Event fact)
+    {
+        switch (fact)
+        {
+            case MemberDied(var name, _):
+                Add($"away {name}", $"{name} is away", isWarning: true);
+                break;
+            case MemberLeft(var name):
+                Add($"stop {name}", $"{name} stopped");
+                break;
+            case MemberReturned(var name, _):
+                Add($"back {name}", $"{name} is back");
+                break;
+            case MemberRestarted(var name, _):
+                Add($"start {name}", $"{name} started");
+                break;
+            case LeadershipWon won:
+                Add($"leader {won.Ballot}", $"{node} leads", isUnique: true);
+                break;
+            case LeaderChanged(var leader, var ballot):
+                Add($"leader {ballot}", $"{leader} leads", isUnique: true);
+                break;
+            case AcceptorChangeCompleted { Configuration: var next }:
+                var names = string.Join(", ", next.Acceptors.Select(acceptor => acceptor.Name));
+                Add($"epoch {next.Epoch}", $"the acceptors are {names}", isUnique: true);
+                break;
+            case SnapshotReady { IsFetched: true }:
+                Add($"snapshot {node}", $"{node} caught up by a snapshot");
+                break;
+            default:
+                if (DescribeFault(fact) is { } text)
+                {
+                    Add(text, text, isWarning: true);
+                }
+
+                break;
+        }
+    }
+
+    /// <summary>Notes that the cluster serves better or worse. What a node sees at its own start is no event.</summary>
+    public void Add(ClusterHealth health, ClusterHealth before)
+    {
+        if (health.State != before.State && before != ClusterHealth.Starting)
+        {
+            Add($"health {health.State}", $"the cluster {health.Sentence.Split(';')[0]}", health.State > before.State);
+        }
+    }
+
+    /// <summary>Follows how much of its quota the fullest prefix uses. Only one thread calls it.</summary>
+    public void FollowQuotas(double share)
+    {
+        if (isPrefixFull ? share < FreeShare : share >= FullShare)
+        {
+            isPrefixFull = !isPrefixFull;
+            Add($"quota {isPrefixFull}", isPrefixFull ? "a prefix has filled its quota" : "all prefixes have room again", isPrefixFull);
+        }
+    }
+
+    public IReadOnlyList<ClusterEvent> Read()
+    {
+        lock (gate)
+        {
+            return [.. events];
+        }
+    }
+
+    private string? DescribeFault(Event fact) => fact switch
+    {
+        BlankInFormedCluster => $"{node} has an empty disk",
+        Quarantined => $"the disk of {node} cannot be trusted",
+        VotesDamaged => $"the disk of {node} has damaged votes",
+        SnapshotFailed => $"{node} cannot write a snapshot",
+        Diverged => $"the state of {node} differs from another learner's",
+        TrimBlocked { WaitsFor.Length: > 0 } blocked => $"the acceptors' disks fill until {blocked.WaitsFor} has a snapshot",
+        QuorumSpaceChanged { HasSpace: false } => "too many acceptors have a full disk",
+        NameConflict conflict => $"two nodes are named {conflict.Name}",
+        _ => null,
+    };
+
+    private void Add(string key, string text, bool isWarning = false, bool isUnique = false)
+    {
+        lock (gate)
+        {
+            // Each role of a process reports a new leader, and a fault is reported with every attempt.
+            if (events.Count > 0 && (isUnique || isWarning) && events.Last().Key == key)
+            {
+                return;
+            }
+
+            if (events.Count == EventsMax)
+            {
+                events.Dequeue();
+            }
+
+            var time = timeProvider.GetUtcNow().ToUnixTimeMilliseconds();
+            events.Enqueue(new() { Time = time, Key = key, Text = text, Warning = isWarning, Unique = isUnique, Nodes = { node } });
+        }
+    }
+}

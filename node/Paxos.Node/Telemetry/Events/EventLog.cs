@@ -1,0 +1,97 @@
+using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Node.Telemetry.Events;
+
+/// <summary>
+/// Writes the core's events to the log and counts them, also those whose level is not logged. The core itself has no log.
+/// </summary>
+internal sealed partial class EventLog(EventCounters counters, EventHistory history, LogThrottle throttle, ILogger<EventLog> logger)
+{
+    public EventHistory History => history;
+
+    /// <summary>Logs and counts an event that <paramref name="role"/> reported.</summary>
+    public void Write(NodeId role, Event fact)
+    {
+        var message = EventMessage.For(role, fact);
+        var name = fact.GetType().Name;
+        counters.Count(name, message.Level);
+        history.Add(fact);
+        if (!logger.IsEnabled(message.Level))
+        {
+            return;
+        }
+
+        var values = message.Values;
+
+        // Strangers can send frames at will; and without a leader no learner answers, so a client node tries another one each second.
+        if (fact is ForeignFrameDropped or ForbiddenMessageDropped or LearnerChosen)
+        {
+            if (!throttle.TryEnter(name, out var suppressed))
+            {
+                return;
+            }
+
+            values = [.. values, suppressed];
+        }
+
+#pragma warning disable CA1848 // A node reports a few events a second, and a table of messages is shorter than a method for each.
+#pragma warning disable CA2254 // Every template is a constant of EventMessage.
+        logger.Log(message.Level, message.Id, message.Template, values);
+#pragma warning restore CA2254, CA1848
+    }
+
+    /// <summary>Logs that the cluster serves better or worse than before, or for another reason.</summary>
+    public void Write(ClusterHealth health, ClusterHealth before)
+    {
+        // An improvement is no warning, even where something is still missing.
+        var isGood = !health.IsSlow && (health.State == ClusterHealthState.Serves || health.State < before.State);
+        LogClusterHealth(isGood ? LogLevel.Information : LogLevel.Warning, health.Sentence);
+        history.Add(health, before);
+    }
+
+    [LoggerMessage(EventId = 1501, Message = "The cluster {Verdict}.")]
+    private partial void LogClusterHealth(LogLevel level, string verdict);
+}
+
+/// <summary>How often the node reported one kind of event since it started.</summary>
+internal readonly record struct EventCount(string Name, LogLevel Level, long Count);
+
+/// <summary>Counts events by type for <c>/metrics</c>. May be used from any thread.</summary>
+internal sealed class EventCounters
+{
+    /// <summary>Kinds that are counted on their own: far above the number of event types, so that a bug cannot fill the memory.</summary>
+    public const int KindsMax = 256;
+
+    /// <summary>The name under which kinds beyond <see cref="KindsMax"/> are counted together.</summary>
+    public const string OtherName = "Other";
+
+    private readonly Lock gate = new();
+    private readonly Dictionary<(string Name, LogLevel Level), long> counts = [];
+
+    /// <summary>Counts one event by its type name, such as <c>LeadershipWon</c>, and the level at which it is logged.</summary>
+    public void Count(string name, LogLevel level)
+    {
+        lock (gate)
+        {
+            var kind = (name, level);
+            if (!counts.ContainsKey(kind) && counts.Count >= KindsMax)
+            {
+                kind = (OtherName, LogLevel.None);
+            }
+
+            counts[kind] = counts.GetValueOrDefault(kind) + 1;
+        }
+    }
+
+    /// <summary>All counts, by name.</summary>
+    public IReadOnlyList<EventCount> Read()
+    {
+        lock (gate)
+        {
+            var all = counts.Select(pair => new EventCount(pair.Key.Name, pair.Key.Level, pair.Value));
+            return [.. all.OrderBy(count => count.Name, StringComparer.Ordinal).ThenBy(count => count.Level)];
+        }
+    }
+}

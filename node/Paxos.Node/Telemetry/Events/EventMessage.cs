@@ -1,0 +1,179 @@
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Messages;
+using static Microsoft.Extensions.Logging.LogLevel;
+
+namespace Paxos.Node.Telemetry.Events;
+
+/// <summary>
+/// The log message of an event of the core. Critical: this node cannot do its work until a person acts. Warning: a person may have to act.
+/// Information: roles, leaders and members change. Debug: the protocol at work.
+/// </summary>
+internal sealed record EventMessage(LogLevel Level, int Id, string Template, params object?[] Values)
+{
+    /// <summary>The message for an event that <paramref name="role"/> reported.</summary>
+    public static EventMessage For(NodeId role, Event fact) =>
+        ForForming(role, fact) ?? ForElection(role, fact) ?? ForLearning(role, fact) ?? ForMember(fact) ?? ForSnapshot(role, fact)
+        ?? ForValues(role, fact) ?? new EventMessage(Information, 1099, "{Role}: {Event}.", role, fact.GetType().Name);
+
+    private static EventMessage? ForForming(NodeId role, Event fact) => fact switch
+    {
+        FormingWaits waits => new(Information, 1001, "{Role}: forming waits for {Names}.", role, waits.Names),
+        FormingContradicted wrong => new(Critical, 1002, "{Role}: forming cannot go on: {Reason}", role, wrong.Reason),
+        DiskStateChanged disk => new(
+            Information, 1003, "{Role}: disk {Disk} is now {State}, configuration {Configuration}.",
+            role, disk.Disk, disk.State, disk.Configuration ?? (object)"none"),
+        BlankInFormedCluster blank => new(
+            Warning, 1004, "{Role}: this disk, {Disk}, is not part of the formed cluster {Configuration}. It votes once it is "
+                + "admitted; see paxosctl acceptors.",
+            role, blank.Disk, blank.Configuration),
+        Quarantined disk => new(
+            Critical, 1005, "{Role}: the disk cannot be trusted and never votes again; replace it. {Reason}", role, disk.Reason),
+        ConfigurationAdopted adopted => new(Information, 1006, "{Role}: belongs to {Configuration}.", role, adopted.Configuration),
+        WrongCluster wrong => new(
+            Critical, 1007, "{Role}: belongs to cluster {Expected:x16}, and {From} is of cluster {Found:x16}. It is refused.",
+            role, wrong.Expected, wrong.From, wrong.Found),
+        ForeignFrameDropped frame => new(
+            Warning, 1008, "{Role}: dropped a frame of {From} from cluster {ClusterId:x16}, epoch {Epoch}. ({Suppressed} more not logged.)",
+            role, frame.From, frame.ClusterId, frame.Epoch),
+        ForbiddenMessageDropped dropped => new(
+            Warning, 1012, "{Role}: dropped {Kind} of {From}, whose role never sends that message. ({Suppressed} more not logged.)",
+            role, dropped.Kind, dropped.From),
+        AcceptorChangeProposed change => new(
+            Information, 1009, "{Role}: proposes the acceptors {Configuration}, because {Why}.", role, change.Next, change.Reason),
+        ConfigurationLearned learned => new(Information, 1010, "{Role}: the acceptors are {Configuration}.", role, learned.Configuration),
+        AcceptorChangeCompleted change => new(
+            Information, 1011, "{Role}: the change to {Configuration} is complete; no other disk is needed.", role, change.Configuration),
+        _ => null,
+    };
+
+    private static EventMessage? ForValues(NodeId role, Event fact) => fact switch
+    {
+        ValuesGoApart apart => new(
+            Information, 1601, "{Role}: moves {Count} large values, {Mebibytes} MiB, into value files, which only 0.5.0 and later read.",
+            role, apart.Count, apart.Bytes >> 20),
+        ValuesDamaged damaged => new(
+            Warning, 1602, "{Role}: {Count} values are damaged, the last in value file {File}. It asks other learners; check the disk.",
+            role, damaged.Count, damaged.File),
+        ValuesComplete complete => new(
+            Information, 1603, "{Role}: has all values; {Count} came from other learners.", role, complete.Count),
+        ValuesLost lost => new(
+            Critical, 1604, "{Role}: no running learner has {Count} of its values. The audit log names their keys. Start the other "
+                + "learners, or write the keys again and compact, or restore a backup.",
+            role, lost.Count),
+        ValueDiskChanged { Failure: "" } => new(Information, 1605, "{Role}: values {Change}", role, "can be written again."),
+        ValueDiskChanged full => new(Warning, 1605, "{Role}: values {Change}", role, $"cannot be written; free space. {full.Failure}"),
+        _ => null,
+    };
+
+    private static EventMessage? ForElection(NodeId role, Event fact) => fact switch
+    {
+        PreElectionStarted started => new(
+            Debug, 1101, "{Role}: asks whether it would be promised a ballot: {Why}.", role, started.Reason),
+        PrepareStarted prepare => new(
+            Debug, 1102, "{Role}: prepares ballot {Ballot} from slot {From}.", role, prepare.Ballot, prepare.From),
+        PrepareWaits waits => new(
+            Warning, 1103, "{Role}: ballot {Ballot} waits: too few undamaged promises cover slot {Slot}.", role, waits.Ballot, waits.Slot),
+        LeadershipWon won => new(
+            Information, 1104,
+            "{Role}: leads at ballot {Ballot}, base slot {Base}, recovered to {RecoveredTo}, after {ElectionMilliseconds} ms.",
+            role, won.Ballot, won.Base, won.RecoveredTo, won.ElectionMilliseconds),
+        LeadershipLost lost => new(Information, 1105, "{Role}: no longer leads at ballot {Ballot}: {Why}.", role, lost.Ballot, lost.Reason),
+        LeaderChanged leader => new(
+            Information, 1106, "{Role}: the leader is {Leader} at ballot {Ballot}.", role, leader.Leader, leader.Ballot),
+        NearerProposerFound nearer => new(
+            Information, 1110, "{Role}: reaches a quorum of acceptors in {LeaderMilliseconds} ms, and {Name} in {Milliseconds} ms.",
+            role, nearer.LeaderMilliseconds, nearer.Name, nearer.Milliseconds),
+        HandOverStarted started => new(Information, 1107, "{Role}: transfers the leadership to {Target}.", role, started.Target),
+        HandOverFailed { Target: "" } => new(Warning, 1108, "{Role}: knows no other proposer to transfer the leadership to.", role),
+        HandOverFailed failed => new(
+            Warning, 1108, "{Role}: did not transfer the leadership to {Target}: {Why}.", role, failed.Target, failed.Reason),
+        QuorumSpaceChanged { HasSpace: true } => new(
+            Information, 1109, "{Role}: a quorum of acceptors {Space}.", role, "has space again"),
+        QuorumSpaceChanged => new(
+            Warning, 1109, "{Role}: a quorum of acceptors {Space}.", role, "lacks space on its disks: writes are refused"),
+        _ => null,
+    };
+
+    private static EventMessage? ForLearning(NodeId role, Event fact) => fact switch
+    {
+        FaultySlotRepaired repaired => new(Information, 1201, "{Role}: slot {Slot} was damaged and is repaired.", role, repaired.Slot),
+        VotesDamaged damaged => new(
+            Warning, 1210, "{Role}: {Count} of the slots {Slots} are damaged on its disk. It asks learners for them; check the disk.",
+            role, damaged.Count, damaged.Slots),
+        VotesNotRead failed => new(Warning, 1211, "{Role}: cannot read its votes just now, and tries again: {Reason}", role, failed.Reason),
+        CatchUpStarted started => new(
+            Debug, 1202, "{Role}: misses slots {Slots} and requests them from {Source}.", role, started.Slots, started.Source),
+        CaughtUp caught => new(Debug, 1203, "{Role}: has caught up to slot {AppliedTo}.", role, caught.AppliedTo),
+        LearnerHashMismatch mismatch => new(
+            Warning, 1204,
+            "{Role}: its batches up to slot {ChosenTo} differ from those of the leader at ballot {Ballot}; it requests them again.",
+            role, mismatch.ChosenTo, mismatch.Ballot),
+        SessionReady ready => new(Debug, 1205, "{Role}: session {Session} {Change}.", role, ready.Session, "is open"),
+        SessionLost lost => new(Warning, 1205, "{Role}: session {Session} {Change}.", role, lost.Session, "has expired"),
+        LearnerChosen chosen => new(
+            Information, 1206, "{Role}: reads from learner {Learner} from now on. ({Untold} more not logged.)", role, chosen.Learner),
+        LeaderFound found => new(Information, 1207, "{Role}: sends its commands to {Leader}.", role, found.Leader),
+        _ => null,
+    };
+
+    private static EventMessage? ForMember(Event fact) => fact switch
+    {
+        MemberJoined joined => new(
+            Information, 1301, "Member {Name} ({Roles}) joined at {Address}.", joined.Name, joined.Roles, joined.PeerAddress),
+        MemberSuspected member => new(Information, 1302, "Member {Name} is suspected by {Accuser}.", member.Name, member.Accuser),
+        MemberCleared member => new(
+            Information, 1303, "Member {Name} refuted the suspicion at incarnation {Incarnation}.", member.Name, member.IncarnationNumber),
+        MemberDied died => new(Warning, 1304, "Member {Name} was declared dead by {Accuser}.", died.Name, died.Accuser),
+        MemberReturned member => new(
+            Information, 1305, "Member {Name} is back at incarnation {Incarnation}.", member.Name, member.IncarnationNumber),
+        MemberRestarted member => new(
+            Information, 1306, "Member {Name} was started again as {BootNonce:x}.", member.Name, member.IncarnationId),
+        MemberLeft left => new(Information, 1307, "Member {Name} left.", left.Name),
+        MemberForgotten member => new(Information, 1308, "Member {Name} was gone for long and is forgotten.", member.Name),
+        SelfRefuted refuted => new(
+            Debug, 1309, "Refuted that this node is {Claimed}, as {Accuser} said, at incarnation {Incarnation}.",
+            refuted.ClaimedState, refuted.Accuser, refuted.IncarnationNumber),
+        NameConflict conflict => new(
+            Critical, 1310, "Two nodes are named {Name}: at {Elder} and, younger, at {Younger}. Stop or rename one of them.",
+            conflict.Name, conflict.Older.PeerAddress, conflict.Newer.PeerAddress),
+        _ => null,
+    };
+
+    private static EventMessage? ForSnapshot(NodeId role, Event fact) => fact switch
+    {
+        VotesTrimmed trimmed => new(Information, 1401, "{Role}: deleted its votes up to slot {Slot}.", role, trimmed.TrimmedTo),
+        TrimRefused trim => new(
+            Warning, 1402, "{Role}: {From} requested to delete votes up to slot {TrimTo}, beyond the watermark {ChosenTo}. It keeps them.",
+            role, trim.From, trim.TrimTo, trim.ChosenTo),
+        TrimBlocked { WaitsFor.Length: > 0 } blocked => new(
+            Warning, 1403, "{Role}: trim blocked by {WaitsFor}: acceptors keep every vote after slot {TrimTo}, and their disks fill until "
+                + "its snapshot is there.",
+            role, blocked.WaitsFor, blocked.TrimTo),
+        TrimBlocked => new(Information, 1404, "{Role}: trimming is no longer blocked.", role),
+        TrimmedWithFewerCopies trim => new(
+            Warning, 1420, "{Role}: the acceptors' disks are nearly full, so they delete their votes up to slot {TrimTo}, which only "
+                + "{Copies} of {Wanted} learners hold. Make a backup, and start the missing learner.",
+            role, trim.TrimTo, trim.Copies, trim.Wanted),
+        SnapshotReady ready => new(
+            Information, 1405, "{Role}: holds the snapshot {Snapshot} durably, {Chunks} chunks, {How}.",
+            role, ready.Snapshot, ready.Chunks, ready.IsFetched ? "fetched" : "made"),
+        SnapshotFailed failed => new(
+            Warning, 1406, "{Role}: could not write a snapshot of slot {Slot} and keeps the last good one: {Reason} It tries again.",
+            role, failed.Slot, failed.Reason),
+        SnapshotFetchStarted fetch => new(
+            Information, 1407, "{Role}: fetches the snapshot {Snapshot}, {Chunks} chunks, from {Source}.",
+            role, fetch.Snapshot, fetch.Chunks, fetch.Source),
+        SnapshotRefused refused => new(
+            Warning, 1408, "{Role}: refused a snapshot of {Source}: {Reason} It looks for another.", role, refused.Source, refused.Reason),
+        SnapshotInstalled installed => new(Information, 1409, "{Role}: goes on from the snapshot {Snapshot}.", role, installed.Snapshot),
+        StoreBegun begun => new(Information, 1412, "{Role}: begins from {Origin}, with {Keys} keys.", role, begun.Origin, begun.Keys),
+        Diverged diverged => new(
+            Critical, 1410, "{Role}: has stopped, because its state differs from another learner's: {Reason}. Find out which is right, and "
+                + "empty the other's data folder.",
+            role, diverged.Reason),
+        DivergenceOver over => new(
+            Information, 1411, "{Role}: goes on, because {Learner}, whose state differed, has an empty disk now.", role, over.Learner),
+        _ => null,
+    };
+}

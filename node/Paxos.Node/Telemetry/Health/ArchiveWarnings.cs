@@ -1,0 +1,44 @@
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>What the summary says about the archive and the clocks that date it. Members report their own verdicts by gossip.</summary>
+internal static class ArchiveWarnings
+{
+    /// <summary>A clock that differs more from the median is wrong.</summary>
+    public const long ClockOffsetMillisecondsMax = 1_000;
+
+    private const string Unhealthy = "NoArchive";
+    private const string NotRestored = "NotRestored";
+    private const string WrongClock = "Clock";
+    private const int NamesMax = 3;
+
+    /// <summary>What a node tells the others.</summary>
+    public static IEnumerable<ReportedCondition> Report(NodeStatus? status)
+    {
+        if (status?.Archive is { NeedsAttention: true } or { OtherClusters: not "" })
+        {
+            yield return new ReportedCondition(status.Archive.NeedsAttention ? Unhealthy : NotRestored);
+        }
+
+        if (status is not null && Math.Abs(status.ClockOffsetMilliseconds) > ClockOffsetMillisecondsMax)
+        {
+            yield return new ReportedCondition(WrongClock);
+        }
+    }
+
+    /// <summary>The summary with what the members report.</summary>
+    public static ClusterHealth AddTo(ClusterHealth health, ClusterFacts facts)
+    {
+        string?[] parts =
+        [
+            health.Sentence,
+            Find(Unhealthy) is { } learners ? $"the archive is not healthy, see {learners}" : null,
+            Find(NotRestored) is not null ? "the archive has backups of another cluster, which were not restored" : null,
+            Find(WrongClock) is { } nodes ? $"the clock is wrong on {nodes}" : null,
+        ];
+        return health with { Sentence = string.Join("; ", parts.OfType<string>()) };
+
+        string? Find(string condition) => facts.Members
+            .Where(member => ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, condition) is not null)
+            .Select(member => member.Name).Take(NamesMax).ToList() is [_, ..] names ? string.Join(", ", names) : null;
+    }
+}

@@ -1,0 +1,36 @@
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>How fast an acceptor's journal grows, and so when its disk is full if nothing is trimmed.</summary>
+internal sealed class JournalGrowth
+{
+    private const long WindowMilliseconds = 5 * 60_000;
+
+    // Each size with the time at which it was first seen, because the journal may grow in steps that are further apart than the window.
+    private readonly List<(long At, long Bytes)> sizes = [];
+
+    /// <summary>Notes the journal's size, about once a second.</summary>
+    public void Add(long nowMilliseconds, long bytes)
+    {
+        if (sizes is [.., var last] && bytes <= last.Bytes)
+        {
+            if (bytes == last.Bytes)
+            {
+                return;
+            }
+
+            sizes.Clear();
+        }
+
+        sizes.Add((nowMilliseconds, bytes));
+        while (sizes.Count > 2 && nowMilliseconds - sizes[0].At > WindowMilliseconds)
+        {
+            sizes.RemoveAt(0);
+        }
+    }
+
+    /// <summary>The time until the free bytes are used, at most a year; null if the journal has not grown since it was trimmed.</summary>
+    public TimeSpan? FindTimeLeft(long nowMilliseconds, long freeBytes) => sizes is [var first, .., var last]
+        ? TimeSpan.FromMilliseconds(Math.Min(
+            (double)freeBytes * (nowMilliseconds - first.At) / (last.Bytes - first.Bytes), TimeSpan.FromDays(365).TotalMilliseconds))
+        : null;
+}

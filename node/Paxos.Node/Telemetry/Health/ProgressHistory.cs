@@ -1,0 +1,43 @@
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>
+/// When the cluster passed which slot, as this node saw it. It tells how many seconds a learner is behind: a number of slots would not,
+/// because the slots that gossip reports are one to two seconds old, each by a different time.
+/// </summary>
+internal sealed class ProgressHistory
+{
+    /// <summary>Samples kept, one a second; a learner that is further behind is reported as this far behind.</summary>
+    public const int SamplesMax = 600;
+
+    /// <summary>A shorter delay may come from gossip and not from the learner.</summary>
+    public const long GossipDelayMilliseconds = 5_000;
+
+    private readonly Queue<(long At, ulong Slot)> samples = new(SamplesMax);
+
+    /// <summary>Records how far the cluster is.</summary>
+    /// <param name="at">Milliseconds of a clock that never goes back.</param>
+    /// <param name="slot">The last slot known to be chosen.</param>
+    public void Add(long at, ulong slot)
+    {
+        if (samples.Count == SamplesMax)
+        {
+            samples.Dequeue();
+        }
+
+        samples.Enqueue((at, slot));
+    }
+
+    /// <summary>Milliseconds since the cluster passed <paramref name="slot"/>; 0 while that may be gossip's delay.</summary>
+    public long MillisecondsBehind(long now, ulong slot)
+    {
+        foreach (var sample in samples)
+        {
+            if (sample.Slot > slot)
+            {
+                return now - sample.At > GossipDelayMilliseconds ? now - sample.At : 0;
+            }
+        }
+
+        return 0;
+    }
+}

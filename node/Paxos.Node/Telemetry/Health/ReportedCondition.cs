@@ -1,0 +1,116 @@
+using Paxos.Node.Settings;
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>
+/// A condition that a member reports by gossip, as text, so that a new condition needs no new format: <c>NoSpace</c>, or with details
+/// <c>DiskStalled 12 s</c>. A member with several roles may report several, separated by commas; lists show only the first.
+/// </summary>
+/// <param name="Name">A <see cref="NodeCondition"/>, or one of the constants here.</param>
+/// <param name="Detail">The rest; may be empty.</param>
+internal readonly record struct ReportedCondition(string Name, string Detail = "")
+{
+    /// <summary>A leader works, but trimming is blocked and the acceptors' disks fill.</summary>
+    public const string TrimBlocked = "TrimBlocked";
+
+    /// <summary>A learner works, but its store accepts nothing that makes it larger: alarm NOSPACE.</summary>
+    public const string StoreFull = CapacityText.Alarm;
+
+    /// <summary>A learner works, but its store refuses everything: alarm CORRUPT.</summary>
+    public const string StoreCorrupt = "StoreCorrupt";
+
+    /// <summary>A figure: when an acceptor's disk is full, while trimming is blocked.</summary>
+    public const string DiskFullIn = "DiskFullIn";
+
+    /// <summary>Figures: the member's <see cref="ReportedTimings"/>.</summary>
+    public const string Timings = "Timings";
+
+    // Nodes of every version show the first name as the member's state, so this one stands before statistics alone.
+    private const string Alive = nameof(MemberState.Alive);
+    private const string Separator = ", ";
+    private static readonly int[] RoundingSteps = [1, 2, 5, 10, 20, 30, 50, 100, 1_000];
+
+    /// <summary>The store's alarm that this condition stands for, if any.</summary>
+    public AlarmKind? Alarm => Name switch
+    {
+        StoreFull => AlarmKind.StoreFull,
+        StoreCorrupt => AlarmKind.Corrupt,
+        _ => null,
+    };
+
+    /// <summary>
+    /// A time rounded down to ever coarser steps, because gossip sends each change to every node, and they log it.
+    /// </summary>
+    public static string FormatRoundedDown(TimeSpan time)
+    {
+        var (unit, count) = time.TotalMinutes < 1 ? ("s", (int)time.TotalSeconds)
+            : time.TotalHours < 1 ? ("min", (int)time.TotalMinutes)
+            : ("h", (int)time.TotalHours);
+        return $"{RoundingSteps.LastOrDefault(step => step <= count)} {unit}";
+    }
+
+    /// <summary>The conditions in a member's text; none for a member that does its work.</summary>
+    public static IReadOnlyList<ReportedCondition> Parse(string text) => text is "" or nameof(NodeCondition.Ready)
+        ? []
+        : [.. text.Split(Separator, StringSplitOptions.RemoveEmptyEntries).Select(part => part.Split(' ', 2))
+            .Select(parts => new ReportedCondition(parts[0], parts.Length > 1 ? parts[1] : ""))];
+
+    /// <summary>The detail of a condition that a member reports; null if it does not.</summary>
+    public static string? Find(Member member, string name) =>
+        Parse(member.Hints.Condition).Where(condition => condition.Name == name).Select(condition => condition.Detail).FirstOrDefault();
+
+    /// <summary>The conditions, followed by statistics that say nothing against the member, as far as they fit.</summary>
+    public static string Format(IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics)
+    {
+        if (statistics.Count == 0)
+        {
+            return Format(conditions);
+        }
+
+        var tail = Separator + string.Join(Separator, statistics);
+        var head = conditions.Count == 0 ? Alive : Format(conditions);
+        var text = (head.Length + tail.Length <= GossipLimits.ConditionMax || conditions.Count == 0 ? head : conditions[0].Name) + tail;
+        return text.Length <= GossipLimits.ConditionMax ? text : Format(conditions, [.. statistics.SkipLast(1)]);
+    }
+
+    /// <summary>The same with timings at the end, unless they would displace anything: the rest says whether the cluster serves.</summary>
+    public static string Format(
+        IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics, ReportedTimings timings)
+    {
+        var without = Format(conditions, statistics);
+        var text = $"{(without == nameof(NodeCondition.Ready) ? Alive : without)}{Separator}{timings.ToCondition()}";
+        return text.Length <= GossipLimits.ConditionMax ? text : without;
+    }
+
+    /// <summary>The conditions as text; only the first name if the whole is too long for gossip.</summary>
+    public static string Format(IReadOnlyList<ReportedCondition> conditions)
+    {
+        if (conditions.Count == 0)
+        {
+            return nameof(NodeCondition.Ready);
+        }
+
+        var text = string.Join(Separator, conditions.Distinct());
+        return text.Length <= GossipLimits.ConditionMax ? text : conditions[0].Name;
+    }
+
+    /// <summary>Those of a member's <paramref name="roles"/> that cannot do their work in this condition.</summary>
+    public RoleSet BlockedRoles(RoleSet roles) => Name switch
+    {
+        // A client node that waits for its session does not block the other roles of its process.
+        nameof(NodeCondition.Starting) when Detail == NodeOptions.NameOf(Role.Client) => RoleSet.Of(Role.Client),
+        nameof(NodeCondition.Starting) when roles.Has(Role.Acceptor) => RoleSet.Of(Role.Acceptor),
+        nameof(NodeCondition.Starting) or nameof(NodeCondition.Forming) or nameof(NodeCondition.Stopping)
+            or nameof(NodeCondition.NameConflict) => RoleSet.All,
+        nameof(NodeCondition.Blank) or nameof(NodeCondition.Quarantined) or nameof(NodeCondition.NoSpace)
+            or nameof(NodeCondition.DiskStalled) or nameof(NodeCondition.Removed) => RoleSet.Of(Role.Acceptor),
+        nameof(NodeCondition.Diverged) => RoleSet.Of(Role.Learner),
+        nameof(NodeCondition.CatchingUp) => RoleSet.Of(Role.Learner, Role.Client),
+        _ => RoleSet.None,
+    };
+
+    public override string ToString() => Detail.Length == 0 ? Name : $"{Name} {Detail}";
+}

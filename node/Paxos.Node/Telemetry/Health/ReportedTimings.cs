@@ -1,0 +1,63 @@
+using System.Globalization;
+using Paxos.Protocol.Gossip;
+
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>
+/// A member's timings in gossip, in milliseconds, such as <c>Timings 2.5 0.4 500</c>. Each is null where the member reports none, as all do
+/// before 0.6.0.
+/// </summary>
+/// <param name="Sync">How long its acceptor takes at present to write and sync a group of votes.</param>
+/// <param name="RoundTrip">To the leader and back, at present. The leader has none.</param>
+/// <param name="ElectionTimeout">Its setting <c>election-minimum-milliseconds</c>.</param>
+internal readonly record struct ReportedTimings(double? Sync, double? RoundTrip, double? ElectionTimeout)
+{
+    private const double MillisecondsMin = 0.01;
+    private const double MillisecondsMax = 3_600_000;
+
+    /// <summary>What a member reports. One that does not run has no present timings.</summary>
+    public static ReportedTimings Of(Member member) =>
+        ClusterFacts.IsRunning(member)
+        && ReportedCondition.Find(member, ReportedCondition.Timings)?.Split(' ') is [var sync, var trip, var election, ..]
+            ? new(Parse(sync), Parse(trip), Parse(election))
+            : default;
+
+    /// <summary>
+    /// The timings after new measurements. Each has two digits and stays until it is off by a quarter, because every node logs each change
+    /// of a health summary that names it.
+    /// </summary>
+    public ReportedTimings Follow(TimeSpan? sync, TimeSpan? roundTrip) =>
+        this with { Sync = Follow(Sync, sync?.TotalMilliseconds), RoundTrip = Follow(RoundTrip, roundTrip?.TotalMilliseconds) };
+
+    public ReportedCondition ToCondition() =>
+        new(ReportedCondition.Timings, $"{Format(Sync)} {Format(RoundTrip)} {Format(ElectionTimeout)}");
+
+    private static double? Follow(double? reported, double? measured)
+    {
+        if (measured is not { } present)
+        {
+            return null;
+        }
+
+        if (reported is { } former && Math.Abs(present - former) <= former / 4)
+        {
+            return former;
+        }
+
+        return Parse(Round(Math.Clamp(present, MillisecondsMin, MillisecondsMax)));
+    }
+
+    private static string Round(double milliseconds)
+    {
+        var unit = Math.Pow(10, Math.Floor(Math.Log10(milliseconds)) - 1);
+        return Format(Math.Round(milliseconds / unit) * unit);
+    }
+
+    private static string Format(double? milliseconds) => milliseconds?.ToString("0.##", CultureInfo.InvariantCulture) ?? "-";
+
+    private static double? Parse(string text) =>
+        double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var milliseconds)
+        && milliseconds is >= MillisecondsMin and <= MillisecondsMax
+            ? milliseconds
+            : null;
+}

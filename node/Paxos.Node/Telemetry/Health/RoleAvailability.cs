@@ -1,0 +1,75 @@
+using Paxos.Node.Settings;
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>A node that does not do a role's work.</summary>
+/// <param name="Condition">The condition that it reports; with an empty name when it does not answer.</param>
+internal readonly record struct MissingNode(string Name, ReportedCondition Condition);
+
+/// <summary>How many nodes do the work of one role, and how many are needed.</summary>
+internal sealed record RoleAvailability(Role Role, int Needed, int Working, IReadOnlyList<MissingNode> Missing)
+{
+    /// <summary>How many more may fail; below 0, how many are missing.</summary>
+    public int Spare => Working - Needed;
+
+    public string DisplayName => Role == Role.Client ? "client node" : NodeOptions.NameOf(Role);
+
+    /// <summary>Such as <c>1 of 3 acceptors, 2 needed</c>, or <c>only one learner</c> where none is missing.</summary>
+    public string Summary => Missing.Count == 0 && Working == 1 ? $"only one {DisplayName}"
+        : $"{Working} of {Working + Missing.Count} {DisplayName}s{(Needed > 1 ? $", {Needed} needed" : "")}";
+
+    /// <summary>All four roles, the acceptors first. Only the configuration's acceptors count (rule G1).</summary>
+    public static IReadOnlyList<RoleAvailability> ForAllRoles(ClusterFacts facts) =>
+    [
+        ForRole(facts, Role.Acceptor, facts.Quorum, facts.Acceptors),
+        .. new[] { Role.Proposer, Role.Learner, Role.Client }.Select(role => ForRole(facts, role, needed: 1, NamesOf(facts, role))),
+    ];
+
+    /// <summary>The same, with the nodes in <paramref name="condition"/> counted as working.</summary>
+    public RoleAvailability CountAsWorking(string condition)
+    {
+        var others = Missing.Where(node => node.Condition.Name != condition).ToList();
+        return this with { Working = Working + Missing.Count - others.Count, Missing = others };
+    }
+
+    /// <summary>The same, with only as many of those nodes as are lacking.</summary>
+    public RoleAvailability CountAsWorkingIfNeeded(string condition)
+    {
+        var counted = Missing.Where(node => node.Condition.Name == condition).Take(-Spare).ToList();
+        return this with { Working = Working + counted.Count, Missing = [.. Missing.Except(counted)] };
+    }
+
+    // Members that left on purpose are not missing, unless no other member of the role is left.
+    private static IEnumerable<string> NamesOf(ClusterFacts facts, Role role)
+    {
+        var members = facts.Members.Where(member => member.Roles.Has(role)).ToList();
+        var staying = members.Where(member => member.State != MemberState.Left).ToList();
+        return (staying.Exists(ClusterFacts.IsRunning) ? staying : members).Select(member => member.Name);
+    }
+
+    private static RoleAvailability ForRole(ClusterFacts facts, Role role, int needed, IEnumerable<string> names)
+    {
+        var missing = new List<MissingNode>();
+        var working = 0;
+        foreach (var name in names)
+        {
+            if (FindBlockingCondition(facts.Members.FirstOrDefault(member => member.Name == name), role) is { } condition)
+            {
+                missing.Add(new MissingNode(name, condition));
+            }
+            else
+            {
+                working++;
+            }
+        }
+
+        return new RoleAvailability(role, needed, working, missing);
+    }
+
+    private static ReportedCondition? FindBlockingCondition(Member? member, Role role) => ClusterFacts.IsRunning(member)
+        ? ReportedCondition.Parse(member!.Hints.Condition)
+            .Where(condition => condition.BlockedRoles(member.Roles).Has(role)).Cast<ReportedCondition?>().FirstOrDefault()
+        : new ReportedCondition("");
+}

@@ -1,0 +1,51 @@
+using System.Globalization;
+
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>Names the slow disks and links for the health summary; a function of the facts alone.</summary>
+internal static class SlowMembers
+{
+    /// <summary>A default heartbeat, and ten times what etcd advises for a sync. Callers notice that much in every write.</summary>
+    private const double SlowMilliseconds = 100;
+
+    /// <summary>The summary is one line, and <c>paxosctl nodes</c> has the others.</summary>
+    private const int NamesMax = 3;
+
+    /// <summary>Parts of a sentence; none while all is fast.</summary>
+    public static IEnumerable<string> Describe(ClusterFacts facts)
+    {
+        if (FindSlow(facts, timings => timings.Sync) is [_, ..] disks)
+        {
+            yield return $"slow disk on {List(disks, "sync")}";
+        }
+
+        if (FindSlow(facts, timings => timings.RoundTrip) is [_, ..] links)
+        {
+            // When every link to the leader is slow, the leader is the one to look at.
+            var leader = facts.Members.FirstOrDefault(member => ClusterFacts.IsRunning(member) && member.Hints.Leader == member.Name);
+            yield return leader is not null && links.Count > 1 && links.Count == facts.Members.Count(ClusterFacts.IsRunning) - 1
+                ? $"slow links from all nodes to the leader {leader.Name} (round trip {Format(links[^1].Milliseconds)} or more)"
+                : $"slow link to the leader from {List(links, "round trip")}";
+        }
+    }
+
+    /// <summary>Such as <c>700 ms</c> or <c>1.5 s</c>.</summary>
+    public static string Format(double milliseconds) => milliseconds < 1_000
+        ? string.Create(CultureInfo.InvariantCulture, $"{milliseconds:0.#} ms")
+        : string.Create(CultureInfo.InvariantCulture, $"{milliseconds / 1_000:0.#} s");
+
+    // The slowest first.
+    private static List<(string Name, double Milliseconds)> FindSlow(ClusterFacts facts, Func<ReportedTimings, double?> timing) =>
+    [
+        .. facts.Members
+            .Select(member => (member.Name, Milliseconds: timing(ReportedTimings.Of(member)) ?? 0))
+            .Where(member => member.Milliseconds >= SlowMilliseconds)
+            .OrderByDescending(member => member.Milliseconds),
+    ];
+
+    private static string List(List<(string Name, double Milliseconds)> slow, string what)
+    {
+        var names = slow.Take(NamesMax).Select(member => $"{member.Name} ({what} {Format(member.Milliseconds)})").ToList();
+        return Remedy.JoinNames(slow.Count > NamesMax ? [.. names, $"{slow.Count - NamesMax} more"] : names, "and");
+    }
+}

@@ -1,0 +1,94 @@
+using Paxos.Node.Settings;
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>
+/// Finds timeouts that do not fit the measured syncs and round trips; a function of the facts alone. What a member does not report counts
+/// as no time, so every warning rests on measurements.
+/// </summary>
+internal static class TimingWarnings
+{
+    /// <summary>An election takes about so many: the votes before it, the promises, the first batch, and one to spare.</summary>
+    private const int ElectionRoundTrips = 4;
+
+    /// <summary>An advised value has this reserve, because reported timings may be off by a quarter.</summary>
+    private const double Reserve = 1.25;
+
+    /// <summary>Request timeouts grow by whole seconds, each with half a second of the election timeout.</summary>
+    private const double AdviceStepMilliseconds = 500;
+
+    /// <summary>As in etcd, a request has this time and two election timeouts.</summary>
+    private const double RequestMilliseconds = 5_000;
+
+    /// <summary>Parts of a sentence, the last of which is the remedy; none while the timeouts fit.</summary>
+    public static IReadOnlyList<string> Describe(ClusterFacts facts)
+    {
+        var findings = new[] { CheckRequests(facts), CheckElections(facts) }.OfType<Finding>().ToList();
+        if (findings.Count == 0)
+        {
+            return [];
+        }
+
+        var steps = Math.Ceiling(findings.Max(finding => finding.AdvisedElectionMilliseconds) / AdviceStepMilliseconds);
+        var advised = (long)Math.Min(steps * AdviceStepMilliseconds, SettingTable.ElectionMinimum.Rule.Range.High);
+        return
+        [
+            .. findings.Select(finding => finding.Text),
+            $"set {SettingTable.ElectionMinimum.Name} to {advised} and {SettingTable.ElectionMaximum.Name} to {2 * advised}",
+        ];
+    }
+
+    /// <summary>A client node's request timeout in milliseconds, without what it adds for slow writes.</summary>
+    public static double FindBaseRequestTimeout(double electionMilliseconds) =>
+        RequestMilliseconds + (1_000 * Math.Max(2, Math.Floor(2 * electionMilliseconds / 1_000)));
+
+    // A write goes from the client node to the leader, to a quorum and back, and through a learner to the client node. At each acceptor it
+    // may wait for the sync that is under way before it gets its own.
+    private static Finding? CheckRequests(ClusterFacts facts)
+    {
+        var voting = FindForQuorum(facts, timings => (timings.RoundTrip ?? 0) + (2 * (timings.Sync ?? 0)));
+        var learning = Running(facts, Role.Learner).Select(member => ReportedTimings.Of(member).RoundTrip ?? 0).DefaultIfEmpty().Min();
+        var findings =
+            from member in Running(facts, Role.Client)
+            let timings = ReportedTimings.Of(member)
+            where timings.ElectionTimeout is not null
+            let timeout = FindBaseRequestTimeout(timings.ElectionTimeout!.Value)
+            let needed = (timings.RoundTrip ?? 0) + voting + learning
+            where needed >= timeout
+            select new Finding(
+                $"writes need about {SlowMembers.Format(needed)}, "
+                    + $"but the base request timeout of {member.Name} is {SlowMembers.Format(timeout)}",
+                ((Reserve * needed) - RequestMilliseconds) / 2);
+        return findings.MaxBy(finding => finding.AdvisedElectionMilliseconds);
+    }
+
+    // The leader has no round trip of its own, and needs that to its quorum.
+    private static Finding? CheckElections(ClusterFacts facts)
+    {
+        var toQuorum = FindForQuorum(facts, timings => timings.RoundTrip ?? 0);
+        var findings =
+            from member in Running(facts, Role.Proposer)
+            let timings = ReportedTimings.Of(member)
+            let roundTrip = Math.Max(timings.RoundTrip ?? 0, toQuorum)
+            where timings.ElectionTimeout < ElectionRoundTrips * roundTrip
+            select new Finding(
+                $"the election timeout of {member.Name} ({SlowMembers.Format(timings.ElectionTimeout!.Value)}) is less than "
+                    + $"{ElectionRoundTrips} round trips of {SlowMembers.Format(roundTrip)} and is being stretched",
+                Reserve * ElectionRoundTrips * roundTrip);
+        return findings.MaxBy(finding => finding.AdvisedElectionMilliseconds);
+    }
+
+    // The time of the slowest acceptor in the fastest quorum.
+    private static double FindForQuorum(ClusterFacts facts, Func<ReportedTimings, double> time) => Running(facts, Role.Acceptor)
+        .Where(member => facts.Acceptors.Contains(member.Name))
+        .Select(member => time(ReportedTimings.Of(member)))
+        .Order()
+        .ElementAtOrDefault(facts.Quorum - 1);
+
+    private static IEnumerable<Member> Running(ClusterFacts facts, Role role) =>
+        facts.Members.Where(member => ClusterFacts.IsRunning(member) && member.Roles.Has(role));
+
+    private sealed record Finding(string Text, double AdvisedElectionMilliseconds);
+}

@@ -1,0 +1,100 @@
+using System.Globalization;
+using System.Net;
+using System.Text;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Telemetry.Logging;
+
+/// <summary>The category <c>audit</c> of the log: who tried what, from where, and how it ended. May be used from any thread.</summary>
+internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider timeProvider)
+{
+    public const string Category = "audit";
+
+    /// <summary>Kinds of refusals that are told apart. Callers choose their names, so all further ones count as one kind.</summary>
+    public const int KindsMax = 1_000;
+
+    public static readonly TimeSpan RefusalInterval = TimeSpan.FromMinutes(1);
+
+    private const int KeyBytesMax = 64;
+    private const int TextCharactersMax = 600;
+
+    private readonly ILogger logger = loggers.CreateLogger(Category);
+    private readonly Lock gate = new();
+    private readonly Dictionary<(string Who, string Call), (long At, long Suppressed)> refusals = [];
+
+    /// <summary>A key, or a range of keys, as printable text.</summary>
+    public static string Range(ReadOnlySpan<byte> key, ReadOnlySpan<byte> end) => end.IsEmpty ? Key(key) : $"[{Key(key)}, {Key(end)})";
+
+    /// <summary>The caller's address.</summary>
+    public static string From(HttpContext context) => From(context.Connection.RemoteIpAddress);
+
+    public static string From(IPAddress? address) =>
+        (address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address)?.ToString() ?? "unix";
+
+    /// <summary>A caller's text, shortened, without a character that could end its line or its quotes, or steer a terminal.</summary>
+    public static string Escape(string text)
+    {
+        var escaped = new StringBuilder();
+        foreach (var character in text.Take(TextCharactersMax))
+        {
+            var isHidden = char.GetUnicodeCategory(character)
+                is UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator;
+            escaped.Append(isHidden || character == '"' ? $"\\u{(int)character:x4}" : $"{character}");
+        }
+
+        return text.Length > TextCharactersMax ? $"{escaped}…" : escaped.ToString();
+    }
+
+    /// <summary>Writes an entry.</summary>
+    /// <param name="who">A user, or the subject of a certificate.</param>
+    /// <param name="range">From <see cref="Range"/>.</param>
+    public void Write(string who, string from, string call, string outcome, string range = "")
+    {
+        who = Escape(who);
+        from = Escape(from);
+        call = Escape(call);
+        range = Escape(range);
+        outcome = Escape(outcome);
+        LogEntry(logger, who, from, call, range, outcome);
+    }
+
+    /// <summary>Writes the first refusal of a caller and call in a minute, with the count of the others since the last entry.</summary>
+    public void Refuse(string who, string from, string call, string outcome, string range = "")
+    {
+        who = Escape(who);
+        call = Escape(call);
+        if (TryEnter((who, call), out var suppressed))
+        {
+            LogRefusal(logger, who, Escape(from), call, Escape(range), Escape(outcome), suppressed);
+        }
+    }
+
+    private static string Key(ReadOnlySpan<byte> key) =>
+        KeyText.Escape(key[..Math.Min(key.Length, KeyBytesMax)]) + (key.Length > KeyBytesMax ? "…" : "");
+
+    private bool TryEnter((string, string) kind, out long suppressed)
+    {
+        lock (gate)
+        {
+            if (refusals.Count >= KindsMax && !refusals.ContainsKey(kind))
+            {
+                var oldest = refusals.MinBy(refusal => refusal.Value.At);
+                kind = IsOver(oldest.Value.At) && refusals.Remove(oldest.Key) ? kind : ("", "");
+            }
+
+            var isDue = !refusals.TryGetValue(kind, out var last) || IsOver(last.At);
+            refusals[kind] = isDue ? (timeProvider.GetTimestamp(), 0) : (last.At, last.Suppressed + 1);
+            suppressed = last.Suppressed;
+            return isDue;
+        }
+    }
+
+    private bool IsOver(long at) => timeProvider.GetElapsedTime(at) >= RefusalInterval;
+
+    [LoggerMessage(3601, LogLevel.Information, "who=\"{Who}\" from={From} call=\"{Call}\" range=\"{Range}\" outcome=\"{Outcome}\"")]
+    private static partial void LogEntry(ILogger logger, string who, string from, string call, string range, string outcome);
+
+    [LoggerMessage(
+        3602, LogLevel.Warning, "who=\"{Who}\" from={From} call=\"{Call}\" range=\"{Range}\" outcome=\"{Outcome}\" others={Others}")]
+    private static partial void LogRefusal(ILogger logger, string who, string from, string call, string range, string outcome, long others);
+}

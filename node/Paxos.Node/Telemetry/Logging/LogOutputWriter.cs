@@ -1,0 +1,63 @@
+using System.Text;
+
+namespace Paxos.Node.Telemetry.Logging;
+
+/// <summary>
+/// Takes the place of standard output, and writes the log to any of <c>stdout</c>, <c>stderr</c> and files. A file is opened for each line,
+/// so it can be rotated without a signal.
+/// </summary>
+internal sealed class LogOutputWriter(IReadOnlyList<string> outputs) : TextWriter
+{
+    private readonly Stream standardOutput = Console.OpenStandardOutput();
+    private readonly Stream standardError = Console.OpenStandardError();
+
+    public override Encoding Encoding => Encoding.UTF8;
+
+    /// <summary>Sends the log to <paramref name="outputs"/>, if there are any. Must be called before logging is set up.</summary>
+    /// <returns>Why some cannot be written.</returns>
+    public static IReadOnlyList<string> Redirect(IReadOnlyList<string> outputs)
+    {
+        if (outputs.Count == 0)
+        {
+            return [];
+        }
+
+        var writer = new LogOutputWriter(outputs);
+        Console.SetOut(writer);
+        return [.. outputs.Select(output => writer.Append(output, [])).OfType<string>()];
+    }
+
+    public override void Write(char value) => Write(value.ToString());
+
+    public override void Write(string? value)
+    {
+        foreach (var output in outputs)
+        {
+            // A full disk must not end the log for good; the ring behind the page still has the line.
+            _ = Append(output, Encoding.GetBytes(value ?? ""));
+        }
+    }
+
+    protected override void Dispose(bool disposing)
+    {
+        standardOutput.Dispose();
+        standardError.Dispose();
+        base.Dispose(disposing);
+    }
+
+    private string? Append(string output, byte[] bytes)
+    {
+        try
+        {
+            using var file = output is "stdout" or "stderr"
+                ? null
+                : new FileStream(output, FileMode.Append, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+            (file ?? (output == "stdout" ? standardOutput : standardError)).Write(bytes);
+            return null;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return $"--log-outputs must be stdout, stderr or files that can be written. It has \"{output}\": {failure.Message}";
+        }
+    }
+}

@@ -1,0 +1,244 @@
+using System.Security.Cryptography;
+
+namespace Paxos.Node.Telemetry.Logging;
+
+/// <summary>One line of the log, as the ring keeps it and the page shows it.</summary>
+/// <param name="Sequence">From 1, without gaps, in the order in which the lines were logged.</param>
+/// <param name="Time">In UTC.</param>
+/// <param name="Category">The type that logged it.</param>
+/// <param name="EventId">The number of the message's kind; 0 where it has none.</param>
+/// <param name="Message">The text, followed by the exception's where there was one.</param>
+internal sealed record LogLine(long Sequence, DateTimeOffset Time, LogLevel Level, string Category, int EventId, string Message);
+
+/// <summary>What the ring held at one moment after a given sequence number: the body of <c>/logs</c>.</summary>
+/// <param name="Instance">The process's incarnation. Sequence numbers of two incarnations cannot be compared.</param>
+/// <param name="First">The sequence of the oldest line kept; one more than <paramref name="Last"/> while there is none.</param>
+/// <param name="Last">The sequence of the newest line; 0 before the first.</param>
+/// <param name="Missed">Lines of any level after the requested sequence that the ring no longer keeps.</param>
+/// <param name="Lines">The lines, oldest first.</param>
+internal sealed record LogPage(string Instance, long First, long Last, long Missed, IReadOnlyList<LogLine> Lines);
+
+/// <summary>
+/// The log ring's bounds, each at least 1. The defaults hold some ten minutes of a busy node's Information lines and cost at most 2 MiB of
+/// the 120 MiB that an idle node may take, plus what slow readers have not fetched yet (mostly the same line objects).
+/// </summary>
+internal sealed record LogRingOptions
+{
+    public int LinesMax { get; init; } = 2_000;
+
+    /// <summary>Estimated bytes of memory that the lines kept may take; the newest line stays whatever its size.</summary>
+    public int BytesMax { get; init; } = 2 * 1024 * 1024;
+
+    /// <summary>Characters of one message; the rest is cut off, so that no line can push out all others.</summary>
+    public int MessageCharactersMax { get; init; } = 8_192;
+
+    /// <summary>Lines that wait for one live reader; beyond it the oldest are dropped, and the reader gets their number.</summary>
+    public int SubscriptionLinesMax { get; init; } = 512;
+
+    /// <summary>Live readers at a time; further ones are refused.</summary>
+    public int SubscriptionsMax { get; init; } = 64;
+}
+
+/// <summary>
+/// Keeps the newest lines of this process's log in memory for <c>/view-logs</c>, bounded in lines and in bytes, and passes new ones to live
+/// readers. Lines come from every thread and are kept in one order, hence the lock: it is held for a few assignments, never across I/O or
+/// an await.
+/// </summary>
+internal sealed class LogRing : ILoggerProvider
+{
+    /// <summary>What a line costs besides its message: the record, its text's header and its place in the queue, rounded up.</summary>
+    private const int LineOverheadBytes = 128;
+
+    private readonly Lock gate = new();
+    private readonly LogRingOptions options;
+    private readonly TimeProvider timeProvider;
+    private readonly Queue<LogLine> lines = new();
+    private readonly List<LogSubscription> subscriptions = [];
+    private readonly long[] countsByLevel = new long[(int)LogLevel.None];
+    private long last;
+    private long bytes;
+    private bool ended;
+
+    public LogRing(LogRingOptions options, TimeProvider timeProvider)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.LinesMax, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.BytesMax, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.MessageCharactersMax, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.SubscriptionLinesMax, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.SubscriptionsMax, 1);
+        this.options = options;
+        this.timeProvider = timeProvider;
+        Instance = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4));
+    }
+
+    /// <summary>
+    /// The process's incarnation, 8 hexadecimal digits: a reader that comes back after a restart starts from the beginning.
+    /// </summary>
+    public string Instance { get; }
+
+    public int SubscriptionsMax => options.SubscriptionsMax;
+
+    public int SubscriptionCount
+    {
+        get
+        {
+            lock (gate)
+            {
+                return subscriptions.Count;
+            }
+        }
+    }
+
+    /// <summary>Estimated bytes of the lines kept.</summary>
+    public long Bytes
+    {
+        get
+        {
+            lock (gate)
+            {
+                return bytes;
+            }
+        }
+    }
+
+    public ILogger CreateLogger(string categoryName) => new Category(this, categoryName);
+
+    /// <summary>Adds a line as the newest and drops the oldest beyond the bounds.</summary>
+    public void Append(LogLevel level, string category, int eventId, string message)
+    {
+        var text = Truncate(message);
+        lock (gate)
+        {
+            if (ended)
+            {
+                return;
+            }
+
+            // The time is read inside the lock: a later sequence has an earlier time only where the clock went back.
+            var line = new LogLine(++last, timeProvider.GetUtcNow(), level, category, eventId, text);
+            countsByLevel[(int)level]++;
+            lines.Enqueue(line);
+            bytes += BytesOf(line);
+            while (lines.Count > options.LinesMax || (bytes > options.BytesMax && lines.Count > 1))
+            {
+                bytes -= BytesOf(lines.Dequeue());
+            }
+
+            foreach (var subscription in subscriptions)
+            {
+                subscription.Offer(line);
+            }
+        }
+    }
+
+    /// <summary>
+    /// The lines kept whose sequence is above <paramref name="after"/> and whose level is at least <paramref name="level"/>.
+    /// </summary>
+    public LogPage Read(long after, LogLevel level)
+    {
+        lock (gate)
+        {
+            var first = last - lines.Count + 1;
+            var found = lines.Where(line => line.Sequence > after && line.Level >= level).ToList();
+            return new LogPage(Instance, first, last, Math.Max(0, first - after - 1), found);
+        }
+    }
+
+    /// <summary>Lines logged since the process started, by level.</summary>
+    public IReadOnlyList<(LogLevel Level, long Count)> Counts()
+    {
+        lock (gate)
+        {
+            return [.. countsByLevel.Select((count, level) => ((LogLevel)level, count))];
+        }
+    }
+
+    /// <summary>
+    /// Begins a live tail: first the lines kept that are above <paramref name="after"/>, then every new one, none twice. Null when there
+    /// are <see cref="SubscriptionsMax"/> readers already.
+    /// </summary>
+    /// <param name="after">The newest line that the reader has; null for a new reader, who has missed nothing.</param>
+    public LogSubscription? TrySubscribe(long? after)
+    {
+        lock (gate)
+        {
+            if (subscriptions.Count >= options.SubscriptionsMax)
+            {
+                return null;
+            }
+
+            var first = last - lines.Count + 1;
+
+            // Only a mistaken caller names a sequence that was never given out; it gets what is new from now on.
+            var expected = Math.Min(after + 1 ?? first, last + 1);
+            var backlog = lines.Where(line => line.Sequence >= expected).ToList();
+            var subscription = new LogSubscription(this, backlog, expected, options.SubscriptionLinesMax);
+            subscriptions.Add(subscription);
+            if (ended)
+            {
+                subscription.Complete();
+            }
+
+            return subscription;
+        }
+    }
+
+    /// <summary>Ends all live tails; lines logged from now on are not kept.</summary>
+    public void Dispose()
+    {
+        lock (gate)
+        {
+            ended = true;
+            foreach (var subscription in subscriptions)
+            {
+                subscription.Complete();
+            }
+        }
+    }
+
+    internal void Unsubscribe(LogSubscription subscription)
+    {
+        lock (gate)
+        {
+            subscriptions.Remove(subscription);
+        }
+    }
+
+    private static int BytesOf(LogLine line) => LineOverheadBytes + (sizeof(char) * line.Message.Length);
+
+    private string Truncate(string message)
+    {
+        var kept = options.MessageCharactersMax;
+        if (message.Length <= kept)
+        {
+            return message;
+        }
+
+        // Half of a surrogate pair would be no character at all.
+        if (kept > 1 && char.IsHighSurrogate(message[kept - 1]))
+        {
+            kept--;
+        }
+
+        return $"{message.AsSpan(0, kept)}… ({message.Length - kept} more characters)";
+    }
+
+    /// <summary>Writes one category's lines into the ring. The logging configuration decides which levels arrive here at all.</summary>
+    private sealed class Category(LogRing ring, string name) : ILogger
+    {
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => logLevel != LogLevel.None;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        {
+            if (IsEnabled(logLevel))
+            {
+                var message = formatter(state, exception);
+                ring.Append(logLevel, name, eventId.Id, exception is null ? message : $"{message}\n{exception}");
+            }
+        }
+    }
+}

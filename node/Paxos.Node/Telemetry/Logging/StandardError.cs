@@ -1,0 +1,67 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace Paxos.Node.Telemetry.Logging;
+
+/// <summary>
+/// Writes to standard error without any queue or buffer: the reader has the text when the call returns, and the process may end. The call
+/// waits for a reader that takes nothing for at most <see cref="Timeout"/>.
+/// </summary>
+internal static partial class StandardError
+{
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
+
+    private const int Descriptor = 2;
+    private const short CanWrite = 4; // POLLOUT
+    private const int Interrupted = 4; // EINTR
+
+    /// <summary>A pipe that can be written takes this many bytes without blocking the writer (<c>PIPE_BUF</c>).</summary>
+    private const int PieceBytes = 4096;
+
+    /// <summary>Writes the text, or as much of it as the reader takes in time.</summary>
+    public static void Write(string text) => Write(Descriptor, text);
+
+    /// <summary>The same without allocating.</summary>
+    public static void Write(ReadOnlySpan<byte> text) => Write(Descriptor, text);
+
+    internal static void Write(int descriptor, string text) => Write(descriptor, Encoding.UTF8.GetBytes(text));
+
+    private static void Write(int descriptor, ReadOnlySpan<byte> rest)
+    {
+        var start = Stopwatch.GetTimestamp();
+        while (rest.Length > 0)
+        {
+            var left = Timeout - Stopwatch.GetElapsedTime(start);
+            var poll = new Poll { Descriptor = descriptor, Wanted = CanWrite };
+            if (left <= TimeSpan.Zero || Wait(ref poll, 1, (int)Math.Ceiling(left.TotalMilliseconds)) == 0)
+            {
+                return;
+            }
+
+            var written = Write(descriptor, ref MemoryMarshal.GetReference(rest), (nuint)Math.Min(PieceBytes, rest.Length));
+            if (written > 0)
+            {
+                rest = rest[(int)written..];
+            }
+            else if (Marshal.GetLastPInvokeError() != Interrupted)
+            {
+                return; // The reader has closed its end.
+            }
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "poll", SetLastError = true)]
+    private static partial int Wait(ref Poll descriptors, nuint count, int milliseconds);
+
+    [LibraryImport("libc", EntryPoint = "write", SetLastError = true)]
+    private static partial nint Write(int descriptor, ref byte buffer, nuint count);
+
+    [StructLayout(LayoutKind.Sequential)]
+    private struct Poll
+    {
+        public int Descriptor;
+        public short Wanted;
+        public short Found;
+    }
+}

@@ -1,0 +1,34 @@
+using System.Globalization;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging.Console;
+
+namespace Paxos.Node.Telemetry.Logging;
+
+/// <summary>JSON lines with the keys and levels of etcd's logger, zap, so that a collector's rules for etcd's log go on working.</summary>
+internal sealed class ZapFormatter(TimeProvider timeProvider) : ConsoleFormatter(FormatterName)
+{
+    public const string FormatterName = "zap";
+
+    public override void Write<TState>(in LogEntry<TState> logEntry, IExternalScopeProvider? scopeProvider, TextWriter textWriter)
+    {
+        var level = logEntry.LogLevel switch
+        {
+            LogLevel.Critical => "fatal",
+            LogLevel.Error => "error",
+            LogLevel.Warning => "warn",
+            LogLevel.Information => "info",
+            _ => "debug",
+        };
+        var time = timeProvider.GetUtcNow().ToString("yyyy-MM-ddTHH:mm:ss.ffffffZ", CultureInfo.InvariantCulture);
+        var message = Quote(logEntry.Formatter(logEntry.State, logEntry.Exception));
+        var error = logEntry.Exception is { } thrown ? $",\"error\":{Quote(thrown.ToString())}" : "";
+        textWriter.WriteLine(
+            $$"""{"level":"{{level}}","ts":"{{time}}","caller":{{Quote(logEntry.Category)}},"msg":{{message}}{{error}}}""");
+    }
+
+    // Through UTF-8, which replaces half a surrogate pair; the encoder would throw.
+    private static string Quote(string text) =>
+        $"\"{JsonEncodedText.Encode(System.Text.Encoding.UTF8.GetBytes(text), JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"";
+}

@@ -1,0 +1,29 @@
+using Paxos.Node.Settings.Memory;
+
+namespace Paxos.Node.Telemetry;
+
+/// <summary>The process's memory, as a part of the status.</summary>
+/// <param name="LimitBytes">What the process may take.</param>
+/// <param name="Source">Where that limit comes from.</param>
+/// <param name="HeapLimitBytes">The part of it for the collected heap.</param>
+/// <param name="HeapBytes">What the heap held after the last full collection; 0 before the first.</param>
+/// <param name="StoreRoomBytes">How large a store this process's learner holds; 0 without one.</param>
+internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long HeapLimitBytes, long HeapBytes, long StoreRoomBytes)
+{
+    /// <summary>Null without the client role.</summary>
+    public CallerMemory? Callers { get; init; }
+
+    public static MemoryStatus Read(MemoryShares shares, CallerMemory? callers)
+    {
+        // After any other collection the heap still has its old garbage, and a healthy node would seem full.
+        var blocking = GC.GetGCMemoryInfo(GCKind.FullBlocking);
+        var background = GC.GetGCMemoryInfo(GCKind.Background);
+        var collection = blocking.Index > background.Index ? blocking : background;
+        var held = collection.HeapSizeBytes - collection.FragmentedBytes;
+        return new(shares.LimitBytes, shares.Limit.Source, shares.Limit.HeapBytes, held, shares.StoreBytes) { Callers = callers };
+    }
+}
+
+/// <summary>How large a store the memory of a learner holds.</summary>
+/// <param name="IsDisk">Always false; a released field of the status document.</param>
+internal sealed record LearnerMemory(string Learner, long Bytes, MemorySource Source, bool IsDisk = false);

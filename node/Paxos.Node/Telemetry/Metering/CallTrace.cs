@@ -1,0 +1,118 @@
+using Microsoft.AspNetCore.Connections.Features;
+
+namespace Paxos.Node.Telemetry.Metering;
+
+/// <summary>What a call can wait for.</summary>
+internal enum CallWait
+{
+    /// <summary>For the rest of its request to arrive.</summary>
+    Receive,
+
+    /// <summary>For memory for its request or its answer, for space in the store, or for the node to start.</summary>
+    Admission,
+
+    /// <summary>For its turn in the scheduler.</summary>
+    Queue,
+
+    /// <summary>For the leader, the acceptors or a learner.</summary>
+    Cluster,
+
+    /// <summary>For the caller to read its answer.</summary>
+    Send,
+}
+
+/// <summary>
+/// Who makes a call and where its time goes, for the <see cref="SlowCallLog"/>. Only what the call itself waits for is added, one wait
+/// after the other, so it needs no lock. The web server reuses it with the state of a stream, so a call allocates none.
+/// </summary>
+internal sealed class CallTrace(TimeProvider timeProvider)
+{
+    private static readonly object StateKey = new();
+
+    private readonly TimeSpan[] waits = new TimeSpan[(int)CallWait.Send + 1];
+    private TimeSpan waited;
+    private long begunAt;
+    private bool isActive;
+
+    /// <summary>Empty without users.</summary>
+    public string User { get; set; } = string.Empty;
+
+    /// <summary>The beginning of the call's first key, as in <c>paxosctl top</c>.</summary>
+    public ReadOnlyMemory<byte> Prefix { get; private set; }
+
+    /// <summary>Of keys and values.</summary>
+    public long RequestBytes { get; private set; }
+
+    /// <summary>Of keys and values.</summary>
+    public long ResponseBytes { get; private set; }
+
+    public TimeSpan Elapsed => timeProvider.GetElapsedTime(begunAt);
+
+    private TimeSpan Unaccounted => Elapsed - waited;
+
+    public TimeSpan this[CallWait wait] => waits[(int)wait];
+
+    /// <summary>The trace of a call; null if it is not traced.</summary>
+    public static CallTrace? Of(HttpContext http) =>
+        http.Features.Get<IPersistentStateFeature>()?.State.TryGetValue(StateKey, out var kept) == true
+        && kept is CallTrace { isActive: true } trace
+            ? trace
+            : null;
+
+    /// <summary>Begins to trace a call; null if an earlier part of the pipeline has done so.</summary>
+    public static CallTrace? TryBegin(HttpContext http, TimeProvider timeProvider)
+    {
+        if (http.Features.Get<IPersistentStateFeature>()?.State is not { } state)
+        {
+            return null;
+        }
+
+        if (!state.TryGetValue(StateKey, out var kept) || kept is not CallTrace trace)
+        {
+            trace = new CallTrace(timeProvider);
+            state[StateKey] = trace;
+        }
+
+        if (trace.isActive)
+        {
+            return null;
+        }
+
+        trace.isActive = true;
+        trace.begunAt = timeProvider.GetTimestamp();
+        return trace;
+    }
+
+    /// <summary>Begins a wait, which ends when the result is disposed. Waits within it are not counted twice.</summary>
+    public Measurement Measure(CallWait wait) => new(this, wait, Unaccounted);
+
+    public void Add(CallWait wait, TimeSpan duration)
+    {
+        waits[(int)wait] += duration;
+        waited += duration;
+    }
+
+    public void AddOperation(ReadOnlyMemory<byte> prefix, long requestBytes, long responseBytes)
+    {
+        Prefix = Prefix.IsEmpty ? prefix : Prefix;
+        RequestBytes += requestBytes;
+        ResponseBytes += responseBytes;
+    }
+
+    /// <summary>Forgets the call, whose prefix would keep its whole request in memory.</summary>
+    public void End()
+    {
+        isActive = false;
+        User = string.Empty;
+        Prefix = default;
+        RequestBytes = 0;
+        ResponseBytes = 0;
+        Array.Clear(waits);
+        waited = TimeSpan.Zero;
+    }
+
+    public readonly struct Measurement(CallTrace trace, CallWait wait, TimeSpan start) : IDisposable
+    {
+        public void Dispose() => trace.Add(wait, trace.Unaccounted - start);
+    }
+}

@@ -1,0 +1,11 @@
+namespace Paxos.Node.Telemetry.Metering;
+
+/// <summary>A number that only grows. May be used from any thread.</summary>
+internal sealed class Counter
+{
+    private long value;
+
+    public long Value => Interlocked.Read(ref value);
+
+    public void Add(long amount = 1) => Interlocked.Add(ref value, amount);
+}

@@ -1,0 +1,72 @@
+using System.Collections.Concurrent;
+using Grpc.Core;
+using Paxos.Node.Settings.Memory;
+
+namespace Paxos.Node.Telemetry.Metering;
+
+/// <summary>
+/// What the process counts outside its roles. Histograms have etcd's buckets, so that rules which name one keep working. May be used from
+/// any thread.
+/// </summary>
+internal sealed class NodeMeters
+{
+    /// <summary>As many as gossip knows members. Traffic with further processes is not counted.</summary>
+    private const int PeersMax = 1_024;
+
+    private readonly ConcurrentDictionary<string, CallMeter> calls = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, PeerMeter> peers = new(StringComparer.Ordinal);
+
+    /// <summary>Writing and syncing a group of the acceptor's journal.</summary>
+    public DurationHistogram AcceptorWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
+
+    /// <summary>The same at present. An idle acceptor syncs nothing, and then has no such time.</summary>
+    public RecentMedian MedianSync { get; } = new(ageMax: TimeSpan.FromMinutes(1), TimeProvider.System);
+
+    /// <summary>Writing a group of the learner's log.</summary>
+    public DurationHistogram LearnerWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
+
+    public WallClock Clock { get; } = new(TimeProvider.System);
+
+    /// <summary>Null without the client role.</summary>
+    public CallerMemory? Callers { get; set; }
+
+    public Counter ClientSentBytes { get; } = new();
+
+    public Counter ClientReceivedBytes { get; } = new();
+
+    public Counter LeaderChanges { get; } = new();
+
+    public Counter HealthSuccesses { get; } = new();
+
+    public Counter HealthFailures { get; } = new();
+
+    public IReadOnlyList<CallMeter> Calls => [.. calls.Values.OrderBy(call => call.Method.FullName, StringComparer.Ordinal)];
+
+    public IReadOnlyList<KeyValuePair<string, PeerMeter>> Peers => [.. peers.ToArray().OrderBy(peer => peer.Key, StringComparer.Ordinal)];
+
+    public CallMeter ForCall(IMethod method) => calls.GetOrAdd(method.FullName, new CallMeter(method));
+
+    /// <summary>The recent round trip to a process; zero while none was measured.</summary>
+    public TimeSpan RoundTripTo(string name) => peers.TryGetValue(name, out var meter) ? meter.RecentRoundTrip.Value : TimeSpan.Zero;
+
+    public PeerMeter ForPeer(string name)
+    {
+        if (peers.TryGetValue(name, out var meter))
+        {
+            return meter;
+        }
+
+        if (peers.Count < PeersMax)
+        {
+            return peers.GetOrAdd(name, new PeerMeter(TimeProvider.System));
+        }
+
+        return new PeerMeter(TimeProvider.System);
+    }
+
+    public void AddAcceptorWrite(TimeSpan duration)
+    {
+        AcceptorWrites.Add(duration);
+        MedianSync.Add(duration);
+    }
+}

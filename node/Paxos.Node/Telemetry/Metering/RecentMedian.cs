@@ -1,0 +1,63 @@
+namespace Paxos.Node.Telemetry.Metering;
+
+/// <summary>
+/// How long something takes at present: the median of the means of the last five seconds in which it happened. So one outlier does not
+/// count, and a lasting change shows after three of them. May be used from any thread.
+/// </summary>
+/// <param name="ageMax">Older measurements say nothing about the present.</param>
+internal sealed class RecentMedian(TimeSpan ageMax, TimeProvider timeProvider)
+{
+    private const int SamplesMax = 5;
+    private const int SamplesForMedian = 3;
+
+    private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(1);
+
+    /// <summary>Without a median, a longer duration may be an outlier, such as a first probe that waited for its connection.</summary>
+    private static readonly TimeSpan UnconfirmedMax = TimeSpan.FromMilliseconds(50);
+
+    private readonly Lock gate = new();
+    private readonly Sample[] samples = new Sample[SamplesMax];
+    private int newest;
+
+    public void Add(TimeSpan duration)
+    {
+        var now = timeProvider.GetTimestamp();
+        lock (gate)
+        {
+            if (samples[newest].Count == 0 || timeProvider.GetElapsedTime(samples[newest].At, now) >= SampleTime)
+            {
+                newest = (newest + 1) % SamplesMax;
+                samples[newest] = new Sample(now, TimeSpan.Zero, 0);
+            }
+
+            var sample = samples[newest];
+            samples[newest] = sample with { Sum = sample.Sum + duration, Count = sample.Count + 1 };
+        }
+    }
+
+    /// <summary>Null while too little was measured.</summary>
+    public TimeSpan? Read()
+    {
+        lock (gate)
+        {
+            var means = samples
+                .Where(sample => sample.Count > 0 && timeProvider.GetElapsedTime(sample.At) < ageMax)
+                .Select(sample => sample.Sum / sample.Count)
+                .Order()
+                .ToList();
+            if (means.Count >= SamplesForMedian)
+            {
+                return means[(means.Count - 1) / 2];
+            }
+
+            if (means.Count > 0 && means[0] <= UnconfirmedMax)
+            {
+                return means[0];
+            }
+
+            return null;
+        }
+    }
+
+    private readonly record struct Sample(long At, TimeSpan Sum, int Count);
+}

@@ -1,0 +1,295 @@
+using System.Globalization;
+using System.IO.Hashing;
+using System.Text;
+using System.Text.Json.Serialization;
+using Paxos.Protocol.FlowControl;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Telemetry;
+
+/// <summary>Where everything that shows the node's status gets it from.</summary>
+internal interface INodeStatusSource
+{
+    /// <summary>
+    /// The newest status. May be read from any thread, often, and never blocks: the node publishes an immutable record at least once a
+    /// second, also when nothing has changed (see <see cref="NodeStatus.ReportedAt"/>).
+    /// </summary>
+    public NodeStatus Current { get; }
+
+    /// <summary>The same, up to a second old. Unlike <see cref="Current"/>, it does not make the node publish more often.</summary>
+    public NodeStatus Last => Current;
+
+    /// <summary>A status made after this call; the newest one if the node's loop is too busy for that.</summary>
+    public Task<NodeStatus> ReadFreshAsync(CancellationToken cancellationToken) => Task.FromResult(Current);
+}
+
+/// <summary>The state of a node in one word. Only <see cref="Ready"/> means that it can do its role's work.</summary>
+internal enum NodeCondition
+{
+    /// <summary>The process has started and reads its disk or looks for its peers.</summary>
+    Starting = 1,
+
+    /// <summary>The cluster is being formed: not all of the initial acceptors have answered yet.</summary>
+    Forming = 2,
+
+    /// <summary>The acceptor's disk is blank in a formed cluster; it does not vote until it is admitted.</summary>
+    Blank = 3,
+
+    /// <summary>The acceptor's disk cannot be trusted; it must not vote until it is replaced.</summary>
+    Quarantined = 4,
+
+    /// <summary>The node knows no leader.</summary>
+    NoLeader = 5,
+
+    /// <summary>The learner, or the client node's learner, is too far behind what is chosen.</summary>
+    CatchingUp = 6,
+
+    /// <summary>The disk is full: the acceptor promises but does not vote, or too many acceptors do so.</summary>
+    NoSpace = 7,
+
+    /// <summary>The node is shutting down and accepts no new work.</summary>
+    Stopping = 8,
+
+    /// <summary>The node does its role's work.</summary>
+    Ready = 9,
+
+    /// <summary>Another running node has the same name; a person must stop or rename one of them.</summary>
+    NameConflict = 10,
+
+    /// <summary>The learner's state differs from another learner's at the same slot; it serves nothing until a person decides.</summary>
+    Diverged = 11,
+
+    /// <summary>A sync of the acceptor's disk has been under way for too long; the acceptor does not vote until it ends.</summary>
+    DiskStalled = 12,
+
+    /// <summary>A change of the acceptors has taken the acceptor's disk out.</summary>
+    Removed = 13,
+}
+
+/// <summary>
+/// A node's state at one moment: the single source of <c>/status.json</c>, the page, <c>/metrics</c>, <c>/readyz</c> and the admin service.
+/// It never contains what users store. The JSON names are these in camel case; absent values are null, not left out.
+/// </summary>
+internal sealed record NodeStatus
+{
+    /// <summary>The node's name, unique in its cluster.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>Its name on etcd's command line, which need not be a DNS label; null if it was not started so.</summary>
+    public string? MemberName { get; init; }
+
+    /// <summary>The setting <c>advertise-client-urls</c>.</summary>
+    public IReadOnlyList<string> ClientUrls { get; init; } = [];
+
+    /// <summary>The quota of the store in this node's settings; 0: none.</summary>
+    public long QuotaBytes { get; init; }
+
+    /// <summary>How large a store the smallest learner's memory holds; null while none reports it.</summary>
+    [JsonIgnore]
+    public SizeLimit? StoreMemory { get; init; }
+
+    /// <summary>The same in the status document.</summary>
+    public LearnerMemory? StoreRoom => StoreMemory is { } it ? new(it.Node, it.Bytes, CapacityText.SourceOf(it)) : null;
+
+    [JsonIgnore]
+    public EffectiveQuota EffectiveQuota => new(QuotaBytes, StoreMemory);
+
+    /// <summary>Whether the store has capacity for writes. <see cref="Service"/> has it in words.</summary>
+    [JsonIgnore]
+    public WriteVerdict Writes { get; init; } = WriteVerdict.Taken;
+
+    /// <summary>The process's roles, as in its settings: <c>proposer</c>, <c>acceptor</c>, <c>learner</c>, <c>client</c>.</summary>
+    public required IReadOnlyList<string> Roles { get; init; }
+
+    public required string Version { get; init; }
+
+    /// <summary>16 hexadecimal digits; zeros while the cluster is unknown.</summary>
+    public required string ClusterId { get; init; }
+
+    /// <summary>The newest epoch that the node knows.</summary>
+    public required uint Epoch { get; init; }
+
+    /// <summary>The acceptors of that epoch; none while the cluster is unknown.</summary>
+    public IReadOnlyList<NamedDisk> Acceptors { get; init; } = [];
+
+    /// <summary>The members that etcd's API has announced; known where the process is a client node.</summary>
+    [JsonIgnore]
+    public ExpectMembers Expected { get; init; } = ReconfigurationState.Initial.Expected;
+
+    /// <summary>The name of the leading proposer; null while none is known.</summary>
+    public required string? Leader { get; init; }
+
+    /// <summary>The highest ballot that the node knows, <c>epoch.round.owner</c>.</summary>
+    public required string Ballot { get; init; }
+
+    /// <summary>The last slot up to which all are known to be chosen; 0 before the first.</summary>
+    public required ulong ChosenSlot { get; init; }
+
+    /// <summary>The last slot that this node's learner applied, or the newest that another learner reported; 0 before the first.</summary>
+    public required ulong AppliedSlot { get; init; }
+
+    /// <summary>The node's state in one word.</summary>
+    public required NodeCondition Condition { get; init; }
+
+    /// <summary>What the node waits for or what blocks it, as a sentence; empty when nothing does.</summary>
+    public required string Reason { get; init; }
+
+    /// <summary>Whether the node can do its role's work; <c>/readyz</c> returns it.</summary>
+    public required bool Ready { get; init; }
+
+    /// <summary>Whether the cluster as a whole serves, as this node sees it.</summary>
+    public ClusterHealth Service { get; init; } = ClusterHealth.Starting;
+
+    /// <summary>The store's alarms, named as in etcd: <c>NOSPACE</c>, <c>CORRUPT</c>.</summary>
+    public IReadOnlyList<string> Alarms { get; init; } = [];
+
+    /// <summary>Null without certificates.</summary>
+    public TlsStatus? Tls { get; init; }
+
+    /// <summary>Whether users are on; false on a node whose roles do not know.</summary>
+    public bool UsersEnabled { get; init; }
+
+    /// <summary>Whether the page asks for neither a password nor a certificate.</summary>
+    public bool PageIsOpen { get; init; }
+
+    /// <summary>Sentences about certificates, passwords and space that a person should act on. They make no node unready.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>How far this node's wall clock is ahead of the median of the nodes' clocks; 0 within half a second.</summary>
+    public long ClockOffsetMilliseconds { get; init; }
+
+    /// <summary>When the process started, UTC.</summary>
+    public required DateTimeOffset StartedAt { get; init; }
+
+    /// <summary>When the node's loop made this report, UTC. If it is too old, <c>/healthz</c> reports the process as stuck.</summary>
+    public required DateTimeOffset ReportedAt { get; init; }
+
+    /// <summary>Milliseconds since the process started.</summary>
+    public required long UptimeMilliseconds { get; init; }
+
+    /// <summary>Bytes of memory that the process occupies.</summary>
+    public required long ResidentBytes { get; init; }
+
+    public MemoryStatus? Memory { get; init; }
+
+    /// <summary>All members that gossip knows, this node among them, by name.</summary>
+    public required IReadOnlyList<ClusterMember> Members { get; init; }
+
+    /// <summary>Null where the process is no proposer.</summary>
+    public ProposerStatus? Proposer { get; init; }
+
+    /// <summary>Null where the process is no acceptor.</summary>
+    public AcceptorStatus? Acceptor { get; init; }
+
+    /// <summary>Null where the process is no learner.</summary>
+    public LearnerStatus? Learner { get; init; }
+
+    /// <summary>Null where the process is no client node.</summary>
+    public ClientStatus? Client { get; init; }
+
+    /// <summary>Null where the process is no learner with an archive.</summary>
+    public ArchiveStatus? Archive { get; init; }
+
+    /// <summary>Whether this node is what etcd calls a learner: a member that votes only after its promotion.</summary>
+    [JsonIgnore]
+    public bool AwaitsPromotion =>
+        Expected.Members.Any(member => member.AwaitsPromotion && member.Name == Name) && Acceptors.All(acceptor => acceptor.Name != Name);
+
+    [JsonIgnore]
+    public ulong ClusterNumber => ulong.Parse(ClusterId, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+
+    /// <summary>A node's id in etcd's API: equal on all nodes, another one in another cluster, and never 0, which means nobody.</summary>
+    public ulong MemberIdOf(string name) => Expected.Members.FirstOrDefault(member => member.Name == name)?.Id
+        ?? Math.Max(1, XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(name), (long)ClusterNumber));
+
+    /// <summary>The name that etcd gives to an alarm.</summary>
+    public static string NameOf(AlarmKind alarm) => alarm == AlarmKind.StoreFull ? "NOSPACE" : alarm.ToString().ToUpperInvariant();
+
+    /// <summary>The round in <c>epoch.round.owner</c>.</summary>
+    public static ulong RoundOf(string ballot) => ulong.Parse(ballot.Split('.')[1], CultureInfo.InvariantCulture);
+}
+
+/// <summary>An acceptor of a configuration.</summary>
+/// <param name="DiskId">32 hexadecimal digits.</param>
+internal sealed record NamedDisk(string Name, string DiskId);
+
+/// <summary>What a node knows about a member of its cluster, by gossip.</summary>
+internal sealed record ClusterMember
+{
+    public required string Name { get; init; }
+
+    /// <summary>Its roles, as in <see cref="NodeStatus.Roles"/>.</summary>
+    public required IReadOnlyList<string> Roles { get; init; }
+
+    /// <summary>
+    /// Alive, Suspect, Dead or Left according to gossip; or the condition that the member reports, such as Blank or Forming.
+    /// </summary>
+    public required string State { get; init; }
+
+    /// <summary>How often it had to refute a rumour of its death (SWIM, section 4.2).</summary>
+    public required ulong Incarnation { get; init; }
+
+    /// <summary>host:port of its page; empty while unknown.</summary>
+    public required string WebAddress { get; init; }
+
+    /// <summary>host:port where it receives frames; empty while unknown.</summary>
+    public required string PeerAddress { get; init; }
+
+    /// <summary>host:port where it serves clients; empty where it has no client role.</summary>
+    public required string ClientAddress { get; init; }
+
+    /// <summary>Whether it leads, as far as this node knows.</summary>
+    public required bool Leader { get; init; }
+
+    /// <summary>The slot that it applied up to (learners), voted in (acceptors) or chose (the leader).</summary>
+    public required ulong Applied { get; init; }
+
+    public required string Version { get; init; }
+
+    /// <summary>Milliseconds since its process started, as it reports.</summary>
+    public required long AgeMilliseconds { get; init; }
+
+    /// <summary>Milliseconds since any node last had contact with it; 0 while it answers.</summary>
+    public long AwayMilliseconds { get; init; }
+
+    /// <summary>Milliseconds since the cluster passed the slot that this learner is at; 0 while it keeps up.</summary>
+    public long BehindMilliseconds { get; init; }
+
+    /// <summary>Milliseconds that its acceptor's syncs take at present; null if it reports none, as when it is idle.</summary>
+    public double? SyncMilliseconds { get; init; }
+
+    /// <summary>Milliseconds from it to the leader and back at present; null for the leader, and if it reports none.</summary>
+    public double? RoundTripMilliseconds { get; init; }
+}
+
+/// <summary>Whether the cluster serves, in one word. A larger value is worse.</summary>
+internal enum ClusterHealthState
+{
+    /// <summary>It serves reads and writes, and at least one more node may fail.</summary>
+    Serves = 1,
+
+    /// <summary>It serves reads and writes; the next failure may stop it.</summary>
+    ServesWithoutSpare = 2,
+
+    /// <summary>It serves reads and refuses writes.</summary>
+    ReadsOnly = 3,
+
+    /// <summary>It serves nothing.</summary>
+    DoesNotServe = 4,
+}
+
+/// <summary>Whether the cluster serves, as one node concludes from what all nodes report.</summary>
+/// <param name="State">The result in one word.</param>
+/// <param name="MayFail">How many nodes of any kind may fail at once without a change of <paramref name="State"/>.</param>
+/// <param name="Sentence">The same for a person, with the reason and what to do.</param>
+internal sealed record ClusterHealth(ClusterHealthState State, int MayFail, string Sentence)
+{
+    /// <summary>The health before a node has heard from the others.</summary>
+    public static ClusterHealth Starting { get; } = new(
+        ClusterHealthState.DoesNotServe, 0, "does not serve: this node starts and has not reached the others yet");
+
+    /// <summary>Whether the sentence names something that is slow, or a timeout that is too short.</summary>
+    [JsonIgnore]
+    public bool IsSlow { get; init; }
+}

@@ -1,0 +1,163 @@
+using Paxos.Protocol.Learning.Values;
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.Telemetry;
+
+/// <summary>A proposer's part of the status.</summary>
+internal sealed record ProposerStatus
+{
+    /// <summary>Standby, Preparing or Leading.</summary>
+    public required string State { get; init; }
+
+    /// <summary>The ballot that it prepares or leads at; in Standby the highest that it has seen.</summary>
+    public required string Ballot { get; init; }
+
+    /// <summary>Slots that are proposed and not yet known to be chosen.</summary>
+    public required long InFlightSlots { get; init; }
+
+    /// <summary>Commands that wait for a slot.</summary>
+    public required long QueuedCommands { get; init; }
+
+    /// <summary>The slot that its next batch gets; 0 unless it leads.</summary>
+    public required ulong NextSlot { get; init; }
+
+    /// <summary>Milliseconds from the first Prepare of its last election to Leading; 0 before its first.</summary>
+    public required long LastElectionMs { get; init; }
+
+    /// <summary>The last slot whose votes acceptors may delete; 0 unless it leads and enough learners hold a snapshot.</summary>
+    public required ulong TrimTo { get; init; }
+
+    /// <summary>The learners whose snapshots trimming waits for; empty when it waits for none.</summary>
+    public required string TrimBlockedBy { get; init; }
+
+    /// <summary>Whether it leads, and a change of the acceptors is not complete.</summary>
+    public bool ChangesAcceptors { get; init; }
+}
+
+/// <summary>An acceptor's part of the status.</summary>
+internal sealed record AcceptorStatus
+{
+    /// <summary>32 hexadecimal digits; empty while the disk is blank.</summary>
+    public required string DiskId { get; init; }
+
+    /// <summary>Blank, Recorded (has an identity, not yet in a configuration) or Active.</summary>
+    public required string DiskState { get; init; }
+
+    /// <summary>The ballot below which it rejects proposals.</summary>
+    public required string PromisedBallot { get; init; }
+
+    /// <summary>Slots that it has a vote for.</summary>
+    public required long Votes { get; init; }
+
+    /// <summary>The last slot that it knows to be chosen, with all before it.</summary>
+    public required ulong ChosenTo { get; init; }
+
+    /// <summary>The last slot whose votes were deleted; 0 before the first.</summary>
+    public required ulong TrimmedTo { get; init; }
+
+    /// <summary>Bytes of its journal on disk.</summary>
+    public required long JournalBytes { get; init; }
+
+    /// <summary>Groups written since the process started; each costs one fsync.</summary>
+    public required long JournalGroups { get; init; }
+
+    /// <summary>Milliseconds that the newest fsync took.</summary>
+    public required double FsyncLastMs { get; init; }
+
+    /// <summary>Milliseconds that the slowest fsync since the process started took.</summary>
+    public required double FsyncMaxMs { get; init; }
+
+    /// <summary>Milliseconds for which an fsync has been under way; 0 when none is.</summary>
+    public double FsyncUnderWayMs { get; init; }
+
+    /// <summary>Slots whose record on disk is damaged and not yet repaired from others.</summary>
+    public required long FaultySlots { get; init; }
+
+    /// <summary>Ok, or NoSpace while it cannot vote because its disk is full.</summary>
+    public required string SpaceState { get; init; }
+
+    /// <summary>Seconds until its disk is full at the present rate; null unless trimming is blocked and the journal grows.</summary>
+    public long? DiskFullInSeconds { get; init; }
+}
+
+/// <summary>A learner's part of the status.</summary>
+internal sealed record LearnerStatus
+{
+    /// <summary>32 hexadecimal digits; empty where it has no disk.</summary>
+    public required string DiskId { get; init; }
+
+    /// <summary>The last slot that it applied.</summary>
+    public required ulong AppliedTo { get; init; }
+
+    /// <summary>The last slot that it knows to be chosen, with all before it.</summary>
+    public required ulong ChosenTo { get; init; }
+
+    public required long Revision { get; init; }
+
+    /// <summary>The revision up to which old versions are gone; 0 before the first compaction.</summary>
+    public required long CompactRevision { get; init; }
+
+    /// <summary>Keys that exist at the newest revision.</summary>
+    public required long Keys { get; init; }
+
+    /// <summary>Client sessions that the replicated state remembers.</summary>
+    public required long Sessions { get; init; }
+
+    /// <summary>Milliseconds for which a lease has been due by this learner's own clock while cluster time stood still; else 0.</summary>
+    public long LeaseOverdueMilliseconds { get; init; }
+
+    /// <summary>Bytes of keys and values, old revisions included.</summary>
+    public required long StoreBytes { get; init; }
+
+    /// <summary>Its large values; null until the store keeps them apart.</summary>
+    public ValuesStatus? Values { get; init; }
+
+    public OperationCounts Operations { get; init; }
+
+    /// <summary>A hash over everything applied: equal between learners that applied the same slots.</summary>
+    public required string ChainHash { get; init; }
+
+    /// <summary>The last slot in its newest durable snapshot; 0 before the first.</summary>
+    public required ulong SnapshotSlot { get; init; }
+
+    /// <summary>Bytes of that snapshot.</summary>
+    public required long SnapshotBytes { get; init; }
+
+    /// <summary>Idle, Writing, Fetching, or Failed while the disk has no room for a new one.</summary>
+    public required string SnapshotState { get; init; }
+
+    public QuotaStatus Quotas { get; init; } = new();
+}
+
+/// <summary>A client node's part of the status.</summary>
+internal sealed record ClientStatus
+{
+    /// <summary>The learner that it reads from; null while it has none.</summary>
+    public required string? Learner { get; init; }
+
+    /// <summary>Sessions that it holds.</summary>
+    public required long Sessions { get; init; }
+
+    /// <summary>Requests that wait for their answer.</summary>
+    public required long Pending { get; init; }
+
+    /// <summary>Requests since the process started.</summary>
+    public required long RequestsTotal { get; init; }
+
+    /// <summary>Of those, how many ended in an error.</summary>
+    public required long FailuresTotal { get; init; }
+
+    /// <summary>The writes among the pending requests.</summary>
+    public int PendingWrites { get; init; }
+
+    /// <summary>The writes among the failures.</summary>
+    public long FailedWritesTotal { get; init; }
+}
+
+/// <summary>A learner's large values.</summary>
+/// <param name="Bytes">Of all versions.</param>
+/// <param name="Missing">Values that are damaged, or have not come from another learner yet.</param>
+/// <param name="Unwritten">Values from before the store kept them apart that are in no file yet.</param>
+/// <param name="BlockingReads">Values for which the event loop has waited since the store was loaded.</param>
+internal sealed record ValuesStatus(
+    long Count, long Bytes, long CachedBytes, long Missing, long Unwritten, long BlockingReads, ValueStatus Files);

@@ -1,0 +1,41 @@
+using System.Net.Sockets;
+using System.Text;
+
+namespace Paxos.Node.Telemetry;
+
+/// <summary>Tells systemd how the start goes, by sd_notify(3). Does nothing where the node is not its service.</summary>
+internal sealed partial class SystemdNotifier(ILogger<SystemdNotifier> logger)
+{
+    private static readonly TimeSpan Extension = TimeSpan.FromSeconds(90);
+
+    private string? path = Environment.GetEnvironmentVariable("NOTIFY_SOCKET");
+
+    public Task AnnounceReadyAsync(CancellationToken cancellationToken) => SendAsync("READY=1", cancellationToken);
+
+    /// <summary>Says that the start makes progress, so that the unit's time limit does not end it.</summary>
+    public Task ExtendTimeoutAsync(string progress, CancellationToken cancellationToken) =>
+        SendAsync($"EXTEND_TIMEOUT_USEC={(long)Extension.TotalMicroseconds}\nSTATUS={progress}", cancellationToken);
+
+    private async Task SendAsync(string message, CancellationToken cancellationToken)
+    {
+        if (string.IsNullOrEmpty(path))
+        {
+            return;
+        }
+
+        try
+        {
+            using var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
+            var target = new UnixDomainSocketEndPoint(path is ['@', .. var abstractName] ? $"\0{abstractName}" : path);
+            await socket.SendToAsync(Encoding.ASCII.GetBytes(message), target, cancellationToken);
+        }
+        catch (Exception failure) when (failure is SocketException or ArgumentException)
+        {
+            LogNotifyFailed(path, failure.Message);
+            path = null;
+        }
+    }
+
+    [LoggerMessage(3212, LogLevel.Warning, "systemd cannot be told that the node is ready. NOTIFY_SOCKET is {Path}: {Reason}")]
+    private partial void LogNotifyFailed(string path, string reason);
+}

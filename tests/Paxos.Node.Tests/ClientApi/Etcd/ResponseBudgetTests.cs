@@ -1,0 +1,167 @@
+using Grpc.Core;
+using Grpc.Net.Client;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
+using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.ClientApi.Etcd.Watching;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Settings.Memory;
+using Paxos.Protocol;
+using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
+
+namespace Paxos.Node.Tests.ClientApi.Etcd;
+
+/// <summary>Callers that do not read hold a bounded amount for a bounded time, and others are served meanwhile.</summary>
+public sealed class ResponseBudgetTests
+{
+    // Room for two answers on each connection.
+    private static readonly MemoryShares Shares = MemoryShares.For(new MemoryLimit(1L << 30, MemorySource.Setting), [Role.Client]) with
+    {
+        AnswerBytes = 4 << 20,
+        WatchBytes = 1 << 20,
+    };
+
+    private static RangeRequest All => new() { Key = Bytes("k"), RangeEnd = Bytes("l") };
+
+    private readonly FakeTimeProvider clock = new();
+
+    [Fact]
+    public async Task A_connection_that_does_not_read_is_refused_more_answers_and_others_are_served()
+    {
+        await using var port = await StartAsync(services => services.AddSingleton(Shares));
+        var written = await LargeAnswerTests.FillAsync(port, scale: 3);
+        using var idle = Connect(port);
+        var client = new KV.KVClient(idle);
+        using var first = client.RangeStream(All);
+        using var second = client.RangeStream(All);
+        await Task.WhenAll(first.ResponseStream.MoveNext(), second.ResponseStream.MoveNext());
+
+        using var third = client.RangeStream(All, deadline: DateTime.UtcNow.AddSeconds(6));
+        var refusal = await Assert.ThrowsAsync<RpcException>(third.ResponseStream.MoveNext);
+
+        Assert.Equal(StatusCode.Unavailable, refusal.StatusCode);
+        Assert.Contains("this node's 4 MiB", refusal.Trailers.GetValue("paxos-service"), StringComparison.Ordinal);
+        Assert.InRange(port.Role.SlicesRead, 2, 40);
+        Assert.Equal(written, (await port.Kv.RangeAsync(All)).Kvs);
+    }
+
+    [Theory]
+    [InlineData("stream")]
+    [InlineData("snapshot")]
+    public async Task A_caller_that_does_not_read_is_ended_and_its_room_and_view_are_freed(string call)
+    {
+        await using var port = await StartAsync(WithFakeClock);
+        await LargeAnswerTests.FillAsync(port);
+        using var idle = Connect(port);
+        using var range = call == "stream" ? new KV.KVClient(idle).RangeStream(All) : null;
+        using var save = call == "stream" ? null : new Maintenance.MaintenanceClient(idle).Snapshot(new());
+
+        var budget = port.Services.GetRequiredService<ResponseBudget>();
+        await AdvanceUntilAsync("the call is ended", () => port.Role.SlicesRead > 0 && port.Role.ViewCount == 0 && budget.UsedBytes == 0);
+
+        var failure = await Assert.ThrowsAsync<RpcException>(async () =>
+            await (range?.ResponseStream.ReadAllAsync().CountAsync() ?? save!.ResponseStream.ReadAllAsync().CountAsync()));
+        Assert.Equal(StatusCode.Unavailable, failure.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_caller_that_goes_away_frees_its_room_and_view()
+    {
+        await using var port = await StartAsync();
+        await LargeAnswerTests.FillAsync(port);
+        using var idle = Connect(port);
+        var budget = port.Services.GetRequiredService<ResponseBudget>();
+
+        using (var call = new KV.KVClient(idle).RangeStream(All))
+        {
+            await call.ResponseStream.MoveNext();
+            Assert.True(budget.UsedBytes > 0 && port.Role.ViewCount == 1);
+        }
+
+        await Wait.UntilAsync("the view and its bytes are freed", () => port.Role.ViewCount == 0 && budget.UsedBytes == 0);
+    }
+
+    [Fact]
+    public async Task Watchers_that_hold_all_memory_and_do_not_read_are_reset_so_that_they_resume()
+    {
+        await using var port = await StartAsync(WithFakeClock);
+        using var idle = Connect(port);
+        using var stalled = new Watch.WatchClient(idle).Watch();
+        await stalled.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = Bytes("stalled") } });
+        await stalled.ResponseStream.MoveNext();
+        await using var reader = port.Watch();
+        await reader.CreateAsync("k");
+
+        await port.PutAsync("stalled", new string('v', 1_200_000));
+        await port.PutAsync("k", new string('v', 100_000));
+        var events = reader.EventsAsync(1);
+        await AdvanceUntilAsync("the reader has its event", () => events.IsCompleted);
+
+        Assert.Equal(["3 k"], await events);
+        Assert.Equal(StatusCode.Unavailable, (await Assert.ThrowsAsync<RpcException>(stalled.ResponseStream.MoveNext)).StatusCode);
+    }
+
+    [Fact]
+    public async Task Watches_that_do_not_read_share_one_bound_and_give_way_to_those_that_do()
+    {
+        await using var port = await StartAsync(WithFakeClock);
+        using var idle = Connect(port);
+        var stalled = Enumerable.Range(0, 20).Select(_ => new Watch.WatchClient(idle).Watch()).ToList();
+        foreach (var call in stalled)
+        {
+            await call.RequestStream.WriteAsync(new() { CreateRequest = new() { Key = Bytes("k") } });
+            await call.ResponseStream.MoveNext();
+        }
+
+        var watches = port.Services.GetRequiredService<WatchRegistry>();
+        var most = 0L;
+        for (var number = 0; number < 30; number++)
+        {
+            await port.PutAsync("k", new string('v', 100_000));
+            most = Math.Max(most, watches.HeldBytes);
+        }
+
+        await using var reader = port.Watch();
+        await reader.CreateAsync("k", from: 2);
+        var events = reader.EventsAsync(30);
+        await AdvanceUntilAsync("the reader has its events", () => events.IsCompleted);
+
+        Assert.Equal(30, (await events).Count);
+        Assert.InRange(most, 100_000, 4 * Shares.WatchBytes);
+        stalled.ForEach(call => call.Dispose());
+        await Wait.UntilAsync("the watches hold no bytes", () => watches.HeldBytes == 0);
+    }
+
+    [Fact]
+    public async Task Those_who_wait_for_bytes_get_them_in_order_and_one_that_gives_up_lets_the_next_in()
+    {
+        var budget = new ByteBudget(10);
+        using var impatient = new CancellationTokenSource();
+        await budget.TakeAsync(6, default);
+        var (large, small, last) = (budget.TakeAsync(9, impatient.Token), budget.TakeAsync(4, default), budget.TakeAsync(99, default));
+        Assert.False(small.IsCompleted || budget.TryTake(1));
+
+        await impatient.CancelAsync();
+        await small;
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => large);
+        Assert.Equal((10, false), (budget.Used, last.IsCompleted));
+        budget.Release(10);
+        await last;
+    }
+
+    // With a fixed window the client takes no more than that ahead of the test.
+    private static GrpcChannel Connect(EtcdPort port) => GrpcChannel.ForAddress(
+        port.Address, new GrpcChannelOptions { HttpHandler = new SocketsHttpHandler(), DisposeHttpClient = true });
+
+    private void WithFakeClock(IServiceCollection services) => services.AddSingleton(Shares)
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<WatchRegistry>(provider, clock))
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<SlowCallers>(provider, clock));
+
+    // The node sets its timers when a real connection has filled up, so the clock moves in steps, small enough for a caller that reads.
+    private Task AdvanceUntilAsync(string what, Func<bool> holds) => Wait.UntilAsync(what, () =>
+    {
+        clock.Advance(TimeSpan.FromMilliseconds(200));
+        return holds();
+    });
+}
