@@ -10,6 +10,8 @@ trap 'rm -rf "$work"' EXIT
 
 readonly HERE=tests/checks
 readonly TOOLS=$HERE/node_modules/.bin
+WIDTH=$(sed -n 's/^max_line_length = //p' .editorconfig)
+readonly WIDTH
 
 shell_scripts() {
   { git ls-files '*.sh' '*.bash' && git grep -lE '^#!/.*sh$'; } | sort -u
@@ -30,7 +32,8 @@ check_page_types() {
 
 # Templates are YAML only when helm has filled them in; what it makes of them is in manifests/.
 check_yaml() {
-  git ls-files '*.yaml' '*.yml' ':!*/templates/*' | xargs yamllint --strict --format parsable --config-file "$HERE/yamllint.yaml"
+  git ls-files '*.yaml' '*.yml' ':!*/templates/*' \
+    | xargs yamllint --strict --format parsable --config-data "{extends: $HERE/yamllint.yaml, rules: {line-length: {max: $WIDTH}}}"
 }
 
 # Says how to get a program that is missing. Arguments: the program, and Debian's package.
@@ -42,7 +45,7 @@ if has python3 python3; then
   check "the limits of the code, and the protocol's rules" python3 -B "$HERE/tidy.py"
   check "the manual's links, indexes and excerpts" python3 -B "$HERE/manual.py"
 fi
-has flake8 flake8 && check "these checks (flake8)" flake8 --max-line-length 140 "$HERE"/*.py
+has flake8 flake8 && check "these checks (flake8)" flake8 --max-line-length "$WIDTH" "$HERE"/*.py
 has mypy mypy && check "the types of these checks (mypy)" mypy --strict --cache-dir artifacts/mypy "$HERE"/*.py
 has shellcheck shellcheck && check "shell scripts (shellcheck)" check_shell_scripts
 if has npm npm; then

@@ -8,7 +8,7 @@ from sources import FOLDERS, files_in, run, text_of
 
 FILE_LINES_MAX = 500
 METHOD_LINES_MAX = 80
-LINE_LENGTH_MAX = 140
+LINE_LENGTH_MAX = int(re.findall(r"max_line_length = (\d+)", text_of(Path(".editorconfig")))[0])
 
 # A row of a test's table reads better on one line.
 TABLE_ROW = re.compile(r"\s*\[(Long)?InlineData\(")

@@ -4,7 +4,6 @@ rules:
   indentation:
     indent-sequences: whatever
   line-length:
-    max: 140
     # Generated files and those that tests expect or feed: descriptions and addresses are one line.
     ignore: |
       /manifests/crd/
