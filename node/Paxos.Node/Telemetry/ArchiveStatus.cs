@@ -25,6 +25,12 @@ internal sealed record ArchiveStatus
     /// <summary>The date of the newest backup; null without one.</summary>
     public required DateTimeOffset? BackupAt { get; init; }
 
+    /// <summary>The start of the newest recovery window without a gap. Null without one, and on a learner that does not upload.</summary>
+    public DateTimeOffset? RestorableFrom { get; init; }
+
+    /// <summary>The end of that window; null without one.</summary>
+    public DateTimeOffset? RestorableTo { get; init; }
+
     /// <summary>When the archive was last verified; null if never.</summary>
     public required DateTimeOffset? VerifiedAt { get; init; }
 
@@ -63,6 +69,8 @@ internal sealed record ArchiveStatus
         ArchivedSlot = (learner?.ChangedAt <= progress.Tail?.End ? learner.AppliedTo : progress.Tail?.End)?.Number ?? 0,
         LagMilliseconds = (long)health.Lag.TotalMilliseconds,
         BackupAt = progress.Record.Tail.Base?.Date,
+        RestorableFrom = progress.Bases.FirstOrDefault(backup => backup.Slot >= progress.Tail?.Start)?.Date,
+        RestorableTo = progress.Tail is { NeedsBase: false } tail ? tail.Date : null,
         VerifiedAt = progress.Record.Verified?.Date,
         Damaged = health.Verification == VerificationState.Damaged,
         UploadedBytes = progress.UploadedBytes,

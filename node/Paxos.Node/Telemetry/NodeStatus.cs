@@ -173,6 +173,9 @@ internal sealed record NodeStatus
 
     public MemoryStatus? Memory { get; init; }
 
+    /// <summary>Null without a data folder, and before the first measurement.</summary>
+    public DiskStatus? Disk { get; init; }
+
     /// <summary>All members that gossip knows, this node among them, by name.</summary>
     public required IReadOnlyList<ClusterMember> Members { get; init; }
 

@@ -83,6 +83,9 @@ internal sealed record AcceptorStatus
 /// <summary>A learner's part of the status.</summary>
 internal sealed record LearnerStatus
 {
+    /// <summary>Null unless this process has applied a restore. It is not kept across a restart; the operator records it.</summary>
+    public RestoreSourceStatus? RestoredFrom { get; init; }
+
     /// <summary>32 hexadecimal digits; empty where it has no disk.</summary>
     public required string DiskId { get; init; }
 
@@ -161,3 +164,7 @@ internal sealed record ClientStatus
 /// <param name="BlockingReads">Values for which the event loop has waited since the store was loaded.</param>
 internal sealed record ValuesStatus(
     long Count, long Bytes, long CachedBytes, long Missing, long Unwritten, long BlockingReads, ValueStatus Files);
+
+/// <summary>The state that a cluster was restored from.</summary>
+/// <param name="ClusterId">16 hexadecimal digits; zeroes for a snapshot file.</param>
+internal sealed record RestoreSourceStatus(string ClusterId, long Revision);

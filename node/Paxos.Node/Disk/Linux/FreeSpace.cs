@@ -1,22 +1,35 @@
+using Paxos.Node.Telemetry;
+
 namespace Paxos.Node.Disk.Linux;
 
-/// <summary>The free bytes of a folder's volume, for the event loop, which must not wait for a disk that hangs.</summary>
+/// <summary>Measures a folder's file system in the background, because the event loop must not wait for a disk that hangs.</summary>
 internal sealed class FreeSpace(string folder)
 {
-    private Task<long?>? reading;
-    private long? bytes;
+    private Task<DiskStatus?>? reading;
+    private DiskStatus? last;
 
-    /// <summary>Returns the last answer, null before the first, and asks again unless a question is open.</summary>
-    public long? Poll()
+    /// <summary>Returns the last measurement, null before the first, and starts the next unless one is in progress.</summary>
+    public DiskStatus? Poll()
     {
         if (reading is not { IsCompleted: false })
         {
-            bytes = reading?.Result;
+            last = reading?.Result;
             reading = Task.Factory.StartNew(Read, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         }
 
-        return bytes;
+        return last;
     }
 
-    private long? Read() => new LinuxDisk(folder).MeasureFreeBytes();
+    private DiskStatus? Read()
+    {
+        try
+        {
+            var drive = new DriveInfo(folder);
+            return new DiskStatus(drive.TotalSize, drive.AvailableFreeSpace);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
 }

@@ -54,6 +54,9 @@ internal static class RoleStatusMapping
         Revision = learner.Store.Revision,
         CompactRevision = learner.Store.CompactRevision,
         Keys = learner.Store.KeyCount,
+        RestoredFrom = learner.ArchiveFeed.RestoredFrom is { } source && source != Origin.Empty
+            ? new($"{source.ClusterId:x16}", source.Revision)
+            : null,
         Sessions = learner.SessionCount,
         LeaseOverdueMilliseconds = learner.LeaseOverdueMilliseconds,
         StoreBytes = learner.Store.Bytes,

@@ -47,7 +47,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     private readonly JournalGrowth journalGrowth = new();
     private readonly DateTimeOffset startedAt;
     private readonly Learner? ownLearner;
-    private FreeSpace? freeSpace;
+    private readonly FreeSpace? freeSpace;
+    private DiskStatus? disk;
     private TimeSpan? diskFullIn;
     private ReportedTimings timings;
     private long requestedAt = long.MinValue;
@@ -73,6 +74,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     {
         this.options = options;
         memory = options.Memory;
+        freeSpace = options.Data is { } data ? new FreeSpace(data) : null;
         this.roles = roles.All;
         membership = roles.Membership;
         this.addresses = addresses;
@@ -138,6 +140,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         {
             publishedAt = now;
             progress.Add(now.Milliseconds, current.ChosenSlot);
+            disk = freeSpace?.Poll();
             diskFullIn = ForecastDisk(now);
             timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
             PublishByGossip(current);
@@ -174,7 +177,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
 
     private TimeSpan? ForecastDisk(Instant now)
     {
-        if (current.Acceptor is not { } acceptor || options.Data is not { } data)
+        if (current.Acceptor is not { } acceptor)
         {
             return null;
         }
@@ -182,8 +185,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         journalGrowth.Add(now.Milliseconds, acceptor.JournalBytes);
         var isBlocked = membership.Members.Any(
             member => ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, ReportedCondition.TrimBlocked) is not null);
-        freeSpace = isBlocked ? freeSpace ?? new FreeSpace(data) : null;
-        return freeSpace?.Poll() is { } free ? journalGrowth.FindTimeLeft(now.Milliseconds, free) : null;
+        return isBlocked && disk is not null ? journalGrowth.FindTimeLeft(now.Milliseconds, disk.FreeBytes) : null;
     }
 
     private string FormatConditions(RoleFacts facts, NodeCondition condition)
@@ -272,6 +274,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             StartedAt = startedAt,
             ReportedAt = now,
             UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,
+            Disk = disk,
             ResidentBytes = Environment.WorkingSet,
             Memory = MemoryStatus.Read(memory, meters.Callers) with { StoreRoomBytes = StoreCapacity.Project(memory.StoreBytes, size) },
             Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
