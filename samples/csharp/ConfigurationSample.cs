@@ -14,7 +14,7 @@ internal static class ConfigurationSample
         var settings = new PrefixConfiguration(client, prefix);
         var following = settings.FollowAsync(stop);
 
-        // The host does not start with defaults because the store is slow to answer.
+        // The host does not start with defaults because the store is slow to respond.
         await await Task.WhenAny(settings.Loaded, following);
 
         var builder = Host.CreateEmptyApplicationBuilder(null);

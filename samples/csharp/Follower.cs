@@ -21,7 +21,7 @@ internal sealed class Follower(
     // The revision that has been reached, from which any endpoint can go on; 0 when a list is needed.
     private long revision;
 
-    /// <summary>The answers to one watch. With the metadata hasleader, a node that is cut off from the others ends it.</summary>
+    /// <summary>The responses of one watch. With the metadata hasleader, a node that is cut off from the others cancels it.</summary>
     public static async IAsyncEnumerable<WatchResponse> WatchAsync(
         EtcdClient client, WatchCreateRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -45,7 +45,7 @@ internal sealed class Follower(
             }
             catch (RpcException error) when (error.StatusCode == StatusCode.OutOfRange)
             {
-                // The list's revision was compacted between two pages, so it begins again.
+                // The list's revision was compacted between two pages, so it starts again.
             }
         }
     }

@@ -6,7 +6,7 @@ using Grpc.Core;
 namespace Samples;
 
 /// <summary>
-/// A lease that is kept alive, and that says when it may have ended. The client's own <c>LeaseKeepAlive</c> ends at the first restart of a
+/// A lease that is kept alive, and that reports when it may have expired. The client's own <c>LeaseKeepAlive</c> ends at the first restart of a
 /// node, and the lease then expires unnoticed.
 /// </summary>
 internal sealed class Session(EtcdClient client, long lease, CancellationTokenSource ending)
@@ -59,7 +59,7 @@ internal sealed class Session(EtcdClient client, long lease, CancellationTokenSo
     /// <summary>Repeats a call for as long as the session lasts.</summary>
     public Task<T> RetryAsync<T>(Func<Task<T>> call) => Store.RetryAsync(call, Token);
 
-    // The time counts from before the request was sent, so the lease ends here sooner than in the store.
+    // The time counts from before the request was sent, so the lease expires here sooner than in the store.
     private void EndAfter(long seconds, Stopwatch sent) =>
         ending.CancelAfter(TimeSpan.FromSeconds(Math.Max(0, seconds - sent.Elapsed.TotalSeconds)));
 

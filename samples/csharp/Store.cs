@@ -30,7 +30,7 @@ internal static class Store
         return client;
     }
 
-    /// <summary>Repeats a call until it is answered, or cancelled. The call must do no harm if it is executed twice.</summary>
+    /// <summary>Repeats a call until it completes or is cancelled. The call must be idempotent.</summary>
     public static async Task<T> RetryAsync<T>(Func<Task<T>> call, CancellationToken cancellationToken)
     {
         while (true)

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"go.etcd.io/etcd/clientv3"
-	"go.etcd.io/etcd/clientv3/concurrency"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/concurrency"
 )
 
 // register keeps an instance's address in the store for as long as it runs.

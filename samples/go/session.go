@@ -7,9 +7,9 @@ import (
 	"log"
 	"time"
 
-	"go.etcd.io/etcd/clientv3"
-	"go.etcd.io/etcd/clientv3/concurrency"
-	"go.etcd.io/etcd/etcdserver/api/v3rpc/rpctypes"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/concurrency"
 )
 
 const leaseSeconds = 10
@@ -62,16 +62,16 @@ func inSession(ctx context.Context, client *clientv3.Client, work func(context.C
 
 // guarded executes operations only if the key is still the one that was created at the token, however long this process was paused.
 func guarded(ctx context.Context, client *clientv3.Client, key string, token int64, operations ...clientv3.Op) error {
-	answer, err := retry(ctx, func(ctx context.Context) (*clientv3.TxnResponse, error) {
+	response, err := retry(ctx, func(ctx context.Context) (*clientv3.TxnResponse, error) {
 		return client.Txn(ctx).If(clientv3.Compare(clientv3.CreateRevision(key), "=", token)).Then(operations...).Commit()
 	})
-	if err == nil && !answer.Succeeded {
+	if err == nil && !response.Succeeded {
 		return errLost
 	}
 	return err
 }
 
-// endsSession says whether a new session may do better. A compaction ends the watch of a contender that waits.
+// endsSession says whether a new session may do better. A compaction cancels the watch of a contender that waits.
 func endsSession(err error) bool {
 	return isTransient(err) || errors.Is(err, errLost) || errors.Is(err, context.Canceled) ||
 		errors.Is(err, rpctypes.ErrLeaseNotFound) || errors.Is(err, rpctypes.ErrCompacted)

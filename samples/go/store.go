@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"go.etcd.io/etcd/clientv3"
-	"go.etcd.io/etcd/etcdserver/api/v3rpc/rpctypes"
-	"go.etcd.io/etcd/pkg/transport"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"go.etcd.io/etcd/client/pkg/v3/transport"
+	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
@@ -37,18 +37,18 @@ func connect() (*clientv3.Client, error) {
 	return clientv3.New(config)
 }
 
-// retry repeats a call until it is answered, or until ctx ends. The call must do no harm if it is executed twice.
+// retry repeats a call until it gets a response, or until ctx ends. The call must be idempotent.
 func retry[T any](ctx context.Context, call func(context.Context) (T, error)) (T, error) {
 	for {
 		attempt, cancel := context.WithTimeout(ctx, 2*time.Second)
-		answer, err := call(attempt)
+		response, err := call(attempt)
 		cancel()
 		if !isTransient(err) || ctx.Err() != nil {
-			return answer, err
+			return response, err
 		}
 		log.Print(err)
 		if err := sleep(ctx, 200*time.Millisecond); err != nil {
-			return answer, err
+			return response, err
 		}
 	}
 }

@@ -7,9 +7,9 @@ import (
 	"log"
 	"time"
 
-	"go.etcd.io/etcd/clientv3"
-	"go.etcd.io/etcd/etcdserver/api/v3rpc/rpctypes"
-	"go.etcd.io/etcd/mvcc/mvccpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
 // watch lists a prefix and follows its changes, without missing one or seeing one twice.
@@ -64,14 +64,14 @@ func list(ctx context.Context, client *clientv3.Client, prefix string) (int64, e
 
 // follow returns the revision that it has reached. The client itself resumes the watch after a broken connection.
 func follow(ctx context.Context, client *clientv3.Client, prefix string, revision int64) (int64, error) {
-	// With WithRequireLeader, a node that is cut off from the others ends the watch.
+	// With WithRequireLeader, a node that is cut off from the others cancels the watch.
 	ctx, cancel := context.WithCancel(clientv3.WithRequireLeader(ctx))
 	defer cancel()
-	for answer := range client.Watch(ctx, prefix, clientv3.WithPrefix(), clientv3.WithRev(revision+1)) {
-		if err := answer.Err(); err != nil {
+	for response := range client.Watch(ctx, prefix, clientv3.WithPrefix(), clientv3.WithRev(revision+1)) {
+		if err := response.Err(); err != nil {
 			return revision, err
 		}
-		for _, event := range answer.Events {
+		for _, event := range response.Events {
 			revision = event.Kv.ModRevision
 			if event.Type == mvccpb.DELETE {
 				fmt.Printf("delete %d %s\n", revision, event.Kv.Key)

@@ -1,4 +1,4 @@
-// A lease that is kept alive, and that says when it may have ended.
+// A lease that is kept alive, and that reports when it may have expired.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EtcdLeaseInvalidError } from 'etcd3';
 import { answers, retry, within } from './store.js';
@@ -22,7 +22,7 @@ const SECONDS = 10;
 export async function withSession(client, stop, work) {
   const ending = new AbortController();
   const end = () => ending.abort();
-  // The time of a lease counts from before the request was sent, so it ends here sooner than in the store.
+  // The TTL of a lease counts from before the request was sent, so it expires here sooner than in the store.
   let sent = 0;
   const { ID: lease } = await retry(stop, () => {
     sent = performance.now();

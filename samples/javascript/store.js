@@ -28,7 +28,7 @@ function connect() {
 export const within = milliseconds => ({ deadline: Date.now() + milliseconds });
 
 /**
- * Repeats a call until it is answered, or until the signal. The call must do no harm if it is executed twice.
+ * Repeats a call until it is answered, or until the signal. The call must be idempotent.
  * @template T
  * @param {AbortSignal} signal
  * @param {() => PromiseLike<T>} call
@@ -52,7 +52,7 @@ export async function retry(signal, call) {
 }
 
 /**
- * With the metadata hasleader, a node that is cut off from the others ends the watch.
+ * With the metadata hasleader, a node that is cut off from the others cancels the watch.
  * @param {Etcd3} client
  */
 export const openWatch = client => client.watchClient.watch({

@@ -1,4 +1,4 @@
-"""A lease that is kept alive, and that says when it may have ended."""
+"""A lease that is kept alive, and that reports when it may have expired."""
 import contextlib
 import threading
 import time
@@ -55,7 +55,7 @@ class Session:
         self._ended.wait(min(seconds, self._deadline - time.monotonic()))
         self.check()
 
-    # The time of a lease counts from before the request was sent, so it ends here sooner than in the store.
+    # The TTL of a lease counts from before the request was sent, so it expires here sooner than in the store.
     def _grant(self, client: etcd3.Etcd3Client) -> int:
         self._deadline = time.monotonic() + SECONDS
         return int(client.lease(SECONDS).id)

@@ -46,7 +46,7 @@ class Store:
         self._current = 0
 
     def retry(self, call: Callable[[etcd3.Etcd3Client], T], check: Callable[[], None] = lambda: None) -> T:
-        """Repeats a call until it is answered, or until check raises. The call must do no harm if it is executed twice."""
+        """Repeats a call until it is answered, or until check raises. The call must be idempotent."""
         while True:
             check()
             index = self._current

@@ -20,7 +20,7 @@ class Follower:
                 self._list(client)
             self._watch(client)
         except grpc.RpcError as error:
-            # OUT_OF_RANGE: the list's revision was compacted between two pages, and the next call begins again.
+            # OUT_OF_RANGE: the list's revision was compacted between two pages, and the next call starts again.
             if error.code() != grpc.StatusCode.OUT_OF_RANGE:
                 raise
 
@@ -43,7 +43,7 @@ class Follower:
 
     def _watch(self, client: etcd3.Etcd3Client) -> None:
         watch = etcdrpc.WatchCreateRequest(key=self._start, range_end=self._end, start_revision=self._revision + 1)
-        # With hasleader, a node that is cut off from the others ends the watch.
+        # With hasleader, a node that is cut off from the others cancels the watch.
         metadata = (*(client.metadata or ()), ("hasleader", "true"))
         answers = etcdrpc.WatchStub(client.channel).Watch(iter([etcdrpc.WatchRequest(create_request=watch)]), metadata=metadata)
         try:

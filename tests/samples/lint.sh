@@ -15,7 +15,7 @@ is_formatted() {
 check "the samples are built" tests/samples/prepare.sh
 check "the linters of JavaScript are installed" install_npm_packages tests/checks
 check "Go (gofmt)" is_formatted
-check "Go (vet)" debian_go vet ./samples/go ./tests/Paxos.Bench/GoClient
+check "Go (vet)" debian_go vet "$DEBIAN_GO_SAMPLES" ./tests/Paxos.Bench/GoClient
 check "Python (flake8)" flake8 --max-line-length 140 samples/python
 # The client has no annotations, so what it returns has the type Any.
 check "Python (mypy)" mypy --strict --ignore-missing-imports --no-warn-return-any --cache-dir "$work" samples/python

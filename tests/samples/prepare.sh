@@ -7,5 +7,6 @@ mkdir -p artifacts/samples
 {
   flock 9
   install_npm_packages samples/javascript
-  debian_go build -o artifacts/samples/go ./samples/go
+  copy_go_samples_for_debian
+  debian_go build -o artifacts/samples/go "$DEBIAN_GO_SAMPLES"
 } 9> artifacts/samples/lock >&2
