@@ -4,20 +4,20 @@ set -euo pipefail
 
 usage() {
   cat << 'USAGE'
-Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archive URL] [--begin-from SOURCE [--at MOMENT]]
-                                 start the nodes that do not run and wait until all are ready;
+Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archive URL] [--begin-from SOURCE [--at TIME]]
+                                 start the nodes that are not running, and wait until all are ready;
                                  --combined: three nodes that each hold all four roles, instead of the ten;
-                                 --fresh stops them where they run, and deletes their data first;
-                                 --acceptors changes their number while the cluster answers;
+                                 --fresh stops them if they are running, and deletes their data first;
+                                 --acceptors changes their number while the cluster serves;
                                  --tls: TLS on every port, with certificates in .paxos/tls/, until --tls=false or --fresh;
-                                 --archive: backups and the log go to a folder or to S3, for a restore to any second;
-                                 --begin-from: a new cluster begins from such an archive, or from a snapshot file;
+                                 --archive: continuous backup to a folder or to S3, for point-in-time recovery;
+                                 --begin-from: restore a new cluster from such an archive, or from a snapshot file;
                                  --archive-key-file FILE: the keys of both, if they are encrypted;
                                  paths are relative to this script's folder
        ./run.sh stop             stop the nodes, the ten or the three; their data stays in .paxos/
        ./run.sh status           show each node's process and whether it is ready
        ./run.sh swarm            run them on Docker Swarm instead; see docs/operate/swarm.md
-With any verb, --native first compiles the programs to machine code, as they are shipped. That takes minutes, and gcc or clang.
+With any command, --native first compiles the programs to machine code, as they are shipped. That takes minutes, and gcc or clang.
 This script and ./paxosctl then use them until the sources change. Nodes that run keep their program until they are stopped.
 More options, such as --timeout 90s or -o json, are those of 'paxosctl local'.
 USAGE

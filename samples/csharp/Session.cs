@@ -6,7 +6,7 @@ using Grpc.Core;
 namespace Samples;
 
 /// <summary>
-/// A lease that is kept alive, and that reports when it may have expired. The client's own <c>LeaseKeepAlive</c> ends at the first restart of a
+/// A lease that is kept alive and reports when it may have expired. The client's own <c>LeaseKeepAlive</c> ends at the first restart of a
 /// node, and the lease then expires unnoticed.
 /// </summary>
 internal sealed class Session(EtcdClient client, long lease, CancellationTokenSource ending)
