@@ -18,8 +18,8 @@ public static class Invariant
 }
 
 /// <summary>
-/// A rule of <see cref="Invariant.Check"/> is broken. The process must end, because its state can no longer be trusted, so nothing but
-/// the top of the process may catch this exception.
+/// An <see cref="Invariant.Check"/> failed. The process must exit, because its state can no longer be trusted, so only the top-level
+/// handler may catch this exception.
 /// </summary>
 public sealed class InvariantException(string message) : Exception(message);
 

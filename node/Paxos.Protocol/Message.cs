@@ -1,6 +1,6 @@
 namespace Paxos.Protocol;
 
-/// <summary>What roles send each other, and what a role and the process around it send each other.</summary>
+/// <summary>A message between two roles, or between a role and its host (the process that runs it).</summary>
 public abstract record Message;
 
 /// <summary>A message with its sender and receiver, and the cluster that the receiver compares with its own.</summary>
@@ -8,5 +8,5 @@ public abstract record Message;
 /// <param name="Epoch">The newest epoch that the sender knows.</param>
 public sealed record Envelope(NodeId From, NodeId To, ulong ClusterId, uint Epoch, Message Message);
 
-/// <summary>A fact that a role reports to its process, for the log and the metrics. No rule of the protocol rests on it.</summary>
+/// <summary>A fact that a role reports to its process, for the log and the metrics. No rule of the protocol depends on it.</summary>
 public abstract record Event;

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol;
 
 /// <summary>
-/// Every duration, size and bound of the roles, each with its reason. The time-outs are those for a local network and fast disks; the
-/// roles add what they measure (rule Q2). Only some durations are offered as settings. Durations are in milliseconds.
+/// Every duration, size and bound of the roles, each with its reason. The timeouts are those for a local network and fast disks; the roles
+/// add what they measure (rule Q2). Only some durations are offered as settings. Durations are in milliseconds.
 /// </summary>
 public sealed record ProtocolOptions
 {
@@ -22,8 +22,8 @@ public sealed record ProtocolOptions
     public int ElectionMaximumMilliseconds { get; init; } = 1_000;
 
     /// <summary>
-    /// In the place of <see cref="ElectionMinimumMilliseconds"/> at a start, when there may never have been a leader. A long election time
-    /// protects a leader that exists, and those that have heard of it still refuse the pre-election.
+    /// Replaces <see cref="ElectionMinimumMilliseconds"/> at startup, when there may never have been a leader. A long timeout only protects
+    /// an existing leader, and acceptors that know one still refuse the pre-election.
     /// </summary>
     public int FirstElectionMilliseconds => Math.Min(ElectionMinimumMilliseconds, Math.Max(500, 2 * HeartbeatMilliseconds));
 
@@ -36,7 +36,7 @@ public sealed record ProtocolOptions
     /// <summary>A leader that stepped down because it reached no learner does not campaign for this time. Default 5,000.</summary>
     public int LearnerTimeoutPenaltyMilliseconds { get; init; } = 5_000;
 
-    /// <summary>A transfer of leadership must succeed within this time, or the leader goes on leading. Default 1,000.</summary>
+    /// <summary>A transfer of leadership must succeed within this time, or the leader remains the leader. Default 1,000.</summary>
     public int LeadershipTransferMilliseconds { get; init; } = 1_000;
 
     /// <summary>A node repeats a request without a response after this time. Default 100: a local round trip with a slow fsync.</summary>
@@ -56,7 +56,7 @@ public sealed record ProtocolOptions
     /// <summary>Whether a blank acceptor only joins a formed cluster, and never forms one. Default false.</summary>
     public bool JoinOnly { get; init; }
 
-    /// <summary>Whether a learner's host has a state for a blank store to begin from. Such a learner never serves a blank store.</summary>
+    /// <summary>Whether the learner's host has a restore source. Such a learner never serves a blank store.</summary>
     public bool HasOrigin { get; init; }
 
     /// <summary>
@@ -76,7 +76,7 @@ public sealed record ProtocolOptions
 
     /// <summary>
     /// A session that was idle for this long in cluster time expires. 60,000. It is part of the replicated state and must be equal on all
-    /// learners, so it is no setting.
+    /// learners, so it is not a setting.
     /// </summary>
     public int SessionTimeToLiveMilliseconds { get; init; } = 60_000;
 
@@ -87,20 +87,19 @@ public sealed record ProtocolOptions
     public int InFlightSlotsMax { get; init; } = 4;
 
     /// <summary>
-    /// A new leader fills so many slots behind those that phase 1 found with no-ops, before its first command (rule C2). It is no setting:
-    /// it must be at least the <see cref="InFlightSlotsMax"/> of every leader before, also one of a neighbouring version. 32.
+    /// Before its first command, a new leader fills this many slots after those that phase 1 found with no-ops (rule C2). It is not a
+    /// setting: it must be at least the <see cref="InFlightSlotsMax"/> of every earlier leader, including adjacent versions. 32.
     /// </summary>
     public int FenceSlots { get; init; } = 32;
 
     /// <summary>
-    /// Cluster time stands still while the oldest slot in flight has taken this much longer than three usual commits (rule C4). Default
-    /// 500.
+    /// Cluster time stalls while the oldest slot in flight has taken this much longer than three usual commits (rule C4). Default 500.
     /// </summary>
     public int OverdueMilliseconds { get; init; } = 500;
 
     /// <summary>
-    /// A candidate waits this long for acceptors that answer it and still write their promise to disk. Default 30,000: then a disk hangs,
-    /// and another candidate may reach other acceptors.
+    /// A candidate waits this long for acceptors that respond but are still syncing their promise. Default 30,000: after that the disk
+    /// counts as hung, and another candidate may reach other acceptors.
     /// </summary>
     public int PromiseSyncMilliseconds { get; init; } = 30_000;
 
@@ -207,8 +206,8 @@ public sealed record ProtocolOptions
     public int TrimCopies { get; init; } = 2;
 
     /// <summary>
-    /// Whether fewer copies than <see cref="TrimCopies"/> do, one at least, when trimming is blocked and full disks are about to stop all
-    /// writes. Default false: if the remaining learner's disk is lost too, so is what was trimmed.
+    /// Whether fewer copies than <see cref="TrimCopies"/>, but at least one, suffice when trimming is blocked and full disks are about to
+    /// stop all writes. Default false: if the remaining learner's disk is lost too, the trimmed data is lost.
     /// </summary>
     public bool TrimsWithFewerCopiesWhenFull { get; init; }
 
@@ -231,7 +230,7 @@ public sealed record ProtocolOptions
     public long SnapshotBytes { get; init; } = 64 << 20;
 
     /// <summary>
-    /// The size of a snapshot's chunks. 1 MiB, as <see cref="ChunkBytesMax"/>. It must be equal on all learners, so it is no setting.
+    /// The size of a snapshot's chunks. 1 MiB, as <see cref="ChunkBytesMax"/>. It must be equal on all learners, so it is not a setting.
     /// </summary>
     public int SnapshotChunkBytes { get; init; } = 1 << 20;
 
@@ -276,7 +275,7 @@ public sealed record ProtocolOptions
     /// </summary>
     public int TrimStallMilliseconds { get; init; } = 10_000;
 
-    /// <summary>A learner gives up a source of a snapshot that has not sent a requested chunk for this time. Default 2,000.</summary>
+    /// <summary>A learner abandons a source of a snapshot that has not sent a requested chunk for this time. Default 2,000.</summary>
     public int ChunkTimeoutMilliseconds { get; init; } = 2_000;
 
     /// <summary>
@@ -289,9 +288,9 @@ public sealed record ProtocolOptions
     /// </summary>
     public int ChunkReadsMax { get; init; } = 16;
 
-    /// <summary>The memory of the frozen views from which a learner gives large answers.</summary>
+    /// <summary>The memory limits of the frozen views from which a learner streams large responses.</summary>
     public Store.ViewLimits Views { get; init; } = Store.ViewLimits.Default;
 
-    /// <summary>How a learner holds large values.</summary>
+    /// <summary>The settings for key-value separation.</summary>
     public Store.ValueLimits Values { get; init; } = new();
 }

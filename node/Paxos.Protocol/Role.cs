@@ -11,7 +11,7 @@ public enum Role
     /// <summary>It promises ballots and votes for batches, durably.</summary>
     Acceptor = 2,
 
-    /// <summary>It applies the chosen batches in slot order and answers reads.</summary>
+    /// <summary>It applies the chosen batches in slot order and serves reads.</summary>
     Learner = 3,
 
     /// <summary>It serves applications: it owns sessions, finds the leader, repeats requests, and matches responses to them.</summary>

@@ -23,7 +23,8 @@ internal static class TreeShape
     /// <returns>Its height; 0 for a leaf.</returns>
     private static int CheckNode(VersionPages pages, TreeNode node, byte[] low, byte[]? high, bool isRoot, bool onRightEdge)
     {
-        var least = isRoot ? 0 : onRightEdge ? 1 : TreeNode.CountMin;
+        var leastBelowRoot = onRightEdge ? 1 : TreeNode.CountMin;
+        var least = isRoot ? 0 : leastBelowRoot;
         Invariant.Check(
             node.Count >= least && node.Count <= TreeNode.Capacity,
             $"a node of the index has {node.Count} entries; {least} to {TreeNode.Capacity} are allowed");

@@ -59,7 +59,8 @@ internal sealed class LastingConditions
     /// <summary>How long a message takes that would take <paramref name="delay"/> on a short, wide link.</summary>
     public long AddTransit(Parcel parcel, long delay)
     {
-        var (from, to) = (parcel.Source, parcel.Target);
+        var from = parcel.Source;
+        var to = parcel.Target;
         var isNarrow = rates.LinkBytesPerMillisecond > 0 && sites[from] != sites[to];
         var sending = isNarrow ? parcel.Bytes.Length / (double)rates.LinkBytesPerMillisecond : 0;
         busyUntil[from, to] = Math.Max(busyUntil[from, to], world.Agenda.Now) + sending;

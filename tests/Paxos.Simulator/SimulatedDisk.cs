@@ -156,7 +156,8 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
             return false;
         }
 
-        (Blocks, kept) = (kept, null);
+        Blocks = kept;
+        kept = null;
         IsPutBack = true;
         return true;
     }
@@ -168,7 +169,8 @@ internal sealed class SimulatedDisk(NodeId role, World world, bool isLazy)
         var other = spare ?? (NewBlocks(role, world), DiskId.None, null);
         spare = (Blocks, Disk, DurableState);
         (Blocks, Disk, DurableState) = other;
-        (kept, DurableMarks) = (null, []);
+        kept = null;
+        DurableMarks = [];
     }
 
     /// <summary>The disk is replaced by an empty one.</summary>

@@ -53,8 +53,11 @@ internal sealed class SimulatedNetwork
     public void Clog(int from, int to, long milliseconds) => cloggedUntil[from, to] = world.Agenda.Now + milliseconds;
 
     /// <summary>For a while most of the answers to one process arrive a second time, seconds later.</summary>
-    public void RepeatAnswers(int target, long milliseconds) =>
-        (answersRepeatedFor, answersRepeatedUntil) = (target, world.Agenda.Now + milliseconds);
+    public void RepeatAnswers(int target, long milliseconds)
+    {
+        answersRepeatedFor = target;
+        answersRepeatedUntil = world.Agenda.Now + milliseconds;
+    }
 
     /// <summary>Resets the connection between two processes: of what is on its way any part is lost.</summary>
     public void Reset(int left, int right)
@@ -66,14 +69,19 @@ internal sealed class SimulatedNetwork
     /// <summary>Keeps gossip, and nothing else, from crossing between two sides for a while.</summary>
     /// <param name="sides">A bit for each process.</param>
     /// <param name="milliseconds">How long.</param>
-    public void SplitGossip(ulong sides, long milliseconds) => (gossipSides, gossipSplitUntil) = (sides, world.Agenda.Now + milliseconds);
+    public void SplitGossip(ulong sides, long milliseconds)
+    {
+        gossipSides = sides;
+        gossipSplitUntil = world.Agenda.Now + milliseconds;
+    }
 
     /// <summary>Heals everything.</summary>
     public void Heal()
     {
         Array.Clear(isCut);
         Array.Clear(cloggedUntil);
-        (gossipSplitUntil, answersRepeatedUntil) = (0, 0);
+        gossipSplitUntil = 0;
+        answersRepeatedUntil = 0;
     }
 
     /// <summary>Whether messages from one process to another are lost.</summary>

@@ -110,11 +110,15 @@ internal sealed class SimulatedProcess
         clockOffset = random.Next(0, 1_000_000_000) + world.Faults.AgeMilliseconds;
         clockRate = world.Faults.DrawClockRate(world.Random);
         tickMilliseconds = world.Conditions is null ? world.Random.Next(5, 15) : 50;
-        (pausedUntil, frozenFor, newest, Slowness) = (0, 0, default, 1);
+        pausedUntil = 0;
+        frozenFor = 0;
+        newest = default;
+        Slowness = 1;
         roleClock = world.Conditions is null ? null : new RoleClock(ReadClock());
         isStepPlanned = false;
         var incarnation = Incarnation;
-        (tick, step) = (() => Tick(incarnation), () => Step(incarnation));
+        tick = () => Tick(incarnation);
+        step = () => Step(incarnation);
         Membership = RoleFactory.MakeMembership(Plan, Version, world.Topology, bootNonce, new Prng(random.NextBits()));
         Seeds = world.Faults.FirstSettings ? world.Topology.Acceptors : world.PresentAcceptors;
         var isJoinOnly = world.Topology.Spares > 0 && (world.Checkers.Formed is not null || !Seeds.Contains(Name));
@@ -142,7 +146,12 @@ internal sealed class SimulatedProcess
             var disk = disks.GetValueOrDefault(role);
             var own = disk is null ? context : context with { FreshDisk = disk.Disk };
             var node = RoleFactory.Make(role, own, new Prng(random.NextBits()), carriesGossip: index == 0);
-            (node as Protocol.Roles.Learner)?.SetSurroundings(world.HasValueFiles, world.HasValueFiles && world.Random.Chance(0.2));
+            if (node is Protocol.Roles.Learner learner)
+            {
+                learner.MayProposeValueSeparation = world.HasValueFiles;
+                learner.ForcesLowDiskMode = world.HasValueFiles && world.Random.Chance(0.2);
+            }
+
             roles.Add(new SimulatedRole(world, node, disk));
             foreach (var record in recovered.GetValueOrDefault(role) ?? [])
             {

@@ -70,7 +70,8 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
             MakeDurable(sealing);
         }
 
-        (begun, sealedAt) = (null, 0);
+        begun = null;
+        sealedAt = 0;
     }
 
     /// <summary>The disk is replaced by an empty one.</summary>
@@ -128,7 +129,8 @@ internal sealed class SimulatedSnapshots(NodeId owner, World world)
 
     private void Seal(SealSnapshotFile seal, File sealing)
     {
-        (sealing.Manifest, sealing.Addresses) = (seal.Manifest, seal.Addresses);
+        sealing.Manifest = seal.Manifest;
+        sealing.Addresses = seal.Addresses;
         world.Find(owner.Name)!.Values.RequireDurable(seal.Addresses);
         var incarnation = world.Find(owner.Name)!.Incarnation;
         var slow = world.Random.Chance(world.Faults.SlowSnapshotDisk) ? world.Random.Next(100, 2_000) : 0;

@@ -36,7 +36,11 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
     private SimulatedProcess Process => world.Find(owner.Name)!;
 
     /// <summary>A process starts.</summary>
-    public void Open() => (Found, busyUntil) = ([.. files.Select(file => (file.Key, (long)file.Value.Bytes.Count))], 0);
+    public void Open()
+    {
+        Found = [.. files.Select(file => (file.Key, (long)file.Value.Bytes.Count))];
+        busyUntil = 0;
+    }
 
     /// <summary>Takes what the learner asks of its process.</summary>
     public void Take(ValueWork work)
@@ -61,7 +65,8 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
     /// <inheritdoc/>
     public bool TryRead(long address, Span<byte> value)
     {
-        var (number, offset) = (ValuePlace.FileOf(address), ValuePlace.OffsetOf(address));
+        var number = ValuePlace.FileOf(address);
+        var offset = ValuePlace.OffsetOf(address);
         if (files.TryGetValue(number, out var file) && offset + value.Length <= file.Bytes.Count)
         {
             world.Counters.ValuesRead++;
@@ -85,7 +90,8 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
             return "the disk is full";
         }
 
-        var (number, offset) = (ValuePlace.FileOf(address), ValuePlace.OffsetOf(address));
+        var number = ValuePlace.FileOf(address);
+        var offset = ValuePlace.OffsetOf(address);
         var file = files.TryGetValue(number, out var known) ? known : files[number] = new File();
         if (file.Bytes.Count != offset && !damaged.Contains(number))
         {

@@ -6,8 +6,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// An acceptor is its disk: who the disk is, which cluster it belongs to, and whether it may vote there. It exchanges identities with the
-/// other initial acceptors until the cluster is formed, and journal positions for as long as it runs.
+/// Tracks the identity of an acceptor's disk, the cluster that it belongs to, and whether it may vote. Acceptors are identified by disk,
+/// not by name. It exchanges identities with the other initial acceptors until the cluster is formed, and journal positions from then on.
 /// </summary>
 public sealed class AcceptorDisk
 {
@@ -25,17 +25,19 @@ public sealed class AcceptorDisk
         rollback = new RollbackDetection(node, formation);
     }
 
-    /// <summary>The disk's id and how far forming has come; null before the first tick.</summary>
+    /// <summary>The disk's id and its state in cluster formation; null before the first tick.</summary>
     public IdentityRecord? Identity => formation.Identity;
 
-    /// <summary>Why forming cannot go on until a person acts; null while it can.</summary>
+    /// <summary>The conflict that blocks cluster formation until an administrator acts; null if there is none.</summary>
     public string? FormingContradiction => formation.Contradiction;
 
     /// <summary>Whether it waits to be admitted to a formed cluster (rule F3).</summary>
     public bool IsForeign => node.Configuration is null
         && (formation.ForeignConfiguration is not null || (node.Options.JoinOnly && Identity?.State == DiskState.Blank));
 
-    /// <summary>Whether a change of the acceptors has taken it out. It goes on answering, because the change may still need it.</summary>
+    /// <summary>
+    /// Whether a reconfiguration has removed it. It keeps responding, because it may be needed until the change is complete.
+    /// </summary>
     public bool IsRemoved => node.Configuration?.Contains(Id) == false;
 
     /// <summary>Whether enough other acceptors have confirmed that it was not restored to an older state (rule K1).</summary>
@@ -61,31 +63,62 @@ public sealed class AcceptorDisk
 
     internal DiskId Id => formation.Disk;
 
-    internal string NotReadyReason => QuarantineReason.Length > 0 ? QuarantineReason
-        : IsRemoved ? $"this disk was removed and is no member of {node.Configuration}; it may be deleted when paxosctl acceptors "
-            + "says complete, and joins again only with an empty data folder"
-        : IsJoining ? $"joins, and waits for the journal positions of {string.Join(", ", rollback.AwaitedConfirmations)}"
-        : IsForeign ? AdmissionReason
-        : formation.Contradiction is { } contradiction ? contradiction
-        : !formation.IsActive ? $"waits for {string.Join(", ", formation.WaitsFor)}"
-        : !IsConfirmed ? $"waits for {string.Join(", ", rollback.AwaitedConfirmations)} to confirm that its disk is up to date"
-        : string.Empty;
+    internal string NotReadyReason
+    {
+        get
+        {
+            if (QuarantineReason.Length > 0)
+            {
+                return QuarantineReason;
+            }
+
+            if (IsRemoved)
+            {
+                return $"this disk was removed and is no member of {node.Configuration}; it may be deleted when paxosctl acceptors "
+                    + "says complete, and joins again only with an empty data folder";
+            }
+
+            if (IsJoining)
+            {
+                return $"joins, and waits for the journal positions of {string.Join(", ", rollback.AwaitedConfirmations)}";
+            }
+
+            if (IsForeign)
+            {
+                return AdmissionReason;
+            }
+
+            if (formation.Contradiction is { } contradiction)
+            {
+                return contradiction;
+            }
+
+            if (!formation.IsActive)
+            {
+                return $"waits for {string.Join(", ", formation.WaitsFor)}";
+            }
+
+            if (!IsConfirmed)
+            {
+                return $"waits for {string.Join(", ", rollback.AwaitedConfirmations)} to confirm that its disk is up to date";
+            }
+
+            return string.Empty;
+        }
+    }
 
     // It is admitted and knows the configurations, and is still blank on disk.
     private bool IsJoining => node.Configuration is not null && !formation.IsActive;
 
     private string AdmissionReason => formation.ForeignConfiguration switch
     {
-        null => "this disk is blank and may only join a formed cluster; none of the acceptors in its settings has answered for one",
-        var cluster => $"this disk is no member of cluster {cluster.ClusterId:x16} and does not vote; "
-            + (Identity!.State != DiskState.Blank ? "it has recorded another cluster, so empty its data folder"
-                : cluster.Find(node.Id.Name) is null ? $"add it with paxosctl acceptors add {node.Id.Name}"
-                : "paxosctl acceptors says when it replaces the former disk"),
+        null => "this disk is blank and may only join a formed cluster; none of the configured acceptors has reported one",
+        var cluster => $"this disk is no member of cluster {cluster.ClusterId:x16} and does not vote; {DescribeRemedy(cluster)}",
     };
 
     /// <summary>
-    /// Whether it takes part in ballots of an epoch: it has that configuration (rule E6) and is confirmed in it, or in the one before if
-    /// it stands only there (rule K1).
+    /// Whether it may vote in an epoch: it knows that configuration (rule E6) and is confirmed in it, or in the previous one if it is a
+    /// member only there (rule K1).
     /// </summary>
     internal bool MayVoteIn(uint epoch)
     {
@@ -178,6 +211,18 @@ public sealed class AcceptorDisk
             default:
                 return false;
         }
+    }
+
+    private string DescribeRemedy(Configuration cluster)
+    {
+        if (Identity!.State != DiskState.Blank)
+        {
+            return "it has recorded another cluster, so empty its data folder";
+        }
+
+        return cluster.Find(node.Id.Name) is null
+            ? $"add it with paxosctl acceptors add {node.Id.Name}"
+            : "paxosctl acceptors says when it replaces the former disk";
     }
 
     private void RequestIdentities()
@@ -276,7 +321,7 @@ public sealed class AcceptorDisk
         }
         else if (IsJoining && rollback.HasHeardMajority)
         {
-            // K3: a disk that had never heard of the others would confirm one that was restored to an older state.
+            // K3: without the others' journal positions, this disk could confirm one that was rolled back.
             rollback.SavePositions();
             Activate();
         }

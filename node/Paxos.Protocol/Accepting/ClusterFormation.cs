@@ -4,8 +4,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// How the disks of the initial acceptors form exactly one cluster. A disk is Blank, then has Recorded a configuration, then is Active in
-/// it. It never goes back, and only a reconfiguration may change what it recorded (rules F1 to F3).
+/// Bootstraps exactly one cluster from the disks of the initial acceptors. A disk moves from Blank to Recorded (it has stored a
+/// configuration) to Active. It never moves back, and only a reconfiguration may change what it recorded (rules F1 to F3).
 /// </summary>
 /// <param name="initialNames">The names that the cluster is to be formed of, this one among them.</param>
 /// <param name="pinnedClusterId">The only cluster id to record, or 0.</param>
@@ -17,13 +17,13 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
 
     private readonly SortedDictionary<string, IdentityResponse> identities = new(StringComparer.Ordinal);
 
-    /// <summary>How far this disk has come; null before its first record.</summary>
+    /// <summary>This disk's id and state; null before its first record.</summary>
     public IdentityRecord? Identity { get; private set; }
 
     /// <summary>The disk's id, from <see cref="Begin"/> on.</summary>
     public DiskId Disk => Identity!.Disk;
 
-    /// <summary>Why forming cannot go on until a person acts; null while it can.</summary>
+    /// <summary>The conflict that blocks cluster formation until an administrator acts; null if there is none.</summary>
     public string? Contradiction { get; private set; }
 
     /// <summary>The configuration of a formed cluster that does not know this disk: only a change of its acceptors admits it.</summary>
@@ -45,13 +45,14 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
     /// <summary>Records the configurations of a cluster that this disk joins, or whose acceptors have changed.</summary>
     public IdentityRecord Reconfigure(Configurations known)
     {
-        (Contradiction, ForeignConfiguration) = (null, null);
+        Contradiction = null;
+        ForeignConfiguration = null;
         return Identity = IdentityRecord.Active(Disk, known);
     }
 
     /// <summary>
-    /// Whether this disk, which is not active, belongs to a cluster whose acceptors have changed: it was admitted (rule F3), or it has
-    /// slept since it recorded the first configuration (rule F2).
+    /// Whether this inactive disk belongs to a reconfigured cluster: it was admitted (rule F3), or has been offline since it recorded the
+    /// first configuration (rule F2).
     /// </summary>
     public bool BelongsTo(Configurations known) => Identity?.State switch
     {
@@ -60,7 +61,7 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         _ => false,
     };
 
-    /// <summary>Takes what an acceptor reports of its own disk. Nothing second-hand, such as gossip, may be passed here.</summary>
+    /// <summary>Handles what an acceptor reports of its own disk. Nothing second-hand, such as gossip, may be passed here.</summary>
     public void OnIdentityResponse(string from, IdentityResponse response)
     {
         if (Identity is null || IsActive || !Others.Contains(from, StringComparer.Ordinal))
@@ -79,7 +80,7 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         }
         else if (identities.TryGetValue(from, out var before) && before.Disk != response.Disk)
         {
-            Contradiction ??= $"{from} answered with disk {before.Disk} and later with disk {response.Disk}: its disk was emptied, or "
+            Contradiction ??= $"{from} reported disk {before.Disk} and later disk {response.Disk}: its disk was emptied, or "
                 + $"two processes have this name. {Remedy}";
         }
         else if (response.Disk == Identity.Disk || identities.Any(other => other.Key != from && other.Value.Disk == response.Disk))
@@ -99,7 +100,7 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         identities[from] = response;
     }
 
-    /// <summary>Takes the next step if it is due: the record to make durable, or null.</summary>
+    /// <summary>Advances to the next state if possible; returns the record to persist, or null.</summary>
     public IdentityRecord? Advance()
     {
         if (Identity is null || IsActive || Contradiction is not null || ForeignConfiguration is not null)
@@ -128,8 +129,8 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         }
     }
 
-    // F1: a blank disk records a configuration only when every initial acceptor has answered, all disks differ, and each is blank or
-    // has recorded this very configuration.
+    // F1: a blank disk records a configuration only when every initial acceptor has responded, all disks differ, and each is blank or has
+    // recorded exactly this configuration.
     private IdentityRecord? Record(IdentityRecord identity)
     {
         if (Others.Any(other => !identities.ContainsKey(other)))

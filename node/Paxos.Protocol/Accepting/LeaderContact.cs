@@ -5,8 +5,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// Which leader this acceptor has contact with. While there is one, other candidates get no pre-election. This only dampens elections: no
-/// safety rule rests on it.
+/// Tracks this acceptor's contact with the leader. While it has contact, it refuses pre-elections (Raft's pre-vote). This only avoids
+/// needless elections: no safety rule depends on it.
 /// </summary>
 internal sealed class LeaderContact(BaseNode node, VoteLog votes)
 {
@@ -20,13 +20,13 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     private NominateSuccessor? nomination;
     private Instant nominationEndsAt;
 
-    /// <summary>The leader's name; empty if there was no contact for the longest time until an election.</summary>
+    /// <summary>The leader's name; empty after the maximum election timeout without contact.</summary>
     public string Name =>
         lastContact is { } last && node.Now.Since(last) < NameMilliseconds ? name : string.Empty;
 
     private long NameMilliseconds => Math.Max(node.Options.ElectionMaximumMilliseconds, timeout.Milliseconds);
 
-    /// <summary>Counts as contact for one more election time: a candidate that was promised a ballot gets the time to use it.</summary>
+    /// <summary>Restarts the election timeout, so that a candidate that was promised a ballot has time to use it.</summary>
     public void Record(string leader)
     {
         lastContact = node.Now;
@@ -57,7 +57,9 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
         Record(leader);
     }
 
-    /// <summary>A message below the promise has come. If it is of the leader before, that was only slow, and not dead.</summary>
+    /// <summary>
+    /// Handles a message below the promised ballot. If the previous leader sent it, that leader was slow rather than dead.
+    /// </summary>
     public void OnRejected(Ballot rejected)
     {
         if (rejected == ballot)
@@ -100,8 +102,8 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     {
         var isNominated = nomination is { } nominated && nominated.Ballot == promised && nominated.Successor == request.Owner
             && !node.Now.HasReached(nominationEndsAt);
-        var patience = name.Length == 0 ? node.Options.FirstElectionMilliseconds : timeout.Milliseconds;
-        var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= patience;
+        var silenceMax = name.Length == 0 ? node.Options.FirstElectionMilliseconds : timeout.Milliseconds;
+        var isLeaderless = lastContact is not { } last || node.Now.Since(last) >= silenceMax;
         var response = new PreElectionResponse(request.Nonce, disk, isNominated || isLeaderless, promised);
         node.SendAtOnce(from, response);
     }

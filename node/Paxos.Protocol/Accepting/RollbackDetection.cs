@@ -25,8 +25,8 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
     public bool IsDiskConfirmed => IsConfirmedIn(node.Configuration) || IsConfirmedIn(node.Configurations?.Previous);
 
     /// <summary>
-    /// Whether a joining acceptor has the positions that a majority knows (rule K3): of the set before, or of its own if it has slept until
-    /// that is gone.
+    /// Whether a joining acceptor has received the journal positions from a majority (rule K3): of the previous configuration, or of its
+    /// own if it was offline until the previous one was gone.
     /// </summary>
     public bool HasHeardMajority => IsMajorityHeard(node.Configurations!.Previous!) || IsMajorityHeard(node.Configuration!);
 
@@ -52,7 +52,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         return CountConfirmations(configuration) + 1 >= Math.Max(configuration.Phase1Quorum, configuration.Phase2Quorum);
     }
 
-    /// <summary>Forgets the disks that stand in neither configuration any more, and reports to those that have joined.</summary>
+    /// <summary>Forgets the disks that are in neither configuration any more, and reports to those that have joined.</summary>
     public void OnReconfigured()
     {
         foreach (var disk in positions.Keys.Union(confirmedGroups.Keys).Where(disk => !IsOtherAcceptor(disk)).ToArray())
@@ -110,8 +110,8 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
     }
 
     /// <summary>
-    /// Remembers another acceptor's position and answers with all known ones. An acceptor answers before its own disk is confirmed, else a
-    /// cluster that starts as a whole would wait for ever. One that joins does not (rule K3).
+    /// Records another acceptor's position and responds with all known ones. An acceptor responds even before its own disk is confirmed, or
+    /// a full cluster restart would deadlock. A joining acceptor does not respond (rule K3).
     /// </summary>
     public void OnReport(NodeId from, JournalPositionReport report)
     {
@@ -170,8 +170,8 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         return count;
     }
 
-    // Of one incarnation the higher position counts. Another incarnation counts only if it began at or above the known position: one that
-    // began lower is an earlier one, received late, or that of a disk that was restored. Neither may lower what is known.
+    // Of one incarnation the higher position counts. Another incarnation counts only if it started at or above the known position: one that
+    // started lower is an earlier one, received late, or that of a disk that was restored. Neither may lower what is known.
     private bool Remember(JournalPosition position)
     {
         if (!IsOtherAcceptor(position.Disk))
@@ -198,7 +198,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
             new JournalPosition(formation.Disk, node.Context.IncarnationId, groupAtStart, NewestGroup));
         foreach (var acceptor in known.Acceptors.DistinctBy(acceptor => acceptor.Name).Where(acceptor => acceptor.Name != node.Id.Name))
         {
-            // The set before confirms disks too, so it is told for as long as its processes run.
+            // The previous configuration's acceptors confirm disks too, so they get reports for as long as they run.
             var isGone = isSettled && !known.Newest.Contains(acceptor.Disk)
                 && node.Membership.Find(acceptor.Name) is not { State: MemberState.Alive or MemberState.Suspect };
             if (!isGone && (!confirmedGroups.TryGetValue(acceptor.Disk, out var confirmed) || confirmed < NewestGroup))
@@ -208,7 +208,7 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         }
     }
 
-    // Other incarnations of this disk were earlier, so this one must have begun with everything that they reported. A position of this
+    // Other incarnations of this disk were earlier, so this one must have started with everything that they reported. A position of this
     // incarnation can only be above what the disk holds if the machine's memory was restored as well. A late message names less, never
     // more.
     private string? FindRollback(NodeId from, JournalPosition position)
@@ -222,6 +222,6 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         return $"This disk was restored to an older state: {from.Name} knows its group {position.NewestGroup}, and "
             + (isOwn ? $"it holds {NewestGroup}. " : $"it began with {groupAtStart}. ")
             + "What it promised and voted for in between is lost. If its newest data folder "
-            + "still exists, restore that; else start the acceptor with an empty one, which takes its place.";
+            + "still exists, restore that; else start the acceptor with an empty data folder, and it will be replaced.";
     }
 }

@@ -5,8 +5,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// Lets work wait for votes that are only in the journal, and has the host read them, one page at a time. The work then begins anew, with
-/// all its checks, as if its message had been delayed in the network.
+/// Loads votes that are no longer in memory from the journal, one page at a time, for the messages that need them. Each message is then
+/// handled again with all its checks, as if the network had delayed it.
 /// </summary>
 internal sealed class VoteLoader(BaseNode node, VoteLog votes)
 {
@@ -19,9 +19,9 @@ internal sealed class VoteLoader(BaseNode node, VoteLog votes)
 
     /// <summary>Calls <paramref name="resume"/> after the next read; it waits again if that has not brought its slot.</summary>
     /// <param name="slot">The first slot that it lacks.</param>
-    /// <param name="requester">Who has one request at a time, so that this one takes the place of an earlier one; or null.</param>
+    /// <param name="requester">If set, this request replaces the same sender's earlier one.</param>
     /// <param name="bytes">The size of the batches that wait with it.</param>
-    /// <returns>False if too much waits. Senders repeat their messages.</returns>
+    /// <returns>False if the queue is full. The sender will retry.</returns>
     public bool TryWait(Slot slot, NodeId? requester, long bytes, Action resume)
     {
         var waiter = new Waiter(slot, requester, bytes, resume);
@@ -41,7 +41,7 @@ internal sealed class VoteLoader(BaseNode node, VoteLog votes)
         return true;
     }
 
-    /// <summary>Begins a read for the work that has waited longest, unless one is under way.</summary>
+    /// <summary>Starts a read for the work that has waited longest, unless one is in flight.</summary>
     public void Flush()
     {
         if (isReading || waiting.Count == 0 || !node.Now.HasReached(retryAt))
@@ -49,7 +49,7 @@ internal sealed class VoteLoader(BaseNode node, VoteLog votes)
             return;
         }
 
-        // Votes leave the memory before they are durable, so the read waits for the journal as a message would (rule V2).
+        // Votes can be evicted before they are durable, so the read waits for the journal sync, as a message would (rule V2).
         isReading = true;
         node.Send(NodeId.Host, new JournalReadRequest(votes.BeginRead(waiting[0].Slot), PageBytes));
     }
@@ -65,7 +65,8 @@ internal sealed class VoteLoader(BaseNode node, VoteLog votes)
         }
 
         var resumed = waiting;
-        (waiting, waitingBytes) = ([], 0);
+        waiting = [];
+        waitingBytes = 0;
         resumed.ForEach(waiter => waiter.Resume());
     }
 

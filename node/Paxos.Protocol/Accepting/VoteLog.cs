@@ -27,7 +27,7 @@ internal sealed class VoteLog(ProtocolOptions options)
     // Votes up to this slot are not in the tail.
     private Slot evictedTo;
 
-    // The slots of the last read, and the highest of them that has got a new record since it began.
+    // The slots of the last read, and the highest of them that has got a new record since it started.
     private SlotRange reading;
     private Slot outdatedTo;
 
@@ -53,7 +53,7 @@ internal sealed class VoteLog(ProtocolOptions options)
 
     public bool IsFaulty(Slot slot) => faulty.Contains(slot);
 
-    /// <summary>Whether the journal need not be read to tell the vote at <paramref name="slot"/>.</summary>
+    /// <summary>Whether the vote at <paramref name="slot"/> is known without reading the journal.</summary>
     public bool IsLoaded(Slot slot) => slot > evictedTo || FindUnloaded(new SlotRange(slot, slot)) is null;
 
     /// <summary>The first slot of <paramref name="range"/> whose vote is only in the journal; null if there is none.</summary>
@@ -131,7 +131,7 @@ internal sealed class VoteLog(ProtocolOptions options)
         faulty.RemoveTo(last);
     }
 
-    /// <summary>Leaves the oldest chosen votes to the journal, if the tail is too long.</summary>
+    /// <summary>Evicts the oldest chosen votes from memory if the tail is too large. They remain in the journal.</summary>
     public void Evict()
     {
         if (TailBytes <= options.VoteTailBytesMax)
@@ -144,7 +144,8 @@ internal sealed class VoteLog(ProtocolOptions options)
         var last = evictedTo;
         foreach (var (slot, vote) in tail.From(Slot.First).TakeWhile(entry => excess > 0 && entry.Slot <= ChosenTo))
         {
-            (last, excess) = (slot, excess - SizeOf(vote));
+            last = slot;
+            excess -= SizeOf(vote);
         }
 
         EvictTo(last);
@@ -161,8 +162,8 @@ internal sealed class VoteLog(ProtocolOptions options)
     }
 
     /// <summary>
-    /// Takes the result of the read, without the slots that were trimmed or got a new record meanwhile. A vote that the journal has not
-    /// brought is damaged, whatever the reason (rule V2).
+    /// Caches the result of a read, except slots that were trimmed or rewritten meanwhile. A vote that the journal did not return counts as
+    /// damaged, whatever the reason (rule V2).
     /// </summary>
     public void EndRead(JournalReadResponse response, Instant now)
     {
@@ -207,7 +208,9 @@ internal sealed class VoteLog(ProtocolOptions options)
             if (read.Count > 0 && bytes > bytesMax)
             {
                 yield return CreateChunk(new SlotRange(first, vote.Slot.Previous), read);
-                (first, read, bytes) = (vote.Slot, [], size);
+                first = vote.Slot;
+                read = [];
+                bytes = size;
             }
 
             read.Add(vote);

@@ -3,8 +3,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Accepting;
 
 /// <summary>
-/// The results of the last few reads of the journal. They are kept for a while, because a learner that has given up waiting for a slow disk
-/// asks for the same slots again, and must then be answered at once.
+/// Caches the last few journal reads. A learner that timed out on a slow disk requests the same slots again, and must then be served at
+/// once.
 /// </summary>
 /// <param name="pagesMax">How many are kept.</param>
 internal sealed class VotePages(int pagesMax)
@@ -23,7 +23,7 @@ internal sealed class VotePages(int pagesMax)
         pages.RemoveRange(0, Math.Max(0, pages.Count - pagesMax));
     }
 
-    /// <summary>A slot has a newer record than was read. Slots are used in ascending order, so a page keeps those behind it.</summary>
+    /// <summary>Invalidates a slot that has a newer record. Slots are read in ascending order, so a page keeps the later ones.</summary>
     public void Outdate(Slot slot)
     {
         pages.RemoveAll(page => page.Covers.Last == slot);

@@ -27,7 +27,9 @@ internal sealed class VoteSender(BaseNode node, VoteLog votes)
         }
     }
 
-    /// <summary>Answers for the requested slots up to the first one that is not loaded. The very first must be.</summary>
+    /// <summary>
+    /// Sends the votes of the requested slots, up to the first that is not loaded. The first requested slot must be loaded.
+    /// </summary>
     public void OnVotesRequest(NodeId from, VotesRequest request, DiskId disk, Ballot promised)
     {
         var slots = new SlotRange(request.Slots.First, votes.FindUnloaded(request.Slots)?.Previous ?? request.Slots.Last);

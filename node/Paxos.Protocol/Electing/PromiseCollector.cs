@@ -18,7 +18,7 @@ internal sealed class PromiseCollector(Slot from)
     /// <summary>The whole promise; null until every chunk has arrived.</summary>
     public CompletePromise? Complete { get; private set; }
 
-    /// <summary>Takes a chunk. One that leaves a gap is dropped: Prepare is repeated, and then the promise comes whole.</summary>
+    /// <summary>Handles a chunk. One that leaves a gap is dropped: Prepare is repeated, and then the promise comes whole.</summary>
     public void Add(Promise chunk)
     {
         if (Complete is not null || chunk.Covers.First > next || chunk.Covers.Last < next)

@@ -35,7 +35,9 @@ internal sealed record RecoveryPlan(Slot Base, IReadOnlyList<Batch> Batches, Slo
             if (group.Count > 0 && bytes + batch.Bytes.Length > bytesMax)
             {
                 yield return (first, group);
-                (first, group, bytes) = (first.Plus((ulong)group.Count), [], 0);
+                first = first.Plus((ulong)group.Count);
+                group = [];
+                bytes = 0;
             }
 
             group.Add(batch);

@@ -46,7 +46,8 @@ public sealed class ByteWriter(int capacity = 256)
     public void Release()
     {
         ArrayPool<byte>.Shared.Return(buffer);
-        (buffer, length) = ([], 0);
+        buffer = [];
+        length = 0;
     }
 
     /// <summary>Starts again at the first byte, in the same memory.</summary>
@@ -55,7 +56,7 @@ public sealed class ByteWriter(int capacity = 256)
     /// <summary>Writes one byte.</summary>
     public ByteWriter Byte(byte value)
     {
-        Room(1)[0] = value;
+        GetSpan(1)[0] = value;
         length++;
         return this;
     }
@@ -66,7 +67,7 @@ public sealed class ByteWriter(int capacity = 256)
     /// <summary>Writes four bytes.</summary>
     public ByteWriter Fixed32(uint value)
     {
-        BinaryPrimitives.WriteUInt32LittleEndian(Room(4), value);
+        BinaryPrimitives.WriteUInt32LittleEndian(GetSpan(4), value);
         length += 4;
         return this;
     }
@@ -77,7 +78,7 @@ public sealed class ByteWriter(int capacity = 256)
     /// <summary>Writes eight bytes.</summary>
     public ByteWriter Fixed64(ulong value)
     {
-        BinaryPrimitives.WriteUInt64LittleEndian(Room(8), value);
+        BinaryPrimitives.WriteUInt64LittleEndian(GetSpan(8), value);
         length += 8;
         return this;
     }
@@ -85,15 +86,15 @@ public sealed class ByteWriter(int capacity = 256)
     /// <summary>Writes one to ten bytes, seven bits in each, the lowest first.</summary>
     public ByteWriter Varint(ulong value)
     {
-        var room = Room(10);
+        var span = GetSpan(10);
         var used = 0;
         while (value >= 0x80)
         {
-            room[used++] = (byte)(value | 0x80);
+            span[used++] = (byte)(value | 0x80);
             value >>= 7;
         }
 
-        room[used++] = (byte)value;
+        span[used++] = (byte)value;
         length += used;
         return this;
     }
@@ -107,7 +108,7 @@ public sealed class ByteWriter(int capacity = 256)
     /// <summary>Writes bytes without their length.</summary>
     public ByteWriter Raw(ReadOnlySpan<byte> value)
     {
-        value.CopyTo(Room(value.Length));
+        value.CopyTo(GetSpan(value.Length));
         length += value.Length;
         return this;
     }
@@ -117,7 +118,7 @@ public sealed class ByteWriter(int capacity = 256)
     {
         var size = System.Text.Encoding.UTF8.GetByteCount(value);
         Varint((ulong)size);
-        System.Text.Encoding.UTF8.GetBytes(value, Room(size));
+        System.Text.Encoding.UTF8.GetBytes(value, GetSpan(size));
         length += size;
         return this;
     }
@@ -134,7 +135,7 @@ public sealed class ByteWriter(int capacity = 256)
         return this;
     }
 
-    private Span<byte> Room(int size)
+    private Span<byte> GetSpan(int size)
     {
         if (buffer.Length - length < size)
         {

@@ -1,18 +1,18 @@
 namespace Paxos.Protocol.FlowControl;
 
 /// <summary>
-/// The memory of all that callers keep open: connections, streams, watches and waiting locks. Each caller may hold a multiple of what it
-/// leaves free, so one alone gets most of the capacity and never all of it.
+/// The memory budget for everything that callers keep open: connections, streams, watches and lock waits. Each caller may hold a multiple
+/// of the remaining free memory, so a single caller can get most of the capacity but never all.
 /// </summary>
 public sealed class CallerBudget(long capacity)
 {
-    /// <summary>What a connection may add to its own cost when its address gets no more connections: a watch, a lease and a lock.</summary>
-    public const long ModestBytes = 128 << 10;
+    /// <summary>What a connection may still use after its address has reached its limit: enough for a watch, a lease and a lock.</summary>
+    public const long GuaranteedBytes = 128 << 10;
 
     // Alone, a connection gets three quarters, and all connections of an address get fifteen sixteenths.
     private const int ConnectionTimesFree = 3;
     private const int AddressTimesFree = 15;
-    private const int ModestTimesFree = 63;
+    private const int GuaranteedTimesFree = 63;
 
     private readonly Dictionary<string, long> byAddress = [];
 
@@ -23,7 +23,7 @@ public sealed class CallerBudget(long capacity)
     /// <summary>The limit of <see cref="UsedBytes"/>.</summary>
     public long Capacity { get; private set; } = capacity;
 
-    /// <summary>What all callers hold.</summary>
+    /// <summary>The memory charged to all callers.</summary>
     public long UsedBytes { get; private set; }
 
     /// <summary>Admits a connection; null if it does not fit.</summary>
@@ -45,8 +45,8 @@ public sealed class CallerBudget(long capacity)
     public bool TryCharge(CallerAccount account, long bytes)
     {
         var ofAddress = byAddress.GetValueOrDefault(account.Address);
-        var fits = account.Bytes - account.OwnBytes + bytes <= ModestBytes
-            ? Fits(ofAddress, bytes, ModestTimesFree)
+        var fits = account.Bytes - account.OwnBytes + bytes <= GuaranteedBytes
+            ? Fits(ofAddress, bytes, GuaranteedTimesFree)
             : Fits(ofAddress, bytes, AddressTimesFree) && Fits(account.Bytes, bytes, ConnectionTimesFree);
         if (fits)
         {
@@ -56,17 +56,17 @@ public sealed class CallerBudget(long capacity)
         return fits;
     }
 
-    /// <summary>Gives back what was charged, before or after the connection has closed.</summary>
+    /// <summary>Releases a charge, before or after the connection has closed.</summary>
     public void Release(CallerAccount account, long bytes) => Add(account, -bytes);
 
-    /// <summary>Gives back the connection's own cost.</summary>
+    /// <summary>Releases the connection's own memory.</summary>
     public void Close(CallerAccount account)
     {
         Leave(account);
         Add(account, -account.OwnBytes);
     }
 
-    /// <summary>Follows the memory that the store leaves.</summary>
+    /// <summary>Sets the capacity, which depends on how much memory the store leaves.</summary>
     /// <returns>The newest connections, which must be closed for the rest to fit. A small excess is tolerated.</returns>
     public IReadOnlyList<CallerAccount> Resize(long bytes)
     {
@@ -105,7 +105,7 @@ public sealed class CallerBudget(long capacity)
     }
 }
 
-/// <summary>What one connection holds of a <see cref="CallerBudget"/>.</summary>
+/// <summary>One connection's usage of a <see cref="CallerBudget"/>.</summary>
 public sealed class CallerAccount
 {
     internal CallerAccount(string address, long ownBytes, object owner)
@@ -116,13 +116,13 @@ public sealed class CallerAccount
         Place = new(this);
     }
 
-    /// <summary>Where it comes from.</summary>
+    /// <summary>The remote address.</summary>
     public string Address { get; }
 
     /// <summary>The host's object for the connection.</summary>
     public object Owner { get; }
 
-    /// <summary>With its streams and watches.</summary>
+    /// <summary>The memory of the connection, including its streams and watches.</summary>
     public long Bytes { get; internal set; }
 
     internal long OwnBytes { get; }

@@ -1,12 +1,12 @@
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>What keeps a store from taking a write. The names travel between nodes, and are the values of a metric's label.</summary>
+/// <summary>The limit that makes a store refuse writes. The names are sent between nodes, and are metric label values.</summary>
 public enum LimitKind
 {
-    /// <summary>Writes are taken.</summary>
+    /// <summary>Writes are accepted.</summary>
     None,
 
-    /// <summary>The quota of a prefix. Writes to other keys are taken.</summary>
+    /// <summary>The quota of a prefix. Writes to other keys are accepted.</summary>
     PrefixQuota,
 
     /// <summary>The quota of the whole store.</summary>
@@ -18,20 +18,22 @@ public enum LimitKind
     /// <summary>The disks of most learners.</summary>
     LearnerDisk,
 
-    /// <summary>The disks of so many acceptors that no quorum votes.</summary>
+    /// <summary>Too many acceptors have full disks to form a quorum.</summary>
     AcceptorDisk,
 
-    /// <summary>The alarm NOSPACE, which a person has raised, or a node that has restarted since.</summary>
+    /// <summary>The alarm NOSPACE with no known cause: a user raised it, or a node that has since restarted.</summary>
     Alarm,
 }
 
 /// <summary>A bound on the size of the store, or of a prefix.</summary>
-/// <param name="Node">Whose memory, disk or setting it is; empty where that does not matter.</param>
-/// <param name="Bytes">As the quota counts them.</param>
-/// <param name="Setting">What raises a limit of memory, as the object of "raise".</param>
+/// <param name="Node">The node whose memory, disk or setting is the limit; empty if that does not matter.</param>
+/// <param name="Bytes">The limit, counted like the quota.</param>
+/// <param name="Setting">For a memory limit: the setting to raise, as shown in messages.</param>
 public sealed record SizeLimit(LimitKind Kind, string Node, long Bytes, string Setting = "")
 {
-    /// <summary>The limit and what raises it, as a part of a sentence. It names no prefix, because anybody may read a status.</summary>
+    /// <summary>
+    /// Describes the limit and its remedy, as a sentence fragment. It omits the prefix, because any user may read a status.
+    /// </summary>
     public string Describe() => Kind switch
     {
         LimitKind.Quota => $"the quota is {Bytes >> 10} KiB{(Node.Length > 0 ? $" at {Node}" : "")}; for more, raise quota-mebibytes",
@@ -43,16 +45,16 @@ public sealed record SizeLimit(LimitKind Kind, string Node, long Bytes, string S
     };
 }
 
-/// <summary>What a node tells the others of its capacity. An older version leaves out what it does not know.</summary>
+/// <summary>The capacity that a node reports to the others. Older versions omit the fields that they do not know.</summary>
 public sealed record CapacityReport(string Node, RoleSet Roles)
 {
     /// <summary>For how long it has been dead or stopped; null while it runs.</summary>
     public long? AwayMilliseconds { get; init; }
 
-    /// <summary>How large an index its learner's memory holds.</summary>
+    /// <summary>The largest index that fits into its learner's memory.</summary>
     public SizeLimit? Memory { get; init; }
 
-    /// <summary>How large a store its learner's disk holds.</summary>
+    /// <summary>The largest store that fits on its learner's disk.</summary>
     public long? DiskBytes { get; init; }
 
     /// <summary>Whether its learner's store has the alarm NOSPACE.</summary>

@@ -3,12 +3,12 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.FlowControl;
 
 /// <summary>
-/// Follows a prefix whose quota has refused a write of this node, until it has more space. Its size alone does not tell that it is full,
-/// because that depends on the size of the writes.
+/// Tracks a prefix whose quota refused a write from this node, until it has free space again. Usage alone does not show whether a prefix is
+/// full, because that depends on the size of the writes.
 /// </summary>
 public sealed class FullPrefix
 {
-    // One oversized write must not mark a nearly empty prefix for ever.
+    // One oversized write must not mark a nearly empty prefix forever.
     private static readonly TimeSpan RememberedTime = TimeSpan.FromMinutes(1);
 
     private string? refusal;
@@ -22,21 +22,22 @@ public sealed class FullPrefix
     /// <summary>What this node reports to the others.</summary>
     public ReachedLimit Reached { get; private set; }
 
-    /// <summary>Of several prefixes the first is kept, because gossip sends each change to every node.</summary>
+    /// <summary>Records a refusal. Only the first full prefix is tracked, because gossip sends each change to every node.</summary>
     public void OnRefusal(FailedResult failed)
     {
         refusal ??= failed.Message;
         isRefusalNew |= refusal == failed.Message;
     }
 
-    /// <summary>Takes the present quotas.</summary>
+    /// <summary>Updates the state from the current quota usage.</summary>
     public void OnQuotas(IReadOnlyList<QuotaUse> uses, TimeSpan now)
     {
-        // The encoding of a refusal is a part of the replicated state, and has the quota only in its text.
+        // Matched by text: a refusal's encoding is replicated state, and names the quota only in its message.
         var use = uses.FirstOrDefault(it => Store.Engine.QuotaCheck.Refuse(it.Quota).Message == refusal);
         if (isRefusalNew)
         {
-            (refusedAt, usedBytes) = (now, use?.Bytes ?? 0);
+            refusedAt = now;
+            usedBytes = use?.Bytes ?? 0;
             isRefusalNew = false;
         }
 

@@ -1,17 +1,17 @@
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>Requests of one class never wait behind those of another.</summary>
+/// <summary>The priority class of a request. Requests never queue behind those of another class.</summary>
 public enum RequestClass
 {
-    /// <summary>All others.</summary>
+    /// <summary>Every request that is in no other class.</summary>
     Bulk,
 
-    /// <summary>A small request of a connection that has no other.</summary>
+    /// <summary>A small request on an otherwise idle connection.</summary>
     Light,
 
-    /// <summary>Deletions and compactions, which give memory back.</summary>
+    /// <summary>Deletions and compactions, which free memory.</summary>
     Cleanup,
 
-    /// <summary>What keeps leases and health checks from failing.</summary>
+    /// <summary>Lease keep-alives and health checks.</summary>
     Liveness,
 }

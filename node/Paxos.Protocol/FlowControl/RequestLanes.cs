@@ -3,32 +3,32 @@ using Paxos.Protocol.Scheduling;
 
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>A request in <see cref="RequestLanes"/>, which keep their state in it so that they allocate nothing for most.</summary>
+/// <summary>A request in <see cref="RequestLanes"/>. Its queueing state is stored here, so that most requests need no allocation.</summary>
 public interface ILaneRequest
 {
-    /// <summary>Whose share it takes.</summary>
+    /// <summary>The flow that it is charged to in fair queueing.</summary>
     public FlowId Flow { get; }
 
-    /// <summary>Its weight.</summary>
+    /// <summary>Its cost in fair queueing.</summary>
     public long Bytes { get; }
 
-    /// <summary>Null until it is added.</summary>
+    /// <summary>Its lane; null until it is added.</summary>
     public Lane? Lane { get; set; }
 
-    /// <summary>Null unless it has had to wait.</summary>
+    /// <summary>Its queue entry; null if it was never queued.</summary>
     public FairQueue<ILaneRequest>.Place? Place { get; set; }
 
-    /// <summary>When it began to wait, and later when it was sent.</summary>
+    /// <summary>When it started to wait, and later when it was sent.</summary>
     public TimeSpan Since { get; set; }
 
     /// <summary>How long it was queued; null while it is.</summary>
     public TimeSpan? Queued { get; set; }
 }
 
-/// <summary>The requests of one kind and class: those under way, and those that wait.</summary>
+/// <summary>The requests of one kind and class: those in flight, and those that wait.</summary>
 public sealed class Lane(FastestAnswer fastest)
 {
-    /// <summary>When a request was last done.</summary>
+    /// <summary>When a request last completed.</summary>
     public TimeSpan AnsweredAt { get; internal set; } = TimeSpan.MinValue;
 
     internal FairQueue<ILaneRequest> Waiting { get; } = new();
@@ -36,7 +36,7 @@ public sealed class Lane(FastestAnswer fastest)
     internal InFlightWindow Window { get; } = new(fastest);
 }
 
-/// <summary>What becomes of a request that arrives.</summary>
+/// <summary>The admission decision for a new request.</summary>
 public enum Arrival
 {
     /// <summary>It may be sent now.</summary>
@@ -45,17 +45,17 @@ public enum Arrival
     /// <summary>It is queued.</summary>
     Waits,
 
-    /// <summary>Too many wait.</summary>
+    /// <summary>The queue is full.</summary>
     Refused,
 }
 
 /// <summary>
-/// Decides when a request goes to the client role, which numbers writes and serves everything in order. Each kind has lanes of its own,
-/// because reads go on while writes wait for a disk, and serializable reads without a quorum.
+/// Queues requests fairly in front of the client role, which serves them in order. Each kind and class has its own lane, because reads
+/// continue while writes wait for a disk, and serializable reads continue without a quorum.
 /// </summary>
 public sealed class RequestLanes
 {
-    /// <summary>Requests that may wait in each lane but those for bulk, even when the node takes no others.</summary>
+    /// <summary>The queue length guaranteed to each non-bulk lane, even when the node refuses other requests.</summary>
     public const int ReservedPlaces = 1_024;
 
     private const int LightBytesMax = 4 << 10;
@@ -73,7 +73,7 @@ public sealed class RequestLanes
     /// <summary>Takes a request out of its queue; false if it does not wait.</summary>
     public static bool TryWithdraw(ILaneRequest request) => request.Place is { } place && request.Lane!.Waiting.Remove(place);
 
-    /// <summary>A request that was sent is over. Others may be <see cref="TakeDue">due</see> now.</summary>
+    /// <summary>Records that a sent request has finished. Call <see cref="TakeDue"/> next.</summary>
     public static void Finish(ILaneRequest request, bool isDone, TimeSpan now)
     {
         var lane = request.Lane!;
@@ -100,7 +100,7 @@ public sealed class RequestLanes
         return next;
     }
 
-    /// <summary>Takes a write or a read whose <see cref="ILaneRequest.Since"/> is now.</summary>
+    /// <summary>Admits a write or a read. Its <see cref="ILaneRequest.Since"/> must be the current time.</summary>
     /// <param name="isAlone">Whether its connection has no other request.</param>
     /// <param name="isNodeFull">Whether only the reserved places are left.</param>
     public Arrival Add(ILaneRequest added, RequestKind kind, RequestClass given, bool isAlone, bool isNodeFull)

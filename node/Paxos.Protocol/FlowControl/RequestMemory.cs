@@ -2,12 +2,12 @@ using Paxos.Protocol.Scheduling;
 
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>What the calls of one connection hold of the <see cref="RequestMemory"/>.</summary>
-/// <param name="UnreadCalls">Large requests that wait.</param>
-/// <param name="Bytes">Of small requests, and of the windows of those that wait.</param>
+/// <summary>One connection's usage of the <see cref="RequestMemory"/>.</summary>
+/// <param name="UnreadCalls">The number of large requests that wait for memory.</param>
+/// <param name="Bytes">The memory of small requests, plus the stream windows of waiting large ones.</param>
 public readonly record struct ConnectionUsage(int Calls, int UnreadCalls, long Bytes);
 
-/// <summary>What one call holds of the <see cref="RequestMemory"/>.</summary>
+/// <summary>One call's reservation in the <see cref="RequestMemory"/>.</summary>
 public abstract class RequestReservation(RequestClass requestClass)
 {
     /// <summary>Shared by the calls of a connection.</summary>
@@ -40,12 +40,12 @@ public abstract class RequestReservation(RequestClass requestClass)
 }
 
 /// <summary>
-/// Admission: the calls and the bytes of requests that a client node holds. A caller sends a stream's window without being asked, so a
-/// small request gets its memory at once or is refused. A large one holds a window while it waits for the rest.
+/// Admission control: limits the calls and request bytes in a client node. A caller can send one HTTP/2 stream window unasked, so a small
+/// request gets its memory at once or is refused. A large one reserves a window and waits for the rest.
 /// </summary>
 /// <remarks>
-/// A connection may hold four times what is still free (a dynamic threshold, as in the buffers of switches). So one caller can use four
-/// fifths, and however many greedy ones there are, something is left for a modest one (rule S5).
+/// A connection may hold four times the free memory (a dynamic threshold, as in switch buffers). So one caller can use four fifths, and any
+/// number of heavy callers leave some memory for a light one (rule S5).
 /// </remarks>
 /// <param name="streamsMax">The streams that one connection may open.</param>
 public sealed class RequestMemory(long bytesMax, int streamsMax)
@@ -64,7 +64,9 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
     private long small;
     private long large;
 
-    /// <summary>A call takes some 8 KiB beside its request. At most, one connection can have all its streams.</summary>
+    /// <summary>
+    /// The maximum number of calls, at about 8 KiB each plus the request. It is capped at what lets one connection use all its streams.
+    /// </summary>
     public int CallsMax { get; } = (int)Math.Clamp(bytesMax / (8 << 10), 2_048, streamsMax * (TimesFree + 1) / TimesFree);
 
     /// <summary>Whether large requests wait.</summary>
@@ -101,7 +103,7 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
         return true;
     }
 
-    /// <summary>Takes the bytes of a large request; false if it must hold its window and <see cref="Wait"/>.</summary>
+    /// <summary>Reserves the memory of a large request; false if it must reserve its window and <see cref="Wait"/>.</summary>
     public bool TryTakeLarge(RequestReservation call, long bytes)
     {
         var fits = waiting.Count == 0 && FitsLarge(bytes);
@@ -110,7 +112,7 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
         return fits;
     }
 
-    /// <summary>Takes the window of a large request that stays unread; false if that does not fit either.</summary>
+    /// <summary>Reserves the window of a large request that stays unread; false if that does not fit either.</summary>
     public bool TryHoldWindow(RequestReservation call, long windowBytes)
     {
         call.IsUnread = TryResize(call, windowBytes);
@@ -119,14 +121,14 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
     }
 
     /// <summary>Queues a large request.</summary>
-    /// <param name="grant">Is called when it has its bytes, and must not call this object.</param>
+    /// <param name="grant">Called when the memory is reserved. It must not call this object.</param>
     public void Wait(RequestReservation call, ulong connection, long bytes, Action grant)
     {
         call.Place = waiting.Enqueue(new FlowId(string.Empty, connection), (call, grant), bytes);
         Serve();
     }
 
-    /// <summary>Gives back all that a call holds (rule S6).</summary>
+    /// <summary>Releases everything that a call has reserved (rule S6).</summary>
     public void Leave(RequestReservation call)
     {
         if (call.Place is { } place)
@@ -140,7 +142,9 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
         calls -= counted;
         large -= call.LargeBytes;
         reserved[(int)call.Class] -= call.IsInReserve ? 1 : 0;
-        (call.IsCounted, call.IsInReserve, call.LargeBytes) = (false, false, 0);
+        call.IsCounted = false;
+        call.IsInReserve = false;
+        call.LargeBytes = 0;
         Serve();
     }
 
@@ -169,7 +173,8 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
     {
         small -= call.SmallBytes;
         call.Count(-endedCalls, call.IsUnread ? -1 : 0, -call.SmallBytes);
-        (call.IsUnread, call.SmallBytes) = (false, 0);
+        call.IsUnread = false;
+        call.SmallBytes = 0;
     }
 
     private void Serve()

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>What one response holds of a <see cref="ResponseMemory"/>, or waits for.</summary>
+/// <summary>One response's granted or pending reservation in a <see cref="ResponseMemory"/>.</summary>
 /// <param name="responseBytes">The size of the whole response; the largest possible if it is not known.</param>
 /// <param name="bytes">The memory that it needs at a time.</param>
 public sealed class ResponseReservation(ulong connection, long responseBytes, long bytes)
@@ -25,12 +25,12 @@ public sealed class ResponseReservation(ulong connection, long responseBytes, lo
 }
 
 /// <summary>
-/// A share of memory for responses (rule S4). One connection gets a quarter of it, and each class of size leaves a part to the smaller
-/// ones (rule S5). One response of each class and of each connection may exceed that, so that none waits for ever.
+/// The memory budget for responses (rule S4). One connection gets at most a quarter, and each size class leaves a part to the smaller
+/// classes (rule S5). One response per class and per connection may exceed these limits, so that none starves.
 /// </summary>
 public sealed class ResponseMemory(long capacity)
 {
-    /// <summary>A caller that takes nothing for this long is not worth waiting for. The slowest one that is served takes a slice.</summary>
+    /// <summary>A caller that reads nothing for this long counts as stalled. It must read at least one slice in this time.</summary>
     public static readonly TimeSpan StallTime = TimeSpan.FromSeconds(2);
 
     private static readonly (long ResponseBytesMax, int Sixteenths)[] Classes =
@@ -40,7 +40,7 @@ public sealed class ResponseMemory(long capacity)
     private readonly LinkedList<ResponseReservation>[] waiting = [[], [], [], []];
     private readonly LinkedList<ResponseReservation>[] holding = [[], [], [], []];
 
-    /// <summary>The bytes that responses hold. An oversized one counts as all that the largest class may have.</summary>
+    /// <summary>The reserved bytes. An oversized response counts as the limit of the largest class.</summary>
     public long UsedBytes { get; private set; }
 
     /// <summary>What one connection may hold.</summary>
@@ -50,7 +50,7 @@ public sealed class ResponseMemory(long capacity)
     public bool HasWaiting => waiting.Any(queue => queue.Count > 0);
 
     /// <summary>Grants a reservation now or later. Admission bounds how many wait.</summary>
-    /// <param name="grant">Is called when it has its memory, and must not call this object.</param>
+    /// <param name="grant">Called when the memory is reserved. It must not call this object.</param>
     public void Reserve(ResponseReservation response, Action grant)
     {
         if (!accounts.TryGetValue(response.Connection, out var account))
@@ -86,7 +86,7 @@ public sealed class ResponseMemory(long capacity)
         Serve(account);
     }
 
-    /// <summary>Gives the memory back, or ends the wait for it. A second call does nothing.</summary>
+    /// <summary>Releases the memory, or cancels the wait for it. A second call does nothing.</summary>
     public void Release(ResponseReservation response)
     {
         if (response.Place?.List is not { } list)

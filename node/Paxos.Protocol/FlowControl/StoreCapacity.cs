@@ -1,19 +1,23 @@
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>What the learners hold. Memory limits the store without the values in files, and disks limit all of it.</summary>
+/// <summary>
+/// The largest store that the learners can hold. Memory limits its size without separated values; disk limits its total size.
+/// </summary>
 /// <param name="Memory">Null while no learner reports it.</param>
-/// <param name="Disk">Likewise.</param>
-/// <param name="ClientNodes">How many nodes take writes, each with a credit of its own.</param>
+/// <param name="Disk">Null if no disk limit is known.</param>
+/// <param name="ClientNodes">The number of nodes that accept writes, each with its own write credit.</param>
 public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int ClientNodes)
 {
-    // A learner counts while it restarts, because it will read what is written meanwhile. One that was taken out for being too small must
-    // not hold the others back for the day that gossip remembers it.
+    // A restarting learner still counts, because it must apply what is written meanwhile. But one that was removed for being too small must
+    // not limit the store for the day that gossip remembers it.
     private const long AwayMillisecondsMax = 5 * 60_000;
 
-    /// <summary>Before any report.</summary>
+    /// <summary>The capacity before any node has reported.</summary>
     public static StoreCapacity Unknown { get; } = new(null, null, 1);
 
-    /// <summary>The least memory, and the disk that half of the running learners have: one full disk must not stop the others.</summary>
+    /// <summary>
+    /// Uses the smallest memory and the median disk of the running learners, because one full disk must not stop the others.
+    /// </summary>
     public static StoreCapacity Of(IReadOnlyList<CapacityReport> reports)
     {
         var running = reports.Where(report => report.AwayMilliseconds is null).ToList();
@@ -26,18 +30,20 @@ public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int Clien
             Math.Max(1, running.Count(report => report.Roles.Has(Role.Client))));
     }
 
-    /// <summary>How large a store a memory holds if the store grows with values like those that it has.</summary>
+    /// <summary>
+    /// Estimates the total store size at which <paramref name="memoryBytes"/> is used up, at the current share of separated values.
+    /// </summary>
     public static long Project(long memoryBytes, StoreSize size) => size.ApartBytes > 0
         ? (long)Math.Min((double)memoryBytes * size.Bytes / Math.Max(1, size.IndexBytes), 1L << 60)
         : memoryBytes;
 
-    /// <summary>The same for the least memory.</summary>
+    /// <summary>Applies <see cref="Project"/> to the smallest learner's memory.</summary>
     public SizeLimit? ProjectMemory(StoreSize size) => Memory is null ? null : Memory with { Bytes = Project(Memory.Bytes, size) };
 }
 
-/// <summary>What a check of the store has found.</summary>
+/// <summary>The result of a size check of the store.</summary>
 /// <param name="ApartBytes">The part of <paramref name="Bytes"/> that is in value files.</param>
-/// <param name="HasAlarm">Whether the alarm NOSPACE stands.</param>
+/// <param name="HasAlarm">Whether the alarm NOSPACE is active.</param>
 public readonly record struct StoreSize(long Bytes, long ApartBytes = 0, bool HasAlarm = false)
 {
     /// <summary>The part that takes memory.</summary>
@@ -45,17 +51,17 @@ public readonly record struct StoreSize(long Bytes, long ApartBytes = 0, bool Ha
 }
 
 /// <summary>The size that compaction keeps the store below: the quota, or less where a learner has no memory for it.</summary>
-/// <param name="QuotaBytes">0: none.</param>
+/// <param name="QuotaBytes">The configured quota; 0 for none.</param>
 /// <param name="Memory">From <see cref="StoreCapacity.ProjectMemory"/>.</param>
 public sealed record EffectiveQuota(long QuotaBytes, SizeLimit? Memory)
 {
-    /// <summary>0: no limit.</summary>
+    /// <summary>The effective limit; 0 for none.</summary>
     public long Bytes => IsMemory ? Memory!.Bytes : QuotaBytes;
 
-    /// <summary>Whether memory ends before the quota does.</summary>
+    /// <summary>Whether memory runs out before the quota is reached.</summary>
     public bool IsMemory => Memory is not null && (QuotaBytes == 0 || Memory.Bytes < QuotaBytes);
 
-    /// <summary>A sentence for a quota that cannot be reached; null if it can.</summary>
+    /// <summary>A warning if the quota cannot be reached; otherwise null.</summary>
     public string? Warning => IsMemory && QuotaBytes > 0
         ? $"Unless its values become larger, the store refuses writes before the quota of {QuotaBytes >> 20} MiB is reached: "
             + $"{Memory!.Describe()}. Or lower quota-mebibytes."

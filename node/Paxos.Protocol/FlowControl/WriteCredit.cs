@@ -3,18 +3,18 @@ using Paxos.Protocol.Scheduling;
 namespace Paxos.Protocol.FlowControl;
 
 /// <summary>A write that waits for credit.</summary>
-/// <param name="Number">Rises with each one.</param>
-/// <param name="Decide">Is told whether the write is taken. It must not call the credit.</param>
+/// <param name="Number">A sequence number, in order of arrival.</param>
+/// <param name="Decide">Receives whether the write is accepted. It must not call the <see cref="WriteCredit"/>.</param>
 public sealed record WaitingWrite(long Number, long Bytes, long KnownBytes, Action<bool> Decide);
 
-/// <summary>The moment before a client node asks for the store's size.</summary>
-/// <param name="EndedBytes">The credit of all writes that had ended, and so are in that size.</param>
-/// <param name="LastWaiting">The number of the last write that had begun to wait.</param>
+/// <summary>The counters captured just before a client node requests the store's size.</summary>
+/// <param name="EndedBytes">The credit of all writes that had finished, and are therefore included in that size.</param>
+/// <param name="LastWaiting">The number of the last write that had started to wait.</param>
 public readonly record struct SizeCheck(long EndedBytes, long LastWaiting);
 
 /// <summary>
-/// Keeps the writes of a client node from running ahead of its checks of the store's size (rule S1). Each check gives credit for a part of
-/// the free capacity. A write beyond the credit waits for the next check, which it brings forward.
+/// Limits how much a client node writes between two checks of the store's size (rule S1). Each check grants credit for a part of the free
+/// capacity. A write that exceeds the credit waits, and triggers the next check early.
 /// </summary>
 public sealed class WriteCredit
 {
@@ -28,20 +28,20 @@ public sealed class WriteCredit
     private bool wasChecked;
     private bool isDiskFull;
 
-    // Sums since the start: of the writes that were let in, and of those that the last check has seen.
+    // Running totals: the bytes of all admitted writes, and of those that the last check included.
     private long taken;
     private long counted;
 
-    /// <summary>0: none.</summary>
+    /// <summary>The configured quota; 0 for none.</summary>
     public long QuotaBytes { get; private set; }
 
-    /// <summary>What the learners hold.</summary>
+    /// <summary>The learners' memory and disk limits.</summary>
     public StoreCapacity Capacity { get; private set; } = StoreCapacity.Unknown;
 
-    /// <summary>The result of the last check; null if there was none, or the store did not answer.</summary>
+    /// <summary>The result of the last check; null if there was none, or the store did not respond.</summary>
     public StoreSize? Size { get; private set; }
 
-    /// <summary>The quota or the memory that is used up. It is remembered for as long as the alarm stands.</summary>
+    /// <summary>The quota or memory limit that was reached. It is kept while the alarm is active.</summary>
     public SizeLimit? AlarmCause { get; private set; }
 
     /// <summary>The bytes of the write that waits for a compaction or the alarm; 0 if none does.</summary>
@@ -50,7 +50,7 @@ public sealed class WriteCredit
     /// <summary>Whether history must be compacted, or else the alarm raised.</summary>
     public bool NeedsAlarm => AlarmCause is not null && Size is { HasAlarm: false };
 
-    /// <summary>Whether the store should be checked before its time.</summary>
+    /// <summary>Whether the store's size should be checked ahead of schedule.</summary>
     public bool IsCheckDue => waiting.Count > 0 || taken >= dueAt;
 
     /// <summary>What this node reports to the others.</summary>
@@ -58,10 +58,11 @@ public sealed class WriteCredit
         ? new(cause.Kind, cause.Kind == LimitKind.Quota ? cause.Bytes : 0)
         : new(isDiskFull ? LimitKind.LearnerDisk : LimitKind.None);
 
-    /// <summary>A lower limit takes credit back at once.</summary>
+    /// <summary>Sets the limits. A lower limit reduces the credit at once.</summary>
     public void SetLimits(long quotaBytes, StoreCapacity capacity)
     {
-        (QuotaBytes, Capacity) = (quotaBytes, capacity);
+        QuotaBytes = quotaBytes;
+        Capacity = capacity;
         credit = ComputeCredit();
         dueAt = Math.Min(dueAt, taken + ComputeStep());
     }
@@ -74,7 +75,7 @@ public sealed class WriteCredit
         return fits;
     }
 
-    /// <summary>Queues a write with the figures of <see cref="WriteGrowth"/>. Admission bounds how many there are.</summary>
+    /// <summary>Queues a write with its sizes from <see cref="WriteGrowth"/>. Admission control bounds the queue.</summary>
     public LinkedListNode<WaitingWrite> Wait(long bytes, long knownBytes, Action<bool> decide) =>
         waiting.AddLast(new WaitingWrite(++lastWaiting, bytes, knownBytes, decide));
 
@@ -90,11 +91,13 @@ public sealed class WriteCredit
         return true;
     }
 
-    /// <summary>Called before the store is asked.</summary>
+    /// <summary>Call it before requesting the store's size.</summary>
     public SizeCheck BeginCheck(long endedBytes) => new(endedBytes, lastWaiting);
 
-    /// <summary>Takes the result of a check, and lets waiting writes go on or refuses them.</summary>
-    /// <param name="size">Null if the store did not answer. Then writes go on, in small steps, and meet the cause themselves.</param>
+    /// <summary>Applies the result of a size check, and admits or refuses waiting writes.</summary>
+    /// <param name="size">
+    /// Null if the store did not respond. Writes then continue with a small credit, and fail by themselves if the store is down.
+    /// </param>
     public void EndCheck(SizeCheck check, StoreSize? size)
     {
         var standingCause = size?.HasAlarm ?? !NeedsAlarm ? AlarmCause : null;
@@ -105,7 +108,7 @@ public sealed class WriteCredit
         AlarmCause = FindExceeded(0) ?? standingCause;
         isDiskFull = size?.Bytes >= Capacity.Disk?.Bytes;
         NeededBytes = 0;
-        while (waiting.First?.Value is { } next && Judge(next, check) is { } isTaken)
+        while (waiting.First?.Value is { } next && Evaluate(next, check) is { } isTaken)
         {
             waiting.RemoveFirst();
             taken += isTaken ? next.Bytes : 0;
@@ -117,15 +120,15 @@ public sealed class WriteCredit
 
     private bool Fits(long bytes) => taken - counted + bytes <= credit;
 
-    // Null if the write goes on waiting.
-    private bool? Judge(WaitingWrite write, SizeCheck check)
+    // Whether the write is accepted; null if it must keep waiting.
+    private bool? Evaluate(WaitingWrite write, SizeCheck check)
     {
         if (Fits(write.Bytes))
         {
             return true;
         }
 
-        // S3: its caller may have made space after the store was asked.
+        // S3: the write arrived after this check started, so its caller may have freed space since.
         if (write.Number > check.LastWaiting)
         {
             return null;
@@ -138,25 +141,41 @@ public sealed class WriteCredit
             return NeedsAlarm ? null : false;
         }
 
-        // A write that is larger than the whole credit goes alone.
-        return isDiskFull ? false : taken == counted ? true : null;
+        // A write that is larger than the whole credit is admitted when no other is outstanding, unless the disk is full.
+        if (isDiskFull)
+        {
+            return false;
+        }
+
+        return taken == counted ? true : null;
     }
 
     // As in etcd, a write must fit into the quota. What it takes of a learner's memory is known only afterwards.
-    private SizeLimit? FindExceeded(long bytes) => Size?.IndexBytes > Capacity.Memory?.Bytes ? Capacity.Memory
-        : QuotaBytes > 0 && Size?.Bytes + bytes > QuotaBytes ? new(LimitKind.Quota, "", QuotaBytes)
-        : null;
+    private SizeLimit? FindExceeded(long bytes)
+    {
+        if (Size?.IndexBytes > Capacity.Memory?.Bytes)
+        {
+            return Capacity.Memory;
+        }
+
+        if (QuotaBytes > 0 && Size?.Bytes + bytes > QuotaBytes)
+        {
+            return new(LimitKind.Quota, "", QuotaBytes);
+        }
+
+        return null;
+    }
 
     private long ComputeCredit()
     {
-        // A learner may report its memory a moment after it has begun to serve.
+        // A learner may report its memory a moment after it has started to serve.
         var total = wasChecked || Capacity.Memory is not null ? long.MaxValue : InFlightWindow.BytesMax * Capacity.ClientNodes;
         if (QuotaBytes > 0)
         {
             total = Math.Min(total, (QuotaBytes - Size?.Bytes) ?? (QuotaBytes / 16));
         }
 
-        // Near these limits all nodes together may pass them by a little, which the learners' headroom takes.
+        // Near these limits the nodes together may overshoot slightly, which the learners' headroom absorbs.
         if (Capacity.Memory is { Bytes: var memory })
         {
             total = Math.Min(total, PartOf(memory - Size?.IndexBytes, least: memory / 16));
@@ -172,6 +191,6 @@ public sealed class WriteCredit
         static long PartOf(long? free, long least) => free <= 0 ? 0 : Math.Max(least, (free ?? 0) / 4);
     }
 
-    // The next check begins early enough that steady writes do not wait for it.
+    // The next check starts early enough that steady writes do not wait for it.
     private long ComputeStep() => Math.Max(1, Math.Min(credit / 2, (Capacity.Memory?.Bytes ?? long.MaxValue) / 32 / Capacity.ClientNodes));
 }

@@ -1,31 +1,34 @@
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.FlowControl;
 
-/// <summary>How much an operation enlarges the store; 0 for those that an alarm lets pass, which are the way out of it.</summary>
+/// <summary>
+/// Estimates how much an operation grows the store. It is 0 for operations that are allowed under NOSPACE, such as deletions.
+/// </summary>
 public static class WriteGrowth
 {
-    // What the store counts for a new key and its version, beside their bytes.
-    private const int KeyOverheadBytes = 240;
+    // The overhead that the store accounts for a new key and its first version.
+    private const int NewKeyOverheadBytes = KeySpace.StoredKeyOverheadBytes + KeySpace.VersionOverheadBytes;
 
-    // The value that such a put copies is not known here.
+    // A guess for a put with ignore_value, which copies a value whose size is unknown here.
     private const int KeptValueBytes = 1 << 20;
 
-    /// <summary>The credit that it takes.</summary>
+    /// <summary>The write credit that the operation needs.</summary>
     public static long Estimate(Operation operation) => operation switch
     {
-        PutOperation put => KeyOverheadBytes + put.Key.Length + (put.KeepsValue ? KeptValueBytes : put.Value.Length),
-        CompareAndSetOperation compare => KeyOverheadBytes + compare.Key.Length + compare.Value.Length,
-        AppendOperation append => KeyOverheadBytes + append.Value.Length,
-        GrantLeaseOperation => KeyOverheadBytes,
+        PutOperation put => NewKeyOverheadBytes + put.Key.Length + (put.KeepsValue ? KeptValueBytes : put.Value.Length),
+        CompareAndSetOperation compare => NewKeyOverheadBytes + compare.Key.Length + compare.Value.Length,
+        AppendOperation append => NewKeyOverheadBytes + append.Value.Length,
+        GrantLeaseOperation => NewKeyOverheadBytes,
         TransactionOperation transaction => Math.Max(transaction.Then.Sum(Estimate), transaction.Else.Sum(Estimate)),
         _ => 0,
     };
 
-    /// <summary>The same without the guess for a kept value, which must not raise an alarm.</summary>
+    /// <summary>Like <see cref="Estimate"/>, but without the guess for a copied value, because a guess must not raise an alarm.</summary>
     public static long Known(Operation operation) => operation switch
     {
-        PutOperation { KeepsValue: true } put => KeyOverheadBytes + put.Key.Length,
+        PutOperation { KeepsValue: true } put => NewKeyOverheadBytes + put.Key.Length,
         TransactionOperation transaction => Math.Max(transaction.Then.Sum(Known), transaction.Else.Sum(Known)),
         _ => Estimate(operation),
     };

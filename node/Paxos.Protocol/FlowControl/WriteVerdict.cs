@@ -2,7 +2,7 @@ namespace Paxos.Protocol.FlowControl;
 
 /// <summary>Whether the store has capacity for writes, and if not, why. Refusals and every status print this (rule S2).</summary>
 /// <param name="Node">The node that has the limit, or the first of several; empty if no node has it.</param>
-/// <param name="Reason">The limit and what raises it, as a part of a sentence.</param>
+/// <param name="Reason">The limit and its remedy, as a sentence fragment.</param>
 public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
 {
     private const string AlarmReason =
@@ -11,21 +11,24 @@ public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
     /// <summary>No limit is reached.</summary>
     public static WriteVerdict Taken { get; } = new(LimitKind.None, "", "");
 
-    /// <summary>Whether no write that enlarges the store is taken.</summary>
+    /// <summary>Whether all writes that grow the store are refused.</summary>
     public bool RefusesAll => Limit is not (LimitKind.None or LimitKind.PrefixQuota);
 
-    /// <summary>For such a verdict, the words that continue "The cluster".</summary>
+    /// <summary>If <see cref="RefusesAll"/>, the text that follows "The cluster" in messages.</summary>
     public string Sentence => $"serves reads only: {Reason}";
 
-    /// <summary>Of several limits it names the one to be raised first: without acceptors, nobody can delete or end an alarm.</summary>
-    /// <param name="acceptors">Those of the configuration.</param>
+    /// <summary>
+    /// Evaluates the reports. Of several limits it returns the one to fix first: without acceptors, deleting keys and disarming an alarm
+    /// are impossible too.
+    /// </summary>
+    /// <param name="acceptors">The names of the configured acceptors.</param>
     /// <param name="quorum">How many of them must vote.</param>
     public static WriteVerdict Of(IEnumerable<CapacityReport> reports, IReadOnlyList<string> acceptors, int quorum)
     {
         var sorted = reports.OrderBy(report => report.Node, StringComparer.Ordinal).ToList();
         var capacity = StoreCapacity.Of(sorted);
         var running = sorted.FindAll(report => report.AwayMilliseconds is null);
-        if (JudgeAcceptors(running, acceptors, quorum) is { } full)
+        if (CheckAcceptors(running, acceptors, quorum) is { } full)
         {
             return full;
         }
@@ -38,7 +41,7 @@ public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
                 : new(LimitKind.Alarm, "", AlarmReason);
         }
 
-        // A disk needs no alarm: writes go on as soon as it has space.
+        // A disk needs no alarm: writes continue as soon as it has space.
         if (capacity.Disk is { } disk && (disk.Bytes == 0 || Find(LimitKind.LearnerDisk) is not null))
         {
             return new(disk.Kind, disk.Node, disk.Describe());
@@ -50,7 +53,7 @@ public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
             running.Find(report => report.Reached.Kind == kind) is { } found ? new(kind, found.Node, found.Reached.QuotaBytes) : null;
     }
 
-    private static WriteVerdict? JudgeAcceptors(List<CapacityReport> running, IReadOnlyList<string> acceptors, int quorum)
+    private static WriteVerdict? CheckAcceptors(List<CapacityReport> running, IReadOnlyList<string> acceptors, int quorum)
     {
         var voters = running.FindAll(report => acceptors.Contains(report.Node));
         var full = voters.Where(report => report.IsAcceptorFull).Select(report => report.Node).ToList();

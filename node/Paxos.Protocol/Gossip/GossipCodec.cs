@@ -4,8 +4,8 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>
-/// The bytes of gossip's messages: one byte for the kind, then the fields, the target of a ping request first. Reading checks every limit
-/// of <see cref="GossipLimits"/>, so that no other class receives a value out of range.
+/// The binary encoding of gossip's messages: one byte for the kind, then the fields, the target of a ping request first. Reading checks
+/// every limit of <see cref="GossipLimits"/>, so that no other class receives a value out of range.
 /// </summary>
 public static class GossipCodec
 {

@@ -15,7 +15,7 @@ public static class GossipLimits
     public const int MembersMax = 1_024;
 
     /// <summary>
-    /// The maximum number of pings under way on behalf of others. More requests are ignored, as if the message were lost.
+    /// The maximum number of pings in flight on behalf of others. More requests are ignored, as if the message were lost.
     /// </summary>
     public const int RelaysMax = 64;
 
@@ -34,18 +34,14 @@ public static class GossipLimits
     /// <summary>Characters of a condition: a few words for a table's column.</summary>
     public const int ConditionMax = 128;
 
-    /// <summary>
-    /// No honest member gets near it; above it a number is garbage, and the next one must not overflow.
-    /// </summary>
+    /// <summary>The highest valid incarnation number. No correct member gets near it, and incrementing it cannot overflow.</summary>
     public const ulong IncarnationNumberMax = 1UL << 62;
 
-    /// <summary>Above it an age is garbage: 140,000 years.</summary>
+    /// <summary>The highest valid age: 140,000 years.</summary>
     public const long MillisecondsMax = 1L << 52;
 }
 
-/// <summary>
-/// The one rule for texts in gossip: short, and without control characters, for they end in logs and tables.
-/// </summary>
+/// <summary>Validates texts in gossip: they must be short and without control characters, because they appear in logs and tables.</summary>
 internal static class TextLimit
 {
     /// <summary>
@@ -54,7 +50,7 @@ internal static class TextLimit
     public static bool Allows(string text, int most) =>
         text.Length <= most && !text.ContainsAnyInRange('\0', '\u001f') && !text.ContainsAnyInRange('\u007f', '\u009f');
 
-    /// <summary>Checks a text of this process's own.</summary>
+    /// <summary>Validates a text that this process will send.</summary>
     /// <exception cref="ArgumentException">The rule does not hold.</exception>
     public static void Check(string text, int most, string name)
     {

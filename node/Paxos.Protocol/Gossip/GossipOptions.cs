@@ -74,9 +74,8 @@ public sealed record GossipOptions
     public long JoinRetryMilliseconds { get; init; } = 250;
 
     /// <summary>
-    /// Milliseconds after which a dead or departed member that is no seed is forgotten. Default 24 hours, at least
-    /// 1,000. Shorter keeps listings clean where members come and go; until then a dead member's return is noticed
-    /// from either side.
+    /// Milliseconds after which a dead or departed member that is not a seed is forgotten. Default 24 hours, at least 1,000. Shorter keeps
+    /// listings clean where members come and go; until then a dead member's return is noticed from either side.
     /// </summary>
     public long ForgetMilliseconds { get; init; } = 24 * 60 * 60 * 1_000;
 

@@ -3,9 +3,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Protocol.Gossip;
 
-/// <summary>
-/// A member as one process sees it at one moment. Gossip's messages contain it.
-/// </summary>
+/// <summary>One process's current view of a member, as sent in gossip messages.</summary>
 /// <param name="Name">The process's name, from 1 to 63 characters.</param>
 /// <param name="Details">What it reported of itself when it started.</param>
 /// <param name="IncarnationNumber">
@@ -31,10 +29,10 @@ public sealed record Member(
     /// <summary>host:port of its peer port; may be empty.</summary>
     public string PeerAddress => Details.PeerAddress;
 
-    /// <summary>host:port of its web page; may be empty.</summary>
+    /// <summary>host:port of its web UI; may be empty.</summary>
     public string WebAddress => Details.WebAddress;
 
-    /// <summary>host:port where it takes clients; may be empty.</summary>
+    /// <summary>host:port of its client API; may be empty.</summary>
     public string ClientAddress => Details.ClientAddress;
 
     /// <summary>The program's version.</summary>
@@ -43,7 +41,7 @@ public sealed record Member(
     /// <summary>Random bits of this process's start.</summary>
     public ulong IncarnationId => Details.IncarnationId;
 
-    /// <summary>A version that is no number is that of a build of the present sources.</summary>
+    /// <summary>A version that is no number is that of a build of the current sources.</summary>
     internal bool IsOlderThan(Version first) => System.Version.TryParse(Version.Split('-')[0], out var version) && version < first;
 }
 
@@ -51,8 +49,8 @@ public sealed record Member(
 /// <param name="PeerAddress">
 /// host:port of its peer port, at most 260 characters; may be empty.
 /// </param>
-/// <param name="WebAddress">host:port of its web page; may be empty.</param>
-/// <param name="ClientAddress">host:port where it takes clients; empty unless it has the client role.</param>
+/// <param name="WebAddress">host:port of its web UI; may be empty.</param>
+/// <param name="ClientAddress">host:port of its client API; empty unless it has the client role.</param>
 /// <param name="Version">The program's version, at most 64 characters.</param>
 /// <param name="IncarnationId">
 /// Random bits that identify the incarnation of the process.
@@ -79,7 +77,7 @@ public sealed record MemberDetails(
 }
 
 /// <summary>
-/// What a member reports of itself while it runs, some seconds old. No quorum is ever computed from it (rule G1), and no safety rests on
+/// What a member reports of itself while it runs, some seconds old. No quorum is ever computed from it (rule G1), and no safety depends on
 /// it: it only decides which node to ask first, and what users see.
 /// </summary>
 /// <param name="ClusterId">The cluster that it belongs to; 0 while it knows none.</param>

@@ -3,12 +3,13 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Protocol.Gossip;
 
-/// <summary>How a <see cref="Gossip.Member"/> is encoded; every gossip message contains at least one.</summary>
+/// <summary>Encodes and decodes a <see cref="Gossip.Member"/>; every gossip message contains at least one.</summary>
 internal static class MemberFields
 {
     public static ByteWriter Member(this ByteWriter writer, Member member)
     {
-        var (details, hints) = (member.Details, member.Hints);
+        var details = member.Details;
+        var hints = member.Hints;
         return writer.Text(member.Name).Byte((byte)member.State).Varint(member.IncarnationNumber)
             .Varint((ulong)member.AgeMilliseconds).Varint((ulong)member.StateMilliseconds)
             .Byte(details.Roles.Bits).Text(details.PeerAddress).Text(details.WebAddress).Text(details.ClientAddress)

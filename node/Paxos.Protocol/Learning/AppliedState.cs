@@ -7,8 +7,8 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// The replicated state after the last slot applied, and the newest batches that led to it, for learners that miss some. The batches are
-/// bounded by count and bytes; older ones are fetched from acceptors.
+/// The replicated state after the last applied slot, plus the most recent batches, which are kept for learners that catch up. The batches
+/// are bounded by count and bytes; older ones are fetched from acceptors.
 /// </summary>
 internal sealed class AppliedState(ProtocolOptions options)
 {
@@ -24,11 +24,11 @@ internal sealed class AppliedState(ProtocolOptions options)
 
     public ArchiveFeed ArchiveFeed { get; } = new();
 
-    /// <summary>The slot in which this incarnation has begun the store from an origin; none if it has not.</summary>
-    public Slot BegunIn { get; private set; }
+    /// <summary>The slot in which this process restored the store from a backup; none if it has not.</summary>
+    public Slot RestoredIn { get; private set; }
 
-    /// <summary>Whether a batch was applied in part. Then nothing is answered or applied until a snapshot replaces the state.</summary>
-    public bool IsTorn { get; set; }
+    /// <summary>Whether a batch was only partly applied. Nothing is served or applied then, until a snapshot replaces the state.</summary>
+    public bool IsPartlyApplied { get; set; }
 
     // The lowest slot whose batch is held; the slot after the last one applied when none is.
     private Slot First => new(AppliedTo.Number + 1 - (ulong)batches.Count);
@@ -57,16 +57,16 @@ internal sealed class AppliedState(ProtocolOptions options)
         return results;
     }
 
-    /// <summary>The command by which the store begins in this batch, if it is the next one; null if it does not (rule O1).</summary>
-    public BeginFrom? FindBeginning(Batch batch) => Machine.Store.IsBlank ? batch.Commands.OfType<BeginFrom>().FirstOrDefault() : null;
+    /// <summary>The restore command that takes effect if this batch is applied next; null if there is none (rule O1).</summary>
+    public BeginFrom? FindRestoreCommand(Batch batch) => Machine.Store.IsBlank ? batch.Commands.OfType<BeginFrom>().FirstOrDefault() : null;
 
-    /// <summary>Puts the origin's store in the place of the blank one. The batch that names it is applied next.</summary>
-    public void Begin(KeyValueStore origin, BeginFrom command, Batch batch)
+    /// <summary>Replaces the blank store with the restored one. The batch with the restore command is applied next.</summary>
+    public void RestoreFromSource(KeyValueStore restored, BeginFrom command, Batch batch)
     {
         Invariant.Check(Machine.Store.IsBlank, $"O1: {command.Origin} would replace a store at revision {Machine.Store.Revision}");
-        OriginStep.Begin(origin, Math.Max(Machine.ClusterTime, batch.ClusterTime), command.TokenKey);
-        Machine = new(options.SessionTimeToLiveMilliseconds, origin, Machine.Sessions) { Reconfiguration = Machine.Reconfiguration };
-        BegunIn = AppliedTo.Next;
+        OriginStep.Begin(restored, Math.Max(Machine.ClusterTime, batch.ClusterTime), command.TokenKey);
+        Machine = new(options.SessionTimeToLiveMilliseconds, restored, Machine.Sessions) { Reconfiguration = Machine.Reconfiguration };
+        RestoredIn = AppliedTo.Next;
         ArchiveFeed.RestoredFrom = command.Origin;
     }
 
@@ -77,8 +77,9 @@ internal sealed class AppliedState(ProtocolOptions options)
     public void Restore(RestoredState restored)
     {
         var slot = restored.Manifest.Slot;
-        Invariant.Check(slot > AppliedTo, $"L3: a snapshot at slot {slot} would take back slots up to {AppliedTo}");
-        (Machine, IsTorn) = (restored.Machine, false);
+        Invariant.Check(slot > AppliedTo, $"L3: a snapshot at slot {slot} would roll back slots up to {AppliedTo}");
+        Machine = restored.Machine;
+        IsPartlyApplied = false;
         AppliedTo = slot;
         ArchiveFeed.ChangedAt = slot;
         Hash = restored.Manifest.ChainHash;
@@ -114,9 +115,23 @@ internal sealed class AppliedState(ProtocolOptions options)
     }
 
     /// <summary>The hash of all batches up to <paramref name="slot"/>; null if it is no longer, or not yet, known.</summary>
-    public ChainHash? HashAt(Slot slot) =>
-        slot == Slot.None ? ChainHash.Empty
-        : slot == First.Previous ? hashBefore
-        : slot >= First && slot <= AppliedTo ? batches.ElementAt((int)(slot.Number - First.Number)).Hash
-        : null;
+    public ChainHash? HashAt(Slot slot)
+    {
+        if (slot == Slot.None)
+        {
+            return ChainHash.Empty;
+        }
+
+        if (slot == First.Previous)
+        {
+            return hashBefore;
+        }
+
+        if (slot >= First && slot <= AppliedTo)
+        {
+            return batches.ElementAt((int)(slot.Number - First.Number)).Hash;
+        }
+
+        return null;
+    }
 }

@@ -2,18 +2,18 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>What a learner's archiver needs to know of the batches that were applied. None of it is in a snapshot.</summary>
+/// <summary>Collects what continuous archiving needs to know about applied batches. Snapshots do not include it.</summary>
 public sealed class ArchiveFeed
 {
-    // Nobody takes them on a learner without an archive. The newest notes replace the older ones.
+    // A learner without an archive never drains the queue, so the oldest notes are dropped.
     private const int NotesMax = 64;
 
     private readonly Queue<ArchiveNote> notes = new();
 
-    /// <summary>The last slot that is worth an upload. Notes are not, or each upload's note would cause the next upload.</summary>
+    /// <summary>The last slot that needs an upload. Archive notes do not count, or each upload's note would cause another upload.</summary>
     public Slot ChangedAt { get; internal set; }
 
-    /// <summary>The state from which this incarnation has begun the store; null if it has not.</summary>
+    /// <summary>The source from which this process restored the store; null if it has not restored.</summary>
     public Origin? RestoredFrom { get; internal set; }
 
     /// <summary>The notes since the last call, in the order of the log.</summary>

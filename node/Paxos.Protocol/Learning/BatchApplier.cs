@@ -12,20 +12,20 @@ internal sealed class BatchApplier(
     AppliedState state,
     LearnWindow window,
     SnapshotWriter snapshots,
-    OriginLoad origin,
-    ValueKeeper values,
+    RestoreCoordinator restore,
+    ValueStorage values,
     BatchGate gate,
     Subscriptions subscriptions,
     WaitingWatches watches)
 {
-    // The hash where the leadership of this ballot began; null while it is not known.
+    // The chain hash at the slot where the leader of baseBallot took over; null while it is unknown.
     private ChainHash? baseHash;
     private Ballot baseBallot;
     private Ballot mismatchedBallot;
 
     /// <summary>
-    /// Applies everything that is decided: first the batches that are certain, then the leader's batches up to one of its watermarks, all
-    /// of which must be held and agree with the leader's hash.
+    /// Applies all decided batches: first those known to be chosen, then the leader's proposals up to one of its watermarks (commit
+    /// indexes). Those must all be present and match the leader's hash.
     /// </summary>
     public void Advance()
     {
@@ -44,11 +44,11 @@ internal sealed class BatchApplier(
     public void Restore(RestoredState restored)
     {
         state.Restore(restored);
-        values.Follow();
+        values.AttachStore();
         snapshots.Restart(restored);
         window.RemoveTo(state.AppliedTo);
 
-        // The results of the skipped slots went to no client node. Its next subscription brings it the responses that the sessions kept.
+        // No client node received the results of the skipped slots. Resubscribing delivers the responses that the sessions cached.
         subscriptions.Clear();
         watches.Notify();
     }
@@ -63,7 +63,8 @@ internal sealed class BatchApplier(
 
         if (window.Ballot != baseBallot)
         {
-            (baseBallot, baseHash) = (window.Ballot, null);
+            baseBallot = window.Ballot;
+            baseHash = null;
         }
 
         RememberBaseHash(state.AppliedTo, state.Hash);
@@ -94,7 +95,7 @@ internal sealed class BatchApplier(
         return true;
     }
 
-    // If the leadership began further back than this learner remembers hashes, the leader's hashes cannot be checked.
+    // If the leadership started further back than this learner remembers hashes, the leader's hashes cannot be checked.
     private void RememberBaseHash(Slot slot, ChainHash reached)
     {
         if (baseHash is null && slot >= window.Base)
@@ -116,7 +117,7 @@ internal sealed class BatchApplier(
 
     private bool TryApply(Slot slot, Batch batch)
     {
-        if (!gate.TryPass(slot, batch) || !origin.TryPass(batch))
+        if (!gate.TryPass(slot, batch) || !restore.TryPass(batch))
         {
             return false;
         }

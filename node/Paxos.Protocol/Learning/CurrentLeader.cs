@@ -4,7 +4,7 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>Which proposer leads, by the messages that arrive here, and this learner's progress reports to it.</summary>
+/// <summary>Tracks which proposer leads, from the messages that this learner receives, and sends it progress reports.</summary>
 internal sealed class CurrentLeader(BaseNode node, AppliedState state)
 {
     private Instant lastContact;
@@ -15,7 +15,7 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
 
     public string Name => Node?.Name ?? string.Empty;
 
-    /// <summary>A message of the leader arrived; returns whether it is another leader than before.</summary>
+    /// <summary>Records a message from the leader; returns whether the leader has changed.</summary>
     public bool Confirm(NodeId leader, Ballot ballot)
     {
         lastContact = node.Now;

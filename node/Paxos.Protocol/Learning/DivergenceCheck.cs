@@ -6,12 +6,12 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Compares this learner's state with what other learners report of theirs (rule T4). Two that differ at one slot cannot tell which of them
-/// is right, so both stop; if most of the others agree with this learner, it continues.
+/// Detects state divergence by comparing this learner's hashes with those that other learners report (rule T4). Two learners that differ
+/// cannot know which is right, so both stop. A learner continues if most of the others agree with it.
 /// </summary>
 internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
 {
-    // How many rounds of reports a contradiction waits for the learners that have not been compared yet.
+    // After a mismatch, wait this many report rounds for the learners that have not been compared yet.
     private const int ReportRounds = 3;
 
     // Snapshots of this learner whose hash is remembered, because a slower learner reports the same slot later.
@@ -72,7 +72,7 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
     {
         if (diverged is null)
         {
-            // Under load its slot may be forgotten by the next round.
+            // Compare at once: under load, the hash at the reported slot may be dropped before the next round.
             reports[from] = report;
             CompareReports();
         }
@@ -99,7 +99,7 @@ internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
         }
     }
 
-    // Whom this learner contradicts, so that it must stop; null while it may continue.
+    // The mismatch that forces this learner to stop; null while it may continue.
     private DivergedRecord? FindContradiction(IReadOnlyCollection<NodeId> others)
     {
         CompareReports();

@@ -9,12 +9,12 @@ namespace Paxos.Protocol.Learning;
 internal sealed record HeldBatch(Ballot Ballot, Batch Batch, bool IsChosen);
 
 /// <summary>
-/// The batches that a learner holds above its applied slots, and which of them it may apply (rule L4): a batch is decided only when the
-/// leader that sent it reports at the same ballot that its slot is chosen, or when it was received as chosen. A batch of an older ballot
-/// may have been replaced, whatever watermark was received since.
+/// Buffers the batches above a learner's applied slot, and determines which may be applied (rule L4). A batch is decided if it was received
+/// as chosen, or if the watermark (commit index) of the same ballot covers its slot. A batch of an older ballot may have been replaced, so
+/// a later leader's watermark does not decide it.
 /// </summary>
 /// <param name="slotsMax">How many slots above the applied ones it holds.</param>
-/// <param name="bytesMax">The size of their batches, not counting the last. Lower slots are needed first, so the highest give way.</param>
+/// <param name="bytesMax">The maximum size of the batches, not counting the last. The highest slots are evicted first.</param>
 internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
 {
     private readonly SlotMap<HeldBatch> held = new();
@@ -29,7 +29,7 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
     /// <summary>The highest ballot received from a leader.</summary>
     public Ballot Ballot { get; private set; }
 
-    /// <summary>The slot at which the watermark of that leadership began.</summary>
+    /// <summary>The slot at which the watermark of that leadership started.</summary>
     public Slot Base { get; private set; }
 
     public Slot Watermark { get; private set; }
@@ -40,7 +40,7 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
     /// <summary>The highest slot that an acceptor reported as trimmed.</summary>
     public Slot KnownTrimmedTo { get; private set; }
 
-    /// <summary>Takes a leader's batches and watermark; returns false if they are of an older leader.</summary>
+    /// <summary>Adds a leader's batches and watermark; returns false if they come from an older leader.</summary>
     public bool Add(Learn learn, Slot appliedTo)
     {
         if (learn.Ballot < Ballot)
@@ -75,12 +75,12 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
 
     public void AddTrimmed(Slot slot) => KnownTrimmedTo = Slot.Max(KnownTrimmedTo, slot);
 
-    /// <summary>Takes a batch that is certainly chosen.</summary>
+    /// <summary>Adds a batch that is known to be chosen.</summary>
     public void AddChosen(Slot slot, Batch batch, Slot appliedTo) =>
         Hold(slot, new HeldBatch(Ballot.Zero, batch, IsChosen: true), appliedTo);
 
     /// <summary>
-    /// Whether a single vote shows what is chosen in its slot (rule L5): the acceptor knows that it is, or the vote is of the very ballot
+    /// Whether a single vote shows what is chosen in its slot (rule L5): the acceptor knows that it is, or the vote is of the same ballot
     /// whose leader reports the slot as chosen, and that leader proposed only one batch there.
     /// </summary>
     public bool IsCertain(Vote vote)

@@ -5,8 +5,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Fetches the slots that this learner lacks, with one request at a time: from another learner, from one acceptor, or from all acceptors. A
-/// source that helped is asked again; one that did not is followed by the next.
+/// Fetches the slots that this learner is missing, one request at a time: from another learner, from one acceptor, or from all acceptors.
+/// It keeps a source while that makes progress, and otherwise tries the next.
 /// </summary>
 internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow window, BatchApplier applier, SnapshotWriter snapshots)
 {
@@ -19,10 +19,10 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     private Instant nextRequest;
     private int firstAcceptor;
 
-    // The votes for the last request to all acceptors. They are collected beyond its time-out (rule Q1).
+    // The votes for the last request to all acceptors. They are collected beyond its timeout (rule Q1).
     private VoteCollector? votes;
 
-    // The request that is under way; one to all acceptors is from nobody.
+    // The request in flight. requestedFrom is null for a request to all acceptors.
     private bool isRequestPending;
     private NodeId? requestedFrom;
     private Slot appliedAtRequest;
@@ -50,7 +50,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
 
     public void OnFetchResponse(NodeId from, FetchResponse response)
     {
-        timeouts.OnAnswer(from);
+        timeouts.OnResponse(from);
         if (missing is not null)
         {
             AddChosen(response.First, response.Batches);
@@ -65,7 +65,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
             return;
         }
 
-        timeouts.OnAnswer(from);
+        timeouts.OnResponse(from);
         window.AddTrimmed(response.TrimmedTo);
         if (missing is null)
         {
@@ -119,7 +119,14 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
     }
 
     /// <summary>Forgets what was missing, because a snapshot has replaced the state.</summary>
-    public void Reset() => (missing, votes, isRequestPending, nextSource, failedRequests) = (null, null, false, 0, 0);
+    public void Reset()
+    {
+        missing = null;
+        votes = null;
+        isRequestPending = false;
+        nextSource = 0;
+        failedRequests = 0;
+    }
 
     private void AddChosen(Slot first, IReadOnlyList<Batch> batches)
     {
@@ -146,7 +153,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
             return;
         }
 
-        // The next request leaves at once, but after every source has failed there is a pause before any is asked again.
+        // Send the next request at once, but back off after every source has failed.
         EndRequest();
         if (failedRequests < node.Context.OthersWith(Role.Learner).Count + AcceptorSources)
         {
@@ -179,22 +186,23 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
             nextSource--;
         }
 
-        (isRequestPending, appliedAtRequest) = (true, state.AppliedTo);
+        isRequestPending = true;
+        appliedAtRequest = state.AppliedTo;
         var source = nextSource % sources;
         if (source < learners.Count)
         {
-            Ask(learners[source], new FetchRequest(slots, node.Options.FetchResponsesMax));
+            SendRequest(learners[source], new FetchRequest(slots, node.Options.FetchResponsesMax));
         }
         else if (source == learners.Count && isRecent)
         {
-            // One acceptor is enough for slots that the present leader has proposed (rule L5).
+            // One acceptor is enough for slots that the current leader has proposed (rule L5).
             var acceptors = (node.Configurations!.Find(window.Ballot.Epoch) ?? node.Configuration!).Acceptors;
             var acceptor = new NodeId(acceptors[(firstAcceptor + (nextSource / sources)) % acceptors.Count].Name, Role.Acceptor);
-            Ask(acceptor, new VotesRequest(node.Random.NextBits(), slots, node.Options.FetchResponsesMax));
+            SendRequest(acceptor, new VotesRequest(node.Random.NextBits(), slots, node.Options.FetchResponsesMax));
         }
         else
         {
-            AskAllAcceptors(slots);
+            RequestFromAllAcceptors(slots);
         }
 
         if (failedRequests == 0)
@@ -203,14 +211,14 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
         }
     }
 
-    private void Ask(NodeId source, Message request)
+    private void SendRequest(NodeId source, Message request)
     {
         requestedFrom = source;
         timeouts.OnRequest(source);
         node.SendAtOnce(source, request);
     }
 
-    private void AskAllAcceptors(SlotRange slots)
+    private void RequestFromAllAcceptors(SlotRange slots)
     {
         if (votes?.IsFor(slots.First, node.Configurations!, state.Machine.Reconfiguration) != true)
         {
@@ -219,7 +227,7 @@ internal sealed class LogCatchUp(BaseNode node, AppliedState state, LearnWindow 
 
         foreach (var acceptor in AllAcceptors())
         {
-            Ask(acceptor, votes.Request);
+            SendRequest(acceptor, votes.Request);
         }
 
         requestedFrom = null;

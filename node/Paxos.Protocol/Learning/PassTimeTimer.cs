@@ -5,9 +5,9 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Cluster time moves only with batches. While there are leases and no batch comes, a learner asks the leader for an empty one: when a
-/// lease should have expired by its own clock, and regularly before, because a new leader continues from the last batch (rule C3). The time
-/// that the leader writes on that batch decides, and nothing else (rule M3).
+/// Keeps cluster time advancing in an idle cluster, so that leases expire. Time advances only with batches, so a learner requests an empty
+/// batch when a lease is due by its own clock. It also does so periodically, because a new leader continues from the last batch (rule C3).
+/// Only the leader's timestamp on the batch decides expiry (rule M3).
 /// </summary>
 internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotWriter snapshots)
 {
@@ -15,7 +15,7 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
     private Instant changedAt;
     private Instant nextRequest;
 
-    /// <summary>For how long the first lease should have been over, had cluster time moved with this learner's clock.</summary>
+    /// <summary>How long ago the earliest lease would have expired if cluster time followed this learner's clock.</summary>
     public long LeaseOverdueMilliseconds => state.Machine.ClusterTime == clusterTime && state.Machine.Store.FirstLeaseEnd is { } end
         ? Math.Max(0, node.Now.Since(changedAt) - Math.Max(0, end - clusterTime))
         : 0;
@@ -49,7 +49,8 @@ internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotW
     {
         var store = state.Machine.Store;
         var needsSlot = store.IsSweeping || snapshots.NeedsSlot;
-        long? forSlot = !needsSlot ? null : isUrgent ? 0 : node.Options.SweepMilliseconds;
+        var slotDelay = isUrgent ? 0 : node.Options.SweepMilliseconds;
+        long? forSlot = needsSlot ? slotDelay : null;
         return store.FirstLeaseEnd is { } end
             ? Math.Clamp(end - clusterTime, 0, Math.Min(node.Options.PassTimeMilliseconds, forSlot ?? long.MaxValue))
             : forSlot;

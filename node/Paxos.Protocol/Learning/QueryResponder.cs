@@ -8,12 +8,12 @@ using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>Answers reads that may be answered now: small ones at once, large ones from a frozen view, by work of the host.</summary>
-internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueKeeper values, ReadGate gate)
+/// <summary>Executes reads that are ready: small ones inline, large ones from a frozen view on a worker thread of the host.</summary>
+internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueStorage values, ReadGate gate)
 {
     private readonly ViewTable views = new(node.Options.Views, node.Random);
 
-    // The queries that wait for values. A client node repeats them meanwhile.
+    // Queries that wait for values from disk. Used to ignore the client node's retries.
     private readonly HashSet<ViewQuery> waiting = [];
 
     public int ViewCount => views.Count;
@@ -25,18 +25,19 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueKee
 
     public void Respond(NodeId client, Query query)
     {
-        var (asked, (operation, failure)) = (new ViewQuery(client, query.RequestId), StateMachine.Decode(query.Operation));
+        var id = new ViewQuery(client, query.RequestId);
+        var (operation, failure) = StateMachine.Decode(query.Operation);
         if (operation is null)
         {
-            Send(asked, failure);
+            Send(id, failure);
         }
         else if (gate.IsOpen)
         {
-            Answer(asked, operation);
+            Execute(id, operation);
         }
-        else if (waiting.Add(asked))
+        else if (waiting.Add(id))
         {
-            AnswerWithValues(asked, operation);
+            ExecuteWithValues(id, operation);
         }
     }
 
@@ -47,7 +48,7 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueKee
         {
             node.SendAtOnce(done.Query.Client, new QueryResponse(done.Query.RequestId, done.Result));
         }
-        else if (values.Suspect(name))
+        else if (values.Recheck(name))
         {
             Send(done.Query, values.DescribeLoss(name));
         }
@@ -56,18 +57,18 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueKee
     public void Tick()
     {
         views.Tick(state.Machine.Store, node.Now);
-        if (values.AreViewsCostly)
+        if (values.DoViewsPinTooMuch)
         {
             views.Held.CloseOldest();
-            values.AreViewsCostly = false;
+            values.DoViewsPinTooMuch = false;
         }
     }
 
-    private void AnswerWithValues(ViewQuery query, Operation operation) => gate.Answer(
+    private void ExecuteWithValues(ViewQuery query, Operation operation) => gate.Execute(
         operation,
         _ =>
         {
-            Answer(query, operation);
+            Execute(query, operation);
             waiting.Remove(query);
         },
         lost =>
@@ -76,7 +77,7 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueKee
             waiting.Remove(query);
         });
 
-    private void Answer(ViewQuery query, Operation operation)
+    private void Execute(ViewQuery query, Operation operation)
     {
         var (result, work) = Serve(query, operation);
         Send(query, result);

@@ -3,19 +3,19 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// A learner's requests for a read index that are not answered. A time-out only lets another request leave: each answer still releases the
-/// reads that had arrived before its own request left, and no others (rule Q1). Reads are numbered from 1 in their order of arrival.
+/// Tracks a learner's outstanding read index requests. A timeout triggers a retry but does not invalidate the request: each response
+/// releases exactly the reads that arrived before its request was sent (rule Q1). Reads are numbered from 1 in order of arrival.
 /// </summary>
 internal sealed class ReadIndexAttempts(BaseNode node)
 {
-    // With the longest time-out, the oldest of these is 25 s old when it is forgotten.
+    // With the longest timeout, the oldest of these is 25 s old when it is forgotten.
     private const int AttemptsMax = 64;
     private const int AttemptsPerDoubling = 8;
     private const int DoublingsMax = 3;
 
     private readonly List<(ulong Nonce, long LastRead, Instant SentAt)> attempts = [];
 
-    // How many of the last attempts went to the present leader.
+    // How many of the last attempts went to the current leader.
     private int toPresentLeader;
 
     /// <summary>Whether to send a request now, for reads that wait up to <paramref name="lastRead"/>.</summary>
@@ -31,7 +31,7 @@ internal sealed class ReadIndexAttempts(BaseNode node)
         return inFlight == 0 || (inFlight < node.Options.ReadIndexesInFlightMax && lastRead > attempts[^1].LastRead);
     }
 
-    /// <returns>The nonce of the new request. It is never used again, or an older answer could pass for this one's.</returns>
+    /// <returns>The nonce of the new request. Nonces are never reused, so an old response cannot match a new request.</returns>
     public ulong Add(long lastRead)
     {
         if (attempts.Count == AttemptsMax)
@@ -45,8 +45,8 @@ internal sealed class ReadIndexAttempts(BaseNode node)
         return nonce;
     }
 
-    /// <returns>The last read that the answer with this nonce releases; 0 for none.</returns>
-    public long OnAnswer(ulong nonce)
+    /// <returns>The last read that the response with this nonce releases; 0 for none.</returns>
+    public long OnResponse(ulong nonce)
     {
         for (var index = 0; index < attempts.Count; index++)
         {
@@ -62,6 +62,6 @@ internal sealed class ReadIndexAttempts(BaseNode node)
         return 0;
     }
 
-    /// <summary>The former leader may never answer, so the next request does not wait for a time-out.</summary>
+    /// <summary>The former leader may never respond, so the next request does not wait for a timeout.</summary>
     public void OnLeaderChanged() => toPresentLeader = 0;
 }

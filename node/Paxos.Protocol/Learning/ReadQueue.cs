@@ -8,8 +8,8 @@ using Paxos.Protocol.Store.Codecs;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Answers reads. A linearizable one first waits for a read index that was requested after it had arrived, and then until the slot named
-/// there is applied.
+/// Queues reads until they may be served. A linearizable read waits for a read index that was requested after its arrival, and then until
+/// that slot is applied.
 /// </summary>
 internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponder responder)
 {
@@ -19,7 +19,7 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
     private long lastRead;
     private int count;
 
-    /// <summary>Takes a linearizable read. Beyond the bound it is dropped, and its client node repeats it.</summary>
+    /// <summary>Queues a linearizable read. If the queue is full it is dropped, and the client node retries.</summary>
     public void Add(NodeId client, Query query)
     {
         if (count < node.Options.WaitingReadsMax)
@@ -31,9 +31,9 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
     }
 
     /// <summary>
-    /// Answers a read from the state as it is now. A user's read waits as a linearizable one does, because a learner that is behind does
-    /// not know which rights were revoked, or that authentication was enabled. What diagnoses a cluster without a quorum does not wait,
-    /// and neither does a step in a view.
+    /// Serves a read from the local state. An authenticated user's read is queued like a linearizable one, because a lagging learner may
+    /// not know that rights were revoked or authentication was enabled. Diagnostics, which must work without a quorum, and reads from an
+    /// open view are not queued.
     /// </summary>
     public void AddSerializable(NodeId client, Query query)
     {
@@ -49,10 +49,10 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
         }
     }
 
-    /// <summary>Takes a leader's read index, however late it comes.</summary>
+    /// <summary>Handles a read index from the leader, even a late one.</summary>
     public void OnReadIndexResponse(ReadIndexResponse response)
     {
-        var later = lastRead - attempts.OnAnswer(response.Nonce);
+        var later = lastRead - attempts.OnResponse(response.Nonce);
         var reads = new List<(NodeId Client, Query Query)>();
         while (waiting.Count > later)
         {
@@ -68,7 +68,7 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, QueryResponde
     /// <inheritdoc cref="ReadIndexAttempts.OnLeaderChanged"/>
     public void OnLeaderChanged() => attempts.OnLeaderChanged();
 
-    /// <summary>Requests one read index for all reads that arrived, and answers those whose slot is applied.</summary>
+    /// <summary>Requests one read index for all reads that arrived, and serves those whose slot is applied.</summary>
     public void Flush(NodeId? leader)
     {
         if (leader is { } known && waiting.Count > 0 && attempts.IsDue(lastRead))

@@ -7,8 +7,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// The best state that is left when most acceptors are lost: a learner's, and the votes that follow it. A vote may never have been chosen,
-/// so they are applied to a copy, and the old cluster stays as it is in case its disks turn up. Any one thread may use it.
+/// The newest state that disaster recovery can rebuild after most acceptors are lost: a learner's state plus the surviving votes after it.
+/// The votes may never have been chosen, so they are applied to a copy; the old cluster stays unchanged in case its disks are recovered.
+/// Not thread-safe.
 /// </summary>
 public sealed class SalvagedState : IDisposable
 {
@@ -21,8 +22,12 @@ public sealed class SalvagedState : IDisposable
 
     internal SalvagedState(SnapshotSource source, ProtocolOptions options, ValueLog log)
     {
-        (this.source, this.options, AppliedTo) = (source, options, source.Slot);
-        (files, writtenTo, pin) = (log.Files, log.WrittenTo, log.Pin());
+        this.source = source;
+        this.options = options;
+        AppliedTo = source.Slot;
+        files = log.Files;
+        writtenTo = log.WrittenTo;
+        pin = log.Pin();
     }
 
     /// <summary>The last slot that it includes.</summary>
@@ -32,7 +37,7 @@ public sealed class SalvagedState : IDisposable
     public StoreView ReadStore() => copy?.Store.Snapshot() ?? source.Store;
 
     /// <summary>Applies the highest-ballot vote of each next slot, up to a slot without one or the end of an acceptor's page.</summary>
-    /// <param name="pages">The first votes behind <see cref="AppliedTo"/> of each acceptor that is left, ordered by slot.</param>
+    /// <param name="pages">For each surviving acceptor, its first votes after <see cref="AppliedTo"/>, ordered by slot.</param>
     /// <returns>Whether a slot was added, so that the next pages may add more.</returns>
     public bool Apply(IReadOnlyList<IReadOnlyList<Vote>> pages)
     {

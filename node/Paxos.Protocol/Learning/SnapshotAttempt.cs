@@ -6,32 +6,32 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>One snapshot file, from its beginning until its last chunk has been handed to the process that writes it.</summary>
-/// <param name="number">Tells the process's answers about this file from late ones about earlier files; 0 before the first file.</param>
+/// <summary>One attempt to write a snapshot file, from its creation until the last chunk is handed to the host.</summary>
+/// <param name="number">Distinguishes the host's responses for this file from late ones for earlier files; 0 before the first file.</param>
 internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
 {
-    private bool isGivenUp;
+    private bool isAbandoned;
     private int chunksWaiting;
 
     public ulong Number => number;
 
     public Slot Slot => slot;
 
-    /// <summary>Makes the chunks of this learner's own state; null for a fetched snapshot, and once no chunk is left to make.</summary>
+    /// <summary>Encodes this learner's own state; null for a fetched snapshot, and after the last chunk.</summary>
     public SnapshotEncoder? Encoder { get; private set; }
 
-    /// <summary>Whether chunks still come from another learner, which they do even after the file was given up.</summary>
+    /// <summary>Whether chunks are still being fetched from another learner. That continues after the file is abandoned.</summary>
     public bool IsFetching { get; private set; }
 
-    /// <summary>Null before the first file.</summary>
+    /// <summary>The value files that the snapshot references; null before the first file.</summary>
     public SnapshotValues? Values { get; private init; }
 
-    /// <summary>The snapshot, from its last chunk until its values are durable.</summary>
+    /// <summary>Set from the last chunk until the snapshot's values are durable.</summary>
     public (SnapshotManifest Manifest, bool IsFetched)? Finished { get; private set; }
 
     public bool IsReadyForChunks => chunksWaiting < node.Options.SnapshotChunksWaitingMax;
 
-    /// <summary>Begins the next file, in this one's place.</summary>
+    /// <summary>Starts the next file, which replaces this one.</summary>
     /// <param name="encoder">Null for a snapshot that is fetched.</param>
     public SnapshotAttempt Next(Slot nextSlot, int chunkBytes, SnapshotEncoder? encoder, SnapshotValues values)
     {
@@ -42,7 +42,7 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
 
     public void Write(int index, ReadOnlyMemory<byte> chunk)
     {
-        if (!isGivenUp)
+        if (!isAbandoned)
         {
             chunksWaiting++;
             node.SendToHost(new WriteSnapshotChunk(number, index, chunk));
@@ -62,8 +62,10 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
     public void Finish(SnapshotManifest manifest)
     {
         Values!.Finish(manifest, Encoder?.Addresses);
-        (Finished, Encoder, IsFetching) = (isGivenUp ? null : (manifest, IsFetching), null, false);
-        if (isGivenUp)
+        Finished = isAbandoned ? null : (manifest, IsFetching);
+        Encoder = null;
+        IsFetching = false;
+        if (isAbandoned)
         {
             Values.Dispose();
         }
@@ -79,15 +81,19 @@ internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
 
     public void Drop()
     {
-        (IsFetching, chunksWaiting) = (false, 0);
+        IsFetching = false;
+        chunksWaiting = 0;
         Values?.Dispose();
         node.SendToHost(new DropSnapshotFile(number));
     }
 
-    /// <summary>The disk has no room, so further chunks go nowhere.</summary>
-    public void GiveUp()
+    /// <summary>Abandons the file, as on a full disk. Further chunks are discarded.</summary>
+    public void Abandon()
     {
-        (Encoder, Finished, isGivenUp, chunksWaiting) = (null, null, true, 0);
+        Encoder = null;
+        Finished = null;
+        isAbandoned = true;
+        chunksWaiting = 0;
         if (!IsFetching)
         {
             Values?.Dispose();

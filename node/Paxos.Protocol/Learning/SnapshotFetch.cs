@@ -7,8 +7,8 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// The chunks of one snapshot that other learners send. Every learner that offers the same snapshot is a source; the chunks received are
-/// kept when a source is lost, so that the transfer continues from there with the next one.
+/// Downloads the chunks of one snapshot from other learners. Every learner that offers the same snapshot is a source. If a source is lost,
+/// the download resumes from another one.
 /// </summary>
 internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, SnapshotValues values)
 {
@@ -25,7 +25,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
 
     public SnapshotManifest Manifest => manifest;
 
-    /// <summary>Whether no learner sends chunks at present.</summary>
+    /// <summary>Whether no learner sends chunks currently.</summary>
     public bool IsStalled => sources.Count == 0;
 
     /// <summary>Chunks received without gaps from the first one on.</summary>
@@ -57,7 +57,7 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
         }
     }
 
-    /// <summary>Requests the next chunks, from each source in turn.</summary>
+    /// <summary>Requests the next chunks from the sources, round-robin.</summary>
     public void RequestChunks()
     {
         for (var index = decoder.NextIndex; index < WindowEnd && sources.Count > 0; index++)
@@ -74,17 +74,19 @@ internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, Sn
         }
     }
 
-    /// <summary>A source has sent a chunk. On a narrow link its others have waited behind that one, so their time begins now.</summary>
-    public void OnAnswer(NodeId source)
+    /// <summary>
+    /// Restarts the timeouts of a source that sent a chunk: on a slow link, its other chunks were queued behind that one.
+    /// </summary>
+    public void OnResponse(NodeId source)
     {
-        timeouts.OnAnswer(source);
+        timeouts.OnResponse(source);
         foreach (var (index, _) in requested.Where(request => request.Value.Source == source).ToArray())
         {
             requested[index] = (source, node.Now);
         }
     }
 
-    /// <summary>Takes a chunk, in any order and also after its time-out (rule Q1); returns whether it was new.</summary>
+    /// <summary>Handles a chunk, in any order and also after its timeout (rule Q1); returns whether it was new.</summary>
     /// <exception cref="EncodingException">It is not the chunk that the manifest names.</exception>
     public bool Add(int index, ReadOnlyMemory<byte> bytes)
     {

@@ -7,27 +7,25 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>Reads a snapshot back from the learner's own disk at its start.</summary>
-internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueKeeper values)
+/// <summary>Loads a snapshot from the learner's own disk at startup.</summary>
+internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueStorage values)
 {
     private SnapshotDecoder? decoder;
     private int located;
 
-    /// <summary>Those of the snapshot that is being read, or was read last.</summary>
+    /// <summary>The value addresses of the snapshot that is being read, or was read last.</summary>
     public SnapshotAddresses? Addresses { get; set; }
 
-    /// <summary>
-    /// Takes a manifest, one of its chunks, or the reason why a snapshot cannot be read; the last chunk returns the state, unless it is
-    /// damaged.
-    /// </summary>
+    /// <summary>Handles a recovered manifest, chunk or read error. Returns the state after the last chunk of an intact snapshot.</summary>
     public RestoredState? Add(DurableRecord record)
     {
         try
         {
             switch (record)
             {
-                case SnapshotRecord { Manifest: var manifest } begun:
-                    (Addresses, located) = (begun.Addresses, 0);
+                case SnapshotRecord { Manifest: var manifest } snapshot:
+                    Addresses = snapshot.Addresses;
+                    located = 0;
                     if (Addresses is not null)
                     {
                         values.Retention.Recover(Addresses);

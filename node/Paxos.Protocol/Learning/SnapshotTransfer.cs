@@ -8,11 +8,11 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Snapshots between learners: fetches one if the acceptors have trimmed slots that this learner lacks (rule T3), and sends its own newest
-/// one to others.
+/// Transfers snapshots between learners: fetches one if the acceptors have trimmed slots that this learner is missing (rule T3), and serves
+/// its own newest one to others.
 /// </summary>
 internal sealed class SnapshotTransfer(
-    BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, OriginLoad origin, BatchGate gate)
+    BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, RestoreCoordinator restore, BatchGate gate)
 {
     // Snapshots that could not be decoded although every chunk was right. They are very rare, so the oldest ones are forgotten.
     private const int UnusableSnapshotsMax = 16;
@@ -23,13 +23,26 @@ internal sealed class SnapshotTransfer(
     private int readsWaiting;
 
     /// <summary>Why this learner waits for a snapshot; empty if it does not.</summary>
-    public string WaitingReason =>
-        fetch is not null ? $"{fetch.ReceivedCount} of {fetch.Manifest.Chunks.Count} chunks of snapshot {fetch.Manifest} are here"
-        : IsTrimmed ? $"slots up to {window.KnownTrimmedTo} were trimmed, and it waits for a learner with a snapshot of them"
-        : string.Empty;
+    public string WaitingReason
+    {
+        get
+        {
+            if (fetch is not null)
+            {
+                return $"{fetch.ReceivedCount} of {fetch.Manifest.Chunks.Count} chunks of snapshot {fetch.Manifest} are fetched";
+            }
 
-    /// <summary>Whether acceptors have trimmed slots that this learner lacks, or it lacks an origin or a value to apply the next.</summary>
-    public bool NeedsSnapshot => (IsTrimmed || origin.NeedsSnapshot || gate.IsStuck) && !origin.IsLoading;
+            if (IsTrimmed)
+            {
+                return $"slots up to {window.KnownTrimmedTo} were trimmed, and it waits for a learner with a snapshot of them";
+            }
+
+            return string.Empty;
+        }
+    }
+
+    /// <summary>Whether the log cannot be applied further: slots were trimmed, or the restore source or a value is unavailable.</summary>
+    public bool NeedsSnapshot => (IsTrimmed || restore.NeedsSnapshot || gate.IsStuck) && !restore.IsLoading;
 
     private bool IsTrimmed => state.AppliedTo < window.KnownTrimmedTo;
 
@@ -62,18 +75,18 @@ internal sealed class SnapshotTransfer(
     /// <summary>Offers the newest durable snapshot to a learner that lacks slots in it.</summary>
     public void OnOfferRequest(NodeId from, OfferRequest request)
     {
-        if (writer.Whole is { } own && own.Slot > request.Above)
+        if (writer.Intact is { } own && own.Slot > request.Above)
         {
             node.SendAtOnce(from, new OfferResponse(own.Bytes));
         }
         else if (state.Machine.Store.KeepsValuesApart && request.Above < state.AppliedTo)
         {
-            // The other learner may be stuck at a value, and then no trimming has made this snapshot necessary.
+            // The other learner may be blocked by a missing value rather than by trimming, so a newer snapshot may not exist yet.
             writer.Request(request.Above.Next);
         }
     }
 
-    /// <summary>Begins to fetch the offered snapshot, or adds a source to one that is being fetched.</summary>
+    /// <summary>Starts to fetch the offered snapshot, or adds a source to one that is being fetched.</summary>
     public void OnOfferResponse(NodeId from, OfferResponse offer)
     {
         SnapshotManifest manifest;
@@ -106,7 +119,7 @@ internal sealed class SnapshotTransfer(
         }
     }
 
-    /// <summary>Reads a chunk for another learner. Beyond the bound a request is dropped, and the other learner repeats it.</summary>
+    /// <summary>Reads a chunk for another learner. Over the limit a request is dropped, and the other learner retries.</summary>
     public void OnChunkRequest(NodeId from, ChunkRequest request)
     {
         if (readsWaiting < node.Options.ChunkReadsMax)
@@ -122,7 +135,7 @@ internal sealed class SnapshotTransfer(
         node.SendAtOnce(read.Requester, new ChunkResponse(read.Snapshot, read.Index, read.Chunk));
     }
 
-    /// <summary>Takes a chunk of the snapshot that is being fetched; the last one returns the state to continue from.</summary>
+    /// <summary>Handles a chunk of the snapshot that is being fetched; the last one returns the state to continue from.</summary>
     public RestoredState? OnChunkResponse(NodeId from, ChunkResponse response)
     {
         EndOvertakenFetch();
@@ -131,7 +144,7 @@ internal sealed class SnapshotTransfer(
             return null;
         }
 
-        fetch.OnAnswer(from);
+        fetch.OnResponse(from);
         if (Add(fetch, response) is { Length: > 0 } reason)
         {
             node.Report(new SnapshotRefused(from.Name, reason));
@@ -178,7 +191,7 @@ internal sealed class SnapshotTransfer(
         }
         catch (EncodingException failure)
         {
-            // Every byte is as its maker wrote it, so no other source of this snapshot is better.
+            // The chunks match their hashes, so another source would send the same bytes.
             node.Report(new SnapshotRefused(running.Manifest.ToString(), failure.Message));
             unusableSnapshots.Add((running.Manifest.Slot, running.Manifest.Id.Hash));
             if (unusableSnapshots.Count > UnusableSnapshotsMax)

@@ -8,15 +8,15 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// Writes snapshots: of this learner's own state, a slice at each tick, or one that <see cref="SnapshotTransfer"/> fetches. One file is
-/// written at a time, by the process around the role, and the snapshot counts only once that has made it durable.
+/// Writes snapshots: of this learner's own state, a slice at each tick, or one that <see cref="SnapshotTransfer"/> fetches. The host writes
+/// one file at a time, and a snapshot counts only once it is durable.
 /// </summary>
-internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence, ValueKeeper values)
+internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence, ValueStorage values)
 {
     private readonly SnapshotSchedule schedule = new(node.Options.SnapshotSlots, node.Options.SnapshotBytes);
     private SnapshotAttempt attempt = new(node, 0, Slot.None);
 
-    // The file that is being made durable. A fetched one may begin meanwhile.
+    // The file that is being made durable. A fetched one may start meanwhile.
     private (ulong Attempt, SnapshotManifest Manifest, bool IsFetched, SnapshotValues Values)? sealing;
     private SnapshotValues? durableValues;
     private Instant? retryAt;
@@ -31,42 +31,57 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     public SnapshotManifest? Durable { get; private set; }
 
     /// <summary>The newest durable snapshot, unless this learner lacks some of its values.</summary>
-    public SnapshotManifest? Whole => durableValues?.IsWhole == false ? null : Durable;
+    public SnapshotManifest? Intact => durableValues?.IsIntact == false ? null : Durable;
 
-    /// <summary>Whether a snapshot is asked for, and no slot has come since the last one.</summary>
+    /// <summary>Whether a snapshot is requested but needs one more slot, because none was applied since the last snapshot.</summary>
     public bool NeedsSlot => requested > state.AppliedTo;
 
-    /// <summary>Whether a snapshot is being fetched; this learner begins none of its own state meanwhile.</summary>
+    /// <summary>Whether a snapshot is being fetched; this learner starts none of its own state meanwhile.</summary>
     public bool IsFetching => attempt.IsFetching;
 
     /// <summary>Whether the disk keeps up, so that it may be given more chunks.</summary>
     public bool IsReadyForChunks => attempt.IsReadyForChunks;
 
-    public string Activity => IsFetching ? "Fetching"
-        : IsBusy ? "Writing"
-        : hasFailed ? "Failed"
-        : "Idle";
+    public string Activity
+    {
+        get
+        {
+            if (IsFetching)
+            {
+                return "Fetching";
+            }
+
+            if (IsBusy)
+            {
+                return "Writing";
+            }
+
+            if (hasFailed)
+            {
+                return "Failed";
+            }
+
+            return "Idle";
+        }
+    }
 
     private bool IsBusy => attempt.Encoder is not null || attempt.Finished is not null || sealing is not null || IsFetching;
 
     // A change of the acceptors is complete only when snapshots hold the slot in which its epoch started (rule E5).
     private Slot EpochStartedIn => state.Machine.Reconfiguration.StartedIn;
 
-    /// <summary>
-    /// Counts the slot that was just applied, and begins a snapshot if one is due: all learners that can make one make it of the same
-    /// slots.
-    /// </summary>
+    /// <summary>Counts the slot that was just applied, and starts a snapshot if one is due. All learners choose the same slots.</summary>
     public void CountSlot(Batch batch, bool isRecovering)
     {
         var store = state.Machine.Store;
         if (store.KeepsValuesApart && attempt.Encoder is { LeavesValuesApart: false })
         {
-            // Values leave the memory from now on, and this snapshot would have to read them in the event loop.
-            GiveUpOwn();
+            // Values can be evicted from now on, so this snapshot would have to read them from disk in the event loop.
+            AbandonLocal();
         }
 
         if (schedule.AddSlot(batch.Bytes.Length, store.Bytes, SnapshotSchedule.WeightOf(store)) || state.AppliedTo == EpochStartedIn
-            || state.AppliedTo == state.BegunIn)
+            || state.AppliedTo == state.RestoredIn)
         {
             isLate = isRecovering || IsBusy;
             if (!isLate)
@@ -76,7 +91,9 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
     }
 
-    /// <summary>Makes a snapshot soon, unless the newest one holds a slot, which must be applied or the next one.</summary>
+    /// <summary>
+    /// Schedules a snapshot unless the newest one includes <paramref name="least"/>, which must be applied or the next slot.
+    /// </summary>
     public void Request(Slot least) => requested = Slot.Max(requested, least);
 
     public void Restart(RestoredState restored) => schedule.Restart(restored.Growth, state.Machine.Store.Bytes);
@@ -84,23 +101,24 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>The state was recovered from this snapshot on the learner's own disk.</summary>
     public void Recover(SnapshotManifest manifest, SnapshotAddresses? addresses)
     {
-        (Durable, durableValues) = (manifest, new SnapshotValues(state, values));
-        durableValues.Recover(addresses);
-        durableValues.Dispose();
+        Durable = manifest;
+        using var recovered = new SnapshotValues(state, values);
+        recovered.Recover(addresses);
+        durableValues = recovered;
         divergence.AddSnapshot(manifest.Id);
     }
 
-    /// <summary>Begins a snapshot that is late or failed, and writes the next slice of one that was begun.</summary>
+    /// <summary>Starts a postponed snapshot or retries a failed one, and writes the next slice of the one in progress.</summary>
     public void Tick()
     {
         if (attempt.Finished is { IsFetched: false } && values.Writer.HasFailed)
         {
-            // It waits for values that find no space, and meanwhile keeps the files whose deletion would give them some.
-            GiveUpOwn();
+            // Avoid a deadlock: the snapshot waits for values that do not fit on the disk, and pins the files that could be deleted.
+            AbandonLocal();
         }
 
         var isRetry = retryAt is { } at && node.Now.HasReached(at);
-        var isAwaited = retryAt is null && Slot.Max(EpochStartedIn, Slot.Max(requested, state.BegunIn)) > (Durable?.Slot ?? Slot.None);
+        var isAwaited = retryAt is null && Slot.Max(EpochStartedIn, Slot.Max(requested, state.RestoredIn)) > (Durable?.Slot ?? Slot.None);
         if ((isLate || isRetry || isAwaited) && !IsBusy && state.AppliedTo > (Durable?.Slot ?? Slot.None))
         {
             Begin();
@@ -111,19 +129,17 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             WriteSlice(encoder);
         }
 
-        HurryFirstSnapshot();
+        WriteRestoredStateUnthrottled();
     }
 
-    /// <summary>
-    /// Begins the file of a snapshot that is fetched. One of this learner's own state would be outdated soon, and is given up.
-    /// </summary>
+    /// <summary>Starts the file of a fetched snapshot. A local snapshot in progress would soon be outdated, and is abandoned.</summary>
     public SnapshotValues BeginFetched(SnapshotManifest manifest)
     {
         attempt = attempt.Next(manifest.Slot, manifest.ChunkBytes, encoder: null, new SnapshotValues(state, values));
         return attempt.Values!;
     }
 
-    /// <summary>Writes a chunk, unless the file was given up for lack of space.</summary>
+    /// <summary>Writes a chunk, unless the file was abandoned for lack of space.</summary>
     public void Write(int index, ReadOnlyMemory<byte> chunk) => attempt.Write(index, chunk);
 
     /// <summary>Every chunk of the fetched snapshot was written.</summary>
@@ -146,7 +162,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     public void OnChunkWritten(SnapshotChunkWritten written)
     {
         attempt.OnChunkWritten(written);
-        HurryFirstSnapshot();
+        WriteRestoredStateUnthrottled();
     }
 
     public void OnWritten(SnapshotWritten written)
@@ -165,7 +181,8 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             TrimLog(older.Slot);
         }
 
-        (Durable, durableValues) = (done.Manifest, done.Values);
+        Durable = done.Manifest;
+        durableValues = done.Values;
         if (done.IsFetched)
         {
             divergence.AddSnapshot(done.Manifest.Id);
@@ -174,10 +191,10 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         node.Report(new SnapshotReady(done.Manifest.Id, done.Manifest.Chunks.Count, done.IsFetched));
     }
 
-    /// <summary>Gives up the snapshot to fall back on, with its log and value files. That frees space without needing any.</summary>
+    /// <summary>Deletes the fallback snapshot with its log and value files. That frees space without needing any.</summary>
     public void DeleteOlder()
     {
-        if (sealing is null && Whole is { LeavesValuesApart: true, Slot: var newest } && newest > deletedBefore)
+        if (sealing is null && Intact is { LeavesValuesApart: true, Slot: var newest } && newest > deletedBefore)
         {
             deletedBefore = newest;
             node.SendToHost(new DeleteOlderSnapshots(newest));
@@ -197,7 +214,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
     }
 
-    /// <summary>The disk has no room. The last durable snapshot stays, and this learner tries again later.</summary>
+    /// <summary>Handles a full disk: keeps the last durable snapshot and schedules a retry.</summary>
     public void OnWriteFailed(SnapshotWriteFailed failed)
     {
         values.Retention.OnFailed(failed.Attempt);
@@ -207,7 +224,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
 
         var slot = sealing?.Manifest.Slot ?? attempt.Slot;
-        attempt.GiveUp();
+        attempt.Abandon();
         sealing = null;
         hasFailed = true;
         retryAt = node.Now.Plus(node.Options.SnapshotRetryMilliseconds);
@@ -217,22 +234,24 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     /// <summary>Reports the newest durable snapshot to the leader, which lets acceptors trim by it (rule T1).</summary>
     public void OnStatusRequest(NodeId from, SnapshotStatusRequest request, DiskId disk, bool isBehind)
     {
-        var held = Whole;
+        var held = Intact;
         isBehind |= held != Durable || values.Writer.Failure.Length > 0;
-        var (slot, hash) = (held?.Slot ?? Slot.None, held?.ChainHash ?? ChainHash.Empty);
+        var slot = held?.Slot ?? Slot.None;
+        var hash = held?.ChainHash ?? ChainHash.Empty;
         node.SendAtOnce(
             from,
             new SnapshotStatusResponse(request.Ballot, request.Sequence, disk, slot, hash, isBehind || hasFailed || IsFetching));
     }
 
     /// <summary>
-    /// The state as it is; null while a new learner replays epoch 0 so long after it that it cannot name that epoch's acceptors.
+    /// An immutable copy of the state; null if it is partly applied, or while a new learner replays epoch 0 and no longer knows that
+    /// epoch's acceptors.
     /// </summary>
     public SnapshotSource? Freeze()
     {
         var machine = state.Machine;
         var configuration = (machine.Reconfiguration.Configurations ?? node.Configurations)?.Find(machine.Reconfiguration.Epoch);
-        return configuration is null || state.IsTorn ? null : new SnapshotSource(
+        return configuration is null || state.IsPartlyApplied ? null : new SnapshotSource(
             configuration, state.AppliedTo, state.Hash, schedule.Growth, machine.Store.Snapshot(), machine.Sessions.Freeze())
         {
             Reconfiguration = machine.Reconfiguration,
@@ -244,7 +263,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
 
     private void Begin()
     {
-        // While a store is converted, some values have no address that a snapshot could name.
+        // While key-value separation is being enabled, some values have no file address yet for a snapshot to reference.
         isLate = state.Machine.Store is { KeepsValuesApart: true } store && (store.Values.UnplacedCount > 0 || values.Writer.HasFailed);
         retryAt = null;
         if (isLate || Freeze() is not { } source)
@@ -257,10 +276,10 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         attempt.Values!.Freeze();
     }
 
-    // Nothing is served until the origin is on this disk, so only the disk sets the pace.
-    private void HurryFirstSnapshot()
+    // Nothing is served until the restored state is on disk, so write as fast as the disk allows.
+    private void WriteRestoredStateUnthrottled()
     {
-        while (state.BegunIn > (Durable?.Slot ?? Slot.None) && attempt.Encoder is { } encoder && IsReadyForChunks)
+        while (state.RestoredIn > (Durable?.Slot ?? Slot.None) && attempt.Encoder is { } encoder && IsReadyForChunks)
         {
             WriteSlice(encoder);
         }
@@ -278,9 +297,9 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
         catch (ValueUnreadableException failure)
         {
-            // Only a small store that was much larger while it was restored has values in files and in its snapshots.
-            values.Reads.Lose(failure.Value.Name, failure.Value.Place);
-            GiveUpOwn();
+            // Rare: a store that shrank during its restore has values in files, although its snapshots still include all values.
+            values.Reads.MarkDamaged(failure.Value.Name, failure.Value.Place);
+            AbandonLocal();
         }
 
         if (making.Manifest is { } manifest)
@@ -290,9 +309,9 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
         }
     }
 
-    private void GiveUpOwn()
+    private void AbandonLocal()
     {
-        attempt.GiveUp();
+        attempt.Abandon();
         attempt.Drop();
         isLate = true;
     }

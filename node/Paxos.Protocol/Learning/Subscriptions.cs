@@ -6,12 +6,12 @@ using Paxos.Protocol.Sessions;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>
-/// The client nodes that subscribed to this learner, and the responses to their sessions' commands. Bounded; a client node that falls
-/// silent is forgotten.
+/// Tracks the client nodes that subscribed to this learner, and sends them the responses to their commands. Subscriptions are limited in
+/// number, and expire unless they are renewed.
 /// </summary>
 internal sealed class Subscriptions(BaseNode node, AppliedState state)
 {
-    // One client node more is not taken until a silent one is forgotten.
+    // Further client nodes are not registered until a subscription expires.
     private const int ClientsMax = 1_024;
 
     // A client node repeats its subscription every 200 ms. After a silence as long as this it is gone, or uses another learner.
@@ -22,7 +22,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     private readonly SortedDictionary<NodeId, List<CommandResponse>> responses = [];
     private readonly Queue<(SessionId Session, NodeId Client, Instant At)> openings = new();
 
-    /// <summary>Takes a subscription, and sends every response again that the sessions have kept for a new one.</summary>
+    /// <summary>Adds or renews a subscription. A new one receives all cached responses of its sessions again.</summary>
     public void OnSubscribeRequest(NodeId client, SubscribeRequest request, string leader)
     {
         foreach (var (session, ackedBelow) in Update(client, request))
@@ -42,7 +42,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
         Respond(client, request, leader);
     }
 
-    /// <summary>Sends what a command did to the client node that waits for it, if it subscribed here.</summary>
+    /// <summary>Sends a command's result to the client node that waits for it, if that subscribed here.</summary>
     public void OnApplied(ApplyResult result)
     {
         switch (result)
@@ -104,7 +104,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
         clientsBySession.Clear();
     }
 
-    /// <summary>Forgets the client nodes that fell silent, and returns them.</summary>
+    /// <summary>Removes the client nodes whose subscriptions timed out, and returns them.</summary>
     public IReadOnlyList<NodeId> RemoveSilent()
     {
         var silent = clients.Where(client => node.Now.Since(client.Value.ReceivedAt) >= TimeoutMilliseconds).ToArray();
@@ -118,7 +118,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
         return [.. silent.Select(client => client.Key)];
     }
 
-    // A session that a repeated command has opened in vain stands in no subscription, so nothing else would release it.
+    // A retried OpenSession opens an extra session that no subscription lists, so nothing else would release it.
     private void ReleaseUnusedSessions()
     {
         while (openings.TryPeek(out var oldest) && node.Now.Since(oldest.At) >= TimeoutMilliseconds)

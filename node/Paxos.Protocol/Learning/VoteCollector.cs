@@ -17,11 +17,11 @@ internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations
 
     public VotesRequest Request => new(nonce, slots, ResponsesMax: 1);
 
-    /// <summary>Whether a new attempt would be this one again, and so may count its answers.</summary>
+    /// <summary>Whether a retry would have the same parameters, so that it can reuse the responses collected here.</summary>
     public bool IsFor(Slot first, Configurations present, ReconfigurationState presentApplied) =>
         first == slots.First && ReferenceEquals(present, known) && ReferenceEquals(presentApplied, applied);
 
-    /// <summary>Takes the votes of one acceptor; returns the chosen batches, from the first slot on, that a quorum now shows.</summary>
+    /// <summary>Handles the votes of one acceptor; returns the chosen batches, from the first slot on, that a quorum now shows.</summary>
     public IReadOnlyList<Batch> Add(VotesResponse response)
     {
         if (response.Nonce != nonce || !known.Contains(response.Acceptor) || response.Covers.First != slots.First)
@@ -64,7 +64,8 @@ internal sealed class VoteCollector(ulong nonce, SlotRange slots, Configurations
     // Votes are ordered by slot.
     private static Vote? VoteAt(IReadOnlyList<Vote> votes, Slot slot)
     {
-        var (low, high) = (0, votes.Count - 1);
+        var low = 0;
+        var high = votes.Count - 1;
         while (low <= high)
         {
             var middle = (low + high) / 2;

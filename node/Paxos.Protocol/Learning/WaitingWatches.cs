@@ -7,7 +7,10 @@ using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>Answers watches: at once if there are changes already, else with the next ones, or at the deadline with none.</summary>
+/// <summary>
+/// Serves watch queries as long polls: responds at once if there are changes, otherwise at the next change, or with an empty result at the
+/// deadline.
+/// </summary>
 internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate gate)
 {
     private readonly WatchIndex watches = new(node.Options.WatchesMax);
@@ -19,7 +22,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
 
     public void Add(NodeId client, Query query)
     {
-        // A client node repeats a watch, because its first message may have been lost. This one was not.
+        // Client nodes resend watches in case a message was lost. Ignore the duplicate.
         if (watches.Contains(client, query.RequestId))
         {
             return;
@@ -42,7 +45,8 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
 
         if (watches.Count == 0)
         {
-            (notifiedTo, notifiedAccess) = (state.Machine.Store.Revision, state.Machine.Store.AccessVersion);
+            notifiedTo = state.Machine.Store.Revision;
+            notifiedAccess = state.Machine.Store.AccessVersion;
         }
 
         var rest = changes with { From = ((ChangesResult)result).Next, FromOrder = 0 };
@@ -50,7 +54,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
     }
 
     /// <summary>
-    /// Answers the watches that the newest changes concern. Called after each batch, because a later batch may compact the changes of an
+    /// Responds to the watches that the newest changes affect. Called after each batch, because a later batch may compact the changes of an
     /// earlier one.
     /// </summary>
     public void Notify()
@@ -58,7 +62,8 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         var store = state.Machine.Store;
         var before = notifiedTo;
         var hasAccessChanged = notifiedAccess != store.AccessVersion;
-        (notifiedTo, notifiedAccess) = (store.Revision, store.AccessVersion);
+        notifiedTo = store.Revision;
+        notifiedAccess = store.AccessVersion;
         if (watches.Count == 0 || (before == notifiedTo && !hasAccessChanged))
         {
             return;
@@ -73,7 +78,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
         List<(Operation Read, List<(NodeId, ulong)> Watches)>? cold = null;
         foreach (var watch in affected)
         {
-            // There was nothing for it up to here. Equal watches are answered by one read.
+            // The watch had no changes before this batch. Identical watches share one read.
             var read = Caller.Wrap(watch.Caller, watch.Operation with { From = Math.Max(watch.Operation.From, before + 1) });
             if (read != lastRead)
             {
@@ -102,8 +107,8 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
     }
 
     /// <summary>
-    /// Answers the watches whose deadline has come, and all after a compaction, which may have passed the position that their client
-    /// nodes know. Every change up to the current revision was reported before, so the answer tells how far the watch has got.
+    /// Completes the watches whose deadline has passed. After a compaction it completes all, because it may have passed the position that
+    /// their client nodes know. All changes were delivered before, so the empty response only reports progress.
     /// </summary>
     public void EndExpired()
     {
@@ -139,7 +144,7 @@ internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate
 
     private void RespondWithValues(Operation read, List<(NodeId Client, ulong RequestId)> equal)
     {
-        gate.Answer(read, until => RespondAll(state.Machine.Store.Read(read, until)), RespondAll);
+        gate.Execute(read, until => RespondAll(state.Machine.Store.Read(read, until)), RespondAll);
 
         void RespondAll(OperationResult? result)
         {

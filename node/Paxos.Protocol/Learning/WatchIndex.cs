@@ -5,16 +5,16 @@ namespace Paxos.Protocol.Learning;
 /// <summary>A watch that waits for changes.</summary>
 /// <param name="Client">The client node that sent it.</param>
 /// <param name="RequestId">The client node's id of it.</param>
-/// <param name="Operation">What it watches, from the first revision on that it has not been told about.</param>
-/// <param name="Deadline">When it is answered even without changes.</param>
+/// <param name="Operation">The watched range, starting at the first revision that the watch has not received.</param>
+/// <param name="Deadline">When it returns even without changes.</param>
 internal sealed record WaitingWatch(NodeId Client, ulong RequestId, ChangesOperation Operation, Instant Deadline)
 {
     public Caller? Caller { get; init; }
 }
 
 /// <summary>
-/// The watches that wait, to be found by the keys that changed: those of one key by that key, those of several by comparing each range.
-/// So a batch costs little, however many watches wait for other keys.
+/// Indexes waiting watches by key: single-key watches are looked up, and each distinct range is compared once. So a batch is cheap however
+/// many watches wait on other keys.
 /// </summary>
 internal sealed class WatchIndex(int countMax)
 {
@@ -29,7 +29,7 @@ internal sealed class WatchIndex(int countMax)
 
     public bool Contains(NodeId client, ulong requestId) => all.ContainsKey((client, requestId));
 
-    /// <summary>Adds a watch. Beyond the bound it is dropped, and its client node repeats it.</summary>
+    /// <summary>Adds a watch. Over the limit it is dropped, and its client node retries.</summary>
     public void Add(WaitingWatch watch)
     {
         if (all.Count == countMax)

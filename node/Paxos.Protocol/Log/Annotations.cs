@@ -3,7 +3,9 @@ namespace Paxos.Protocol.Log;
 // These commands change nothing in the replicated state. They are encoded as commands of sessions that cannot exist, which every version
 // skips. So they need no new format, and a cluster can go back to a version before 0.6.0.
 
-/// <summary>When the leader proposed the batch that begins with this command. Only the archive reads it.</summary>
+/// <summary>
+/// The wall-clock time at which the leader proposed a batch. It is the batch's first command, and only the archive reads it.
+/// </summary>
 /// <param name="Milliseconds">Since 1970, by the median of the nodes' wall clocks.</param>
 public sealed record CommitDate(long Milliseconds) : Command
 {
@@ -21,7 +23,7 @@ public sealed record CommitDate(long Milliseconds) : Command
             : null;
 }
 
-/// <summary>A message of one learner's archiver to those of all learners, which the log puts in order.</summary>
+/// <summary>A message from one learner's archiver to all archivers, ordered by the log.</summary>
 /// <param name="Payload">Encoded by the archiver.</param>
 public sealed record ArchiveNote(ReadOnlyMemory<byte> Payload) : Command
 {

@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Log;
 /// </summary>
 public sealed class Batch : IEquatable<Batch>
 {
-    /// <summary>The maximum number of commands; below 4,096, so that a session id has room for the index.</summary>
+    /// <summary>The maximum number of commands; below 4,096, so that the index fits into a session id.</summary>
     public const int CommandsMax = 2_000;
 
     private const byte NoopKind = 1;

@@ -14,8 +14,8 @@ public sealed record OpenSession(ulong Nonce) : Command;
 public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow, ReadOnlyMemory<byte> Payload) : Command
 {
     /// <summary>
-    /// Whether the operation is of a kind that came with users. A learner before 0.4.0 would answer it as malformed, go on, and differ from
-    /// the others. So such a command has a kind of its own in a batch, at which that learner stops (rule U3).
+    /// Whether the operation involves authentication. A learner before 0.4.0 would reject it as malformed, continue, and diverge. So such a
+    /// command is encoded with its own kind, at which that learner stops (rule U3).
     /// </summary>
     internal bool ConcernsUsers => Payload.Span is [>= 22 and <= 25, ..];
 }
@@ -30,8 +30,8 @@ public sealed record KeepAlive(SessionId Session) : Command;
 public sealed record PassTime : Command;
 
 /// <summary>
-/// From its slot on, snapshots leave large values to the learners' value files. A learner before 0.5.0 stops at it, so it is proposed only
-/// while no such node is known (rule U3).
+/// Enables key-value separation: from this slot on, large values are stored in value files instead of snapshots. A learner before 0.5.0
+/// stops at it, so it is proposed only while no such node is known (rule U3).
 /// </summary>
 public sealed record KeepValuesApart : Command;
 

@@ -62,8 +62,11 @@ public sealed class Configuration : IEquatable<Configuration>
     public static Configuration Decode(ReadOnlyMemory<byte> source)
     {
         var reader = new ByteReader(source);
-        var (clusterId, epoch, firstSlot) = (reader.Fixed64(), reader.Fixed32(), reader.Slot());
-        var (phase1Quorum, phase2Quorum) = ((int)reader.Varint(), (int)reader.Varint());
+        var clusterId = reader.Fixed64();
+        var epoch = reader.Fixed32();
+        var firstSlot = reader.Slot();
+        var phase1Quorum = (int)reader.Varint();
+        var phase2Quorum = (int)reader.Varint();
         var acceptors = reader.List(static (ref reader) => new ConfiguredAcceptor(reader.Text(), reader.Disk()));
         reader.ExpectEnd();
         if (clusterId == 0)

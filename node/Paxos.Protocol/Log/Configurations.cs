@@ -25,14 +25,22 @@ public sealed record Configurations(Configuration Newest, Configuration? Previou
             : throw new EncodingException($"The configuration '{newest}' must follow '{previous}' in the same cluster.");
 
     /// <summary>The configuration of an epoch; null if it is neither of the two.</summary>
-    public Configuration? Find(uint epoch) => epoch == Epoch ? Newest : epoch == Previous?.Epoch ? Previous : null;
+    public Configuration? Find(uint epoch)
+    {
+        if (epoch == Epoch)
+        {
+            return Newest;
+        }
+
+        return epoch == Previous?.Epoch ? Previous : null;
+    }
 
     /// <summary>Whether either of them contains the disk.</summary>
     public bool Contains(DiskId disk) => Newest.Contains(disk) || Previous?.Contains(disk) == true;
 
     /// <summary>
     /// Whose promises or votes count (rules E3 and L5). Those of an epoch that is only decided do not, because its joining acceptors may
-    /// never answer.
+    /// never respond.
     /// </summary>
     /// <param name="promisedEpoch">The epoch of the highest ballot that is known.</param>
     /// <param name="applied">What a learner has applied.</param>
@@ -53,7 +61,9 @@ public sealed record Configurations(Configuration Newest, Configuration? Previou
     }
 }
 
-/// <summary>Whom phase 1 of a ballot needs: a quorum of its own epoch, and until that has started, one of the epoch before.</summary>
+/// <summary>
+/// The acceptors that phase 1 needs: a quorum of the ballot's epoch and, until that epoch has started, one of the previous epoch.
+/// </summary>
 /// <param name="Own">The configuration of the ballot's epoch.</param>
 /// <param name="Previous">The one before; null once the ballot's epoch is known to have started.</param>
 public sealed record Electorate(Configuration Own, Configuration? Previous = null)

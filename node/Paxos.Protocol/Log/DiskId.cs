@@ -16,7 +16,7 @@ public readonly record struct DiskId(ulong High, ulong Low) : IComparable<DiskId
     public override string ToString() => $"{High:x16}{Low:x16}";
 }
 
-/// <summary>How far forming has come on an acceptor's disk. The state never goes back.</summary>
+/// <summary>The state of an acceptor's disk in cluster formation. It never moves back.</summary>
 public enum DiskState
 {
     /// <summary>It has an identity, but no configuration.</summary>

@@ -2,7 +2,7 @@ using Paxos.Protocol.Encoding;
 
 namespace Paxos.Protocol.Log;
 
-/// <summary>How ballots, slots, disks, batches and votes are encoded wherever messages and records contain them.</summary>
+/// <summary>Encodes and decodes ballots, slots, disks, batches and votes wherever messages and records contain them.</summary>
 internal static class LogFields
 {
     public static ByteWriter Ballot(this ByteWriter writer, Ballot ballot) =>

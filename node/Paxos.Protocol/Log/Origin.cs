@@ -2,25 +2,27 @@ using Paxos.Protocol.Encoding;
 
 namespace Paxos.Protocol.Log;
 
-/// <summary>Names one state of an earlier store, so that every learner which loads it has the same bytes.</summary>
+/// <summary>A restore source: identifies one state of an earlier store exactly, so that every learner loads the same bytes.</summary>
 /// <param name="ClusterId">The cluster whose archive has it; 0 for a file.</param>
-/// <param name="Slot">The last slot of that cluster that the state includes whole.</param>
+/// <param name="Slot">The last slot of that cluster that the state includes completely.</param>
 /// <param name="Revision">The state's revision. It may be reached within the next slot, whose other commands are left out.</param>
 /// <param name="Hash">The chain hash at <paramref name="Slot"/>, or the hash of the file's content.</param>
-/// <param name="NextRevision">The revision at which the new store begins, compacted; <paramref name="Revision"/> keeps the history.</param>
+/// <param name="NextRevision">
+/// The revision to which the restored store is bumped and compacted. If it equals <paramref name="Revision"/>, the history is kept.
+/// </param>
 public sealed record Origin(ulong ClusterId, Slot Slot, long Revision, ulong Hash, long NextRevision)
 {
-    /// <summary>A store without anything. As an origin it settles, for every learner and for good, that nothing is restored.</summary>
+    /// <summary>An empty store. Choosing it as the source decides permanently, for all learners, that nothing is restored.</summary>
     public static Origin Empty { get; } = new(ClusterId: 0, Slot.None, Revision: 0, Hash: 0, NextRevision: 0);
 
-    /// <summary>For people.</summary>
+    /// <summary>A description for logs and messages.</summary>
     public override string ToString() => this == Empty
         ? "an empty store"
         : $"revision {Revision} of " + (ClusterId == 0 ? $"the snapshot {Hash:x16}" : $"cluster {ClusterId:x16}");
 }
 
-/// <summary>Makes a blank store begin from an earlier state, and does nothing to any other (rule O1).</summary>
-/// <param name="TokenKey">The new key of tokens, so that none of the earlier store is valid.</param>
+/// <summary>Restores a blank store from a restore source. It has no effect on any other store (rule O1).</summary>
+/// <param name="TokenKey">A new token signing key, which invalidates the earlier store's tokens.</param>
 public sealed record BeginFrom(Origin Origin, ReadOnlyMemory<byte> TokenKey) : Command
 {
     /// <summary>The length of <see cref="TokenKey"/>.</summary>

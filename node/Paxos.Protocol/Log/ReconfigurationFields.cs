@@ -3,8 +3,8 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Protocol.Log;
 
 /// <summary>
-/// How the fields of reconfiguration are encoded. A trailing field stands last in its message or record and has no bytes until the first
-/// change, so that versions without reconfiguration read everything until then.
+/// Encodes and decodes the fields of reconfiguration. A trailing field stands last in its message or record and has no bytes until the
+/// first change, so that versions without reconfiguration read everything until then.
 /// </summary>
 internal static class ReconfigurationFields
 {
@@ -42,9 +42,20 @@ internal static class ReconfigurationFields
         _ => writer.Boolean(false).Expected(state.Expected),
     };
 
-    public static ReconfigurationState TrailingState(this ref ByteReader reader) => reader.Remaining == 0 ? ReconfigurationState.Initial
-        : reader.Boolean() ? new ReconfigurationState(reader.Configurations(), reader.Slot(), reader.Expected())
-        : ReconfigurationState.Initial with { Expected = reader.Expected() };
+    public static ReconfigurationState TrailingState(this ref ByteReader reader)
+    {
+        if (reader.Remaining == 0)
+        {
+            return ReconfigurationState.Initial;
+        }
+
+        if (reader.Boolean())
+        {
+            return new ReconfigurationState(reader.Configurations(), reader.Slot(), reader.Expected());
+        }
+
+        return ReconfigurationState.Initial with { Expected = reader.Expected() };
+    }
 
     public static ByteWriter TrailingEpoch(this ByteWriter writer, uint epoch) => epoch == 0 ? writer : writer.Fixed32(epoch);
 

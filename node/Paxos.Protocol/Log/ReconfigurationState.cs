@@ -18,7 +18,7 @@ public sealed record ReconfigurationState(Configurations? Configurations, Slot S
     /// <summary>Whether everything that the epochs before <paramref name="epoch"/> could have chosen is applied (rule E4).</summary>
     public bool HasStarted(uint epoch) => epoch == 0 || epoch < Epoch || (epoch == Epoch && StartedIn != Slot.None);
 
-    /// <summary>The state after a command; this very object if the command does nothing.</summary>
+    /// <summary>The state after a command; exactly this object if the command does nothing.</summary>
     public ReconfigurationState Apply(Slot slot, ReconfigurationCommand command) => command switch
     {
         // E1: the first change from an epoch wins.
@@ -32,7 +32,7 @@ public sealed record ReconfigurationState(Configurations? Configurations, Slot S
     {
         Invariant.Check(HasStarted(change.From.Epoch), $"E5: {change.To} is decided before epoch {change.From.Epoch} has started");
 
-        // An announced member that is taken out must not be added again when its process comes back with an empty disk.
+        // An announced member that is removed must not be added again when its process comes back with an empty disk.
         var staying = Expected.Members
             .Where(member => change.From.Find(member.Name) is null || change.To.Find(member.Name) is not null).ToArray();
         return new ReconfigurationState(
@@ -65,7 +65,7 @@ public sealed record ExpectMembers(ulong Version, IReadOnlyList<ExpectedMember> 
 /// <param name="Id">Its id in etcd's member API.</param>
 /// <param name="PeerUrls">Such as <c>http://10.0.0.4:7000</c>.</param>
 /// <param name="AwaitsPromotion">Whether it stays outside the configuration; etcd calls such a member a learner.</param>
-/// <param name="Name">The name of the acceptor that answered there; empty until one has.</param>
+/// <param name="Name">The name of the acceptor that responded at that address; empty until one has.</param>
 public sealed record ExpectedMember(ulong Id, IReadOnlyList<string> PeerUrls, bool AwaitsPromotion, string Name)
 {
     /// <summary>Whether one of the URLs has this host:port.</summary>

@@ -23,7 +23,7 @@ public readonly record struct SessionId(ulong Number) : IComparable<SessionId>
     {
         Invariant.Check(
             slot.Number <= ulong.MaxValue / CommandsPerSlotMax && index is >= 0 and < CommandsPerSlotMax,
-            $"a session's id has no room for slot {slot} and index {index}");
+            $"a session id cannot encode slot {slot} and index {index}");
         return new SessionId((slot.Number * CommandsPerSlotMax) + (ulong)index);
     }
 

@@ -87,10 +87,11 @@ public sealed class SlotSet
         }
     }
 
-    // The first range that ends at the slot or behind it.
+    // The first range that ends at or after the slot.
     private int IndexFrom(Slot slot)
     {
-        var (low, high) = (0, ranges.Count);
+        var low = 0;
+        var high = ranges.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

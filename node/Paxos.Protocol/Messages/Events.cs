@@ -3,10 +3,12 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Protocol.Messages;
 
-/// <summary>Forming waits for these acceptors.</summary>
+/// <summary>Cluster formation waits for these acceptors.</summary>
 public sealed record FormingWaits(string Names) : Event;
 
-/// <summary>Forming cannot continue, because a name has two disks, a disk changed its id, or the lists of acceptors differ.</summary>
+/// <summary>
+/// Cluster formation cannot continue, because a name has two disks, a disk changed its id, or the lists of acceptors differ.
+/// </summary>
 public sealed record FormingContradicted(string Reason) : Event;
 
 /// <summary>The disk's identity was created, or its configuration recorded or activated.</summary>
@@ -33,7 +35,7 @@ public sealed record ForbiddenMessageDropped(NodeId From, string Kind) : Event;
 /// <summary>A proposer asks whether acceptors would promise it a ballot.</summary>
 public sealed record PreElectionStarted(string Reason) : Event;
 
-/// <summary>A proposer began phase 1.</summary>
+/// <summary>A proposer started phase 1.</summary>
 public sealed record PrepareStarted(Ballot Ballot, Slot From) : Event;
 
 /// <summary>Phase 1 cannot end, because too few undamaged promises cover a slot.</summary>
@@ -48,10 +50,10 @@ public sealed record LeadershipLost(Ballot Ballot, string Reason) : Event;
 /// <summary>A node follows another leader than before.</summary>
 public sealed record LeaderChanged(string Leader, Ballot Ballot) : Event;
 
-/// <summary>A leader began to transfer its leadership.</summary>
+/// <summary>A leader started to transfer its leadership.</summary>
 public sealed record HandOverStarted(string Target) : Event;
 
-/// <summary>A transfer of leadership failed; the leader goes on leading.</summary>
+/// <summary>A transfer of leadership failed; the leader remains the leader.</summary>
 public sealed record HandOverFailed(string Target, string Reason) : Event;
 
 /// <summary>Whether a phase-2 quorum of acceptors has disk space.</summary>
@@ -99,7 +101,7 @@ public sealed record TrimRefused(string From, Slot TrimTo, Slot ChosenTo) : Even
 /// </summary>
 public sealed record TrimBlocked(string WaitsFor, Slot TrimTo) : Event;
 
-/// <summary>The leader lets acceptors trim what too few learners hold, because the owner allows it before the disks are full.</summary>
+/// <summary>The leader trims slots that too few learners hold, as the settings allow when disks are nearly full.</summary>
 public sealed record TrimmedWithFewerCopies(Slot TrimTo, int Copies, int Wanted) : Event;
 
 /// <summary>A learner has a new durable snapshot.</summary>

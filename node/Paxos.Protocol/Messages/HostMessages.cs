@@ -3,7 +3,7 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Protocol.Messages;
 
-// Between a role and the process around it, its host (NodeId.Host). These messages never leave the process.
+// Messages between a role and its host (NodeId.Host), the process that runs it. They never leave the process.
 
 /// <summary>An application's request, from the host to the client role.</summary>
 /// <param name="RequestId">Chosen by the host, and unique in this incarnation.</param>
@@ -13,7 +13,9 @@ namespace Paxos.Protocol.Messages;
 public sealed record ClientRequest(
     ulong RequestId, ReadOnlyMemory<byte> Operation, RequestKind Kind, long DeadlineMilliseconds) : Message
 {
-    /// <summary>Whether it keeps a lease, frees memory or checks health. Such requests have room and a session of their own.</summary>
+    /// <summary>
+    /// Whether it renews a lease, frees memory or checks health. Such requests have reserved capacity and their own session.
+    /// </summary>
     public bool IsUrgent { get; init; }
 }
 
@@ -23,7 +25,7 @@ public enum RequestKind
     /// <summary>It changes the store.</summary>
     Write = 1,
 
-    /// <summary>It sees every write that was answered before it.</summary>
+    /// <summary>It sees every write that was acknowledged before it.</summary>
     LinearizableRead = 2,
 
     /// <summary>It sees the state of one learner.</summary>
@@ -45,7 +47,7 @@ public enum RequestKind
 /// <summary>How a <see cref="ClientRequest"/> ended.</summary>
 public enum ClientResponseKind
 {
-    /// <summary>The store answered.</summary>
+    /// <summary>The store returned a result.</summary>
     Done = 1,
 
     /// <summary>Too many requests are waiting. Nothing was stored.</summary>
@@ -65,7 +67,7 @@ public enum ClientResponseKind
 }
 
 /// <summary>The response to a <see cref="ClientRequest"/>, from the client role to the host.</summary>
-/// <param name="RequestId">That of the request.</param>
+/// <param name="RequestId">Copied from the request.</param>
 /// <param name="Result">The store's encoded result; empty unless done.</param>
 /// <param name="Reason">For users: why the request failed; empty if it did not.</param>
 public sealed record ClientResponse(ulong RequestId, ClientResponseKind Kind, ReadOnlyMemory<byte> Result, string Reason) : Message;
@@ -73,7 +75,7 @@ public sealed record ClientResponse(ulong RequestId, ClientResponseKind Kind, Re
 /// <summary>The connection to a process was closed or reset. Mere silence is not reported.</summary>
 public sealed record LinkLost(string Name) : Message;
 
-/// <summary>Tells an acceptor whether its disk has room for votes; sent when that changes.</summary>
+/// <summary>Notifies an acceptor when its disk becomes full, or has free space again.</summary>
 /// <param name="HasSpace">False if the next journal segment could not be prepared.</param>
 public sealed record DiskSpaceChanged(bool HasSpace) : Message;
 
@@ -82,20 +84,20 @@ public sealed record DiskSpaceChanged(bool HasSpace) : Message;
 public sealed record GroupsDurable(ulong NewestGroup) : Message;
 
 /// <summary>Asks a proposer to transfer its leadership. A proposer that does not lead ignores it.</summary>
-/// <param name="Target">The next leader; empty if the present one is to choose.</param>
+/// <param name="Target">The next leader; empty if the current one is to choose.</param>
 public sealed record TransferLeadership(string Target) : Message
 {
     /// <summary>Whether a user has chosen the target, which then keeps the leadership although another proposer is nearer.</summary>
     public bool IsPinned { get; init; }
 }
 
-/// <summary>The process is about to stop: transfer the leadership, and take no new commands.</summary>
+/// <summary>The process is about to stop: transfer the leadership, and accept no new commands.</summary>
 public sealed record Stopping : Message;
 
-// A learner's snapshots are files, and files are the host's. An attempt writes one file, whether the snapshot is made here or fetched. At
-// most one attempt is under way, and its snapshot exists once SnapshotWritten has arrived.
+// The host owns a learner's snapshot files. An attempt writes one file, for a local or a fetched snapshot. At most one attempt is in
+// progress, and its snapshot exists once SnapshotWritten has arrived.
 
-/// <summary>Begins a file, and gives up one that was begun and not sealed.</summary>
+/// <summary>Starts a file, and abandons one that was started and not sealed.</summary>
 /// <param name="Attempt">The attempt's number, unique in this incarnation.</param>
 /// <param name="Slot">The last slot in the snapshot.</param>
 /// <param name="ChunkBytes">The size of every chunk but the last.</param>
@@ -109,14 +111,14 @@ public sealed record WriteSnapshotChunk(ulong Attempt, int Index, ReadOnlyMemory
 /// Makes the complete file durable, gives it its name, and makes the name durable. Then all but the last
 /// <see cref="ProtocolOptions.SnapshotsKept"/> snapshots may be deleted. The response is <see cref="SnapshotWritten"/>.
 /// </summary>
-/// <param name="Manifest">The manifest, which is written behind the chunks.</param>
+/// <param name="Manifest">The manifest, which is written after the chunks.</param>
 public sealed record SealSnapshotFile(ulong Attempt, SnapshotManifest Manifest) : Message
 {
-    /// <summary>For a snapshot that leaves its values apart: where they are. It must be durable before the snapshot is.</summary>
+    /// <summary>The addresses of the snapshot's separated values, if it has any. They must be durable before the snapshot is.</summary>
     public SnapshotAddresses? Addresses { get; init; }
 }
 
-/// <summary>Gives up an attempt.</summary>
+/// <summary>Abandons an attempt.</summary>
 public sealed record DropSnapshotFile(ulong Attempt) : Message;
 
 /// <summary>Durably deletes the snapshots before a slot; the response is <see cref="OlderSnapshotsDeleted"/>.</summary>
@@ -137,12 +139,12 @@ public sealed record SnapshotChunkWritten(ulong Attempt, int Index) : Message;
 public sealed record SnapshotWritten(ulong Attempt) : Message;
 
 /// <summary>The disk is full. The incomplete file was deleted, and earlier snapshots are kept.</summary>
-/// <param name="Reason">For users.</param>
+/// <param name="Reason">The error text for users.</param>
 public sealed record SnapshotWriteFailed(ulong Attempt, string Reason) : Message;
 
 /// <summary>The response to <see cref="ReadSnapshotChunk"/>.</summary>
-/// <param name="Requester">That of the request.</param>
-/// <param name="Snapshot">That of the request.</param>
-/// <param name="Index">That of the request.</param>
+/// <param name="Requester">Copied from the request.</param>
+/// <param name="Snapshot">Copied from the request.</param>
+/// <param name="Index">Copied from the request.</param>
 /// <param name="Chunk">The chunk; empty if it does not exist or cannot be read.</param>
 public sealed record SnapshotChunkRead(NodeId Requester, SnapshotId Snapshot, int Index, ReadOnlyMemory<byte> Chunk) : Message;

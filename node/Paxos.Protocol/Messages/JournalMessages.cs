@@ -2,9 +2,9 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Protocol.Messages;
 
-// Between an acceptor and its host, about votes that are only in the journal. One read is under way at a time, and each gets a response.
+// Between an acceptor and its host, about votes that are only in the journal. One read is in flight at a time, and each gets a response.
 
-/// <summary>Asks for the newest vote of each of some slots. It leaves when the records before it are durable (rule V2).</summary>
+/// <summary>Requests the newest vote of each slot in a range. It is sent once all earlier records are durable (rule V2).</summary>
 /// <param name="BytesMax">The maximum size of the votes in the response, not counting the first.</param>
 public sealed record JournalReadRequest(SlotRange Slots, int BytesMax) : Message;
 
@@ -14,6 +14,6 @@ public sealed record JournalReadRequest(SlotRange Slots, int BytesMax) : Message
 /// <param name="Faulty">Slots whose last record may be in a group that cannot be read.</param>
 public sealed record JournalReadResponse(SlotRange Covers, IReadOnlyList<Vote> Votes, IReadOnlyList<SlotRange> Faulty) : Message;
 
-/// <summary>The process lacks a descriptor or memory for the read just now. That says nothing about the journal.</summary>
-/// <param name="Reason">For users.</param>
+/// <summary>The read failed temporarily, because file descriptors or memory ran out. The journal is not necessarily damaged.</summary>
+/// <param name="Reason">The error text for users.</param>
 public sealed record JournalReadFailed(string Reason) : Message;

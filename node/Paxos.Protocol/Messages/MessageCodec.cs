@@ -10,8 +10,8 @@ using static Paxos.Protocol.Encoding.ByteReader;
 namespace Paxos.Protocol.Messages;
 
 /// <summary>
-/// The bytes of every message that travels between processes: one byte for the kind, then the fields in the order of the record. A new
-/// message gets a new kind, and a new field is written only once all nodes know it, so that old and new nodes understand each other.
+/// The binary encoding of every message that travels between processes: one byte for the kind, then the fields in the order of the record.
+/// A new message gets a new kind, and a new field is written only once all nodes know it, so that old and new nodes understand each other.
 /// </summary>
 public static class MessageCodec
 {

@@ -46,18 +46,18 @@ namespace Paxos.Protocol.Messages;
 //   leader   <-ProgressReport-           learners            the epoch has started
 //   leader    -Trim->                    new set             the change is complete
 
-/// <summary>Asks an acceptor for its identity, and tells any role the newest configurations.</summary>
+/// <summary>Requests an acceptor's identity. It also carries the newest configurations to any role.</summary>
 /// <param name="Nonce">Returned in the response, so that a response to an earlier request is ignored.</param>
 /// <param name="Configurations">Those that the sender knows; null until the first change.</param>
 public sealed record IdentityRequest(ulong Nonce, Configurations? Configurations = null) : Message;
 
 /// <summary>An acceptor's identity. It is sent once it is durable.</summary>
-/// <param name="Nonce">That of the request.</param>
-/// <param name="State">How far forming has come.</param>
+/// <param name="Nonce">Copied from the request.</param>
+/// <param name="State">The disk's state in cluster formation.</param>
 /// <param name="Disk">The identity of its disk.</param>
 /// <param name="Configuration">The newest recorded configuration; null while the disk is blank.</param>
 /// <param name="Previous">The one before it; null until the first change.</param>
-/// <param name="MayVote">Whether it would answer a ballot of the newest epoch; false until the first change.</param>
+/// <param name="MayVote">Whether it would vote in the newest epoch; false until the first change.</param>
 public sealed record IdentityResponse(
     ulong Nonce, DiskState State, DiskId Disk, Configuration? Configuration, Configuration? Previous = null, bool MayVote = false)
     : Message;
@@ -81,7 +81,7 @@ public sealed record JournalPositionResponse(DiskId Acceptor, ulong IncarnationI
 public sealed record PreElectionRequest(ulong Nonce, ulong Owner) : Message;
 
 /// <summary>The response to a <see cref="PreElectionRequest"/>. A rejection also names the ballot to exceed.</summary>
-/// <param name="Nonce">That of the request.</param>
+/// <param name="Nonce">Copied from the request.</param>
 /// <param name="Granted">False while the acceptor is in contact with a leader.</param>
 /// <param name="Promised">The highest ballot that it promised.</param>
 public sealed record PreElectionResponse(ulong Nonce, DiskId Acceptor, bool Granted, Ballot Promised) : Message;
@@ -160,7 +160,7 @@ public sealed record Confirm(Ballot Ballot, ulong Counter, Slot ChosenTo) : Mess
 
 /// <summary>The acceptor has promised no higher ballot.</summary>
 /// <param name="Ballot">The leader's ballot.</param>
-/// <param name="Counter">That of the request.</param>
+/// <param name="Counter">Copied from the request.</param>
 public sealed record Confirmed(Ballot Ballot, DiskId Acceptor, ulong Counter) : Message;
 
 /// <summary>Allows acceptors to delete votes, because enough learners hold these slots in durable snapshots.</summary>
@@ -183,14 +183,16 @@ public sealed record Trimmed(Ballot Ballot, DiskId Acceptor, Slot TrimmedTo) : M
 public sealed record Heartbeat(Ballot Ballot, Slot ChosenTo) : Message;
 
 /// <summary>
-/// Begins a transfer of the leadership: acceptors grant <paramref name="Successor"/> a pre-election for one second although there is a
+/// Starts a transfer of the leadership: acceptors grant <paramref name="Successor"/> a pre-election for one second although there is a
 /// leader.
 /// </summary>
 /// <param name="Ballot">The leader's ballot.</param>
 /// <param name="Successor">The next leader, as in <see cref="Ballot.Owner"/>.</param>
 public sealed record NominateSuccessor(Ballot Ballot, ulong Successor) : Message
 {
-    /// <summary>As <see cref="TransferLeadership.IsPinned"/>. Only the successor is told, from version 0.6.0 on.</summary>
+    /// <summary>
+    /// As <see cref="TransferLeadership.IsPinned"/>. Sent only to the successor, and only if it has version 0.6.0 or later.
+    /// </summary>
     public bool IsPinned { get; init; }
 }
 
@@ -220,7 +222,7 @@ public sealed record FetchResponse(Slot First, IReadOnlyList<Batch> Batches, boo
 public sealed record VotesRequest(ulong Nonce, SlotRange Slots, byte ResponsesMax) : Message;
 
 /// <summary>The response to a <see cref="VotesRequest"/>. It is sent once every vote in it is durable.</summary>
-/// <param name="Nonce">That of the request.</param>
+/// <param name="Nonce">Copied from the request.</param>
 /// <param name="TrimmedTo">The votes up to here are trimmed.</param>
 /// <param name="Covers">The slots that it covers completely; fewer than requested if it would grow too long.</param>
 /// <param name="Votes">The votes in those slots, ordered by slot.</param>
@@ -270,7 +272,7 @@ public sealed record SubscribeRequest(ulong Generation, ulong IncarnationId, IRe
 public readonly record struct SubscribedSession(SessionId Session, ulong AckedBelow);
 
 /// <summary>The learner's response to a <see cref="SubscribeRequest"/>.</summary>
-/// <param name="Generation">That of the request.</param>
+/// <param name="Generation">Copied from the request.</param>
 /// <param name="AppliedTo">How far the learner has applied.</param>
 /// <param name="Leader">The name of the leader that it follows; empty if there is none.</param>
 public sealed record SubscribeResponse(ulong Generation, Slot AppliedTo, string Leader) : Message
@@ -308,14 +310,14 @@ public sealed record QueryResponse(ulong RequestId, ReadOnlyMemory<byte> Result)
 /// <param name="Nonce">New for every attempt.</param>
 public sealed record ReadIndexRequest(ulong Nonce) : Message
 {
-    /// <summary>That of the acceptor in the learner's process, taken after the reads had arrived.</summary>
+    /// <summary>A confirmation from the acceptor in the learner's process, taken after the reads arrived.</summary>
     public Confirmation? Confirmation { get; init; }
 }
 
-/// <summary>At some moment <paramref name="Acceptor"/> had promised nothing above <paramref name="Promised"/>.</summary>
+/// <summary>States that <paramref name="Acceptor"/> had promised no ballot above <paramref name="Promised"/> when this was taken.</summary>
 public readonly record struct Confirmation(Ballot Promised, DiskId Acceptor);
 
-/// <summary>The slots up to <paramref name="Slot"/> contain every write that was answered before the request.</summary>
-/// <param name="Nonce">That of the request.</param>
+/// <summary>The slots up to <paramref name="Slot"/> contain every write that was acknowledged before the request.</summary>
+/// <param name="Nonce">Copied from the request.</param>
 /// <param name="Slot">The leader's watermark when the request arrived, confirmed by a phase-2 quorum (rules R1, R2).</param>
 public sealed record ReadIndexResponse(ulong Nonce, Slot Slot) : Message;

@@ -3,24 +3,26 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.Messages;
 
-// Between a learner and its host, about the state that a new cluster begins from. One load is under way at a time.
+// Messages between a learner and its host for restoring a new cluster. One load is in progress at a time.
 
-/// <summary>Asks for the state; the response is <see cref="OriginLoaded"/> or <see cref="OriginNotLoaded"/>.</summary>
-/// <param name="Decided">The origin that the log names; null while it names none, and the host's settings choose.</param>
+/// <summary>
+/// Asks the host to load the restore source; the response is <see cref="OriginLoaded"/> or <see cref="OriginNotLoaded"/>.
+/// </summary>
+/// <param name="Decided">The source that the log has decided; null if there is none yet, so that the host's settings choose.</param>
 public sealed record LoadOrigin(Origin? Decided) : Message
 {
-    /// <summary>Takes the large values out of memory during the load. It is the host's until the response.</summary>
+    /// <summary>Spills large values to disk during the load. The host owns it until the response.</summary>
     public ValueSpill? Spill { get; init; }
 
-    /// <summary>The cluster that is to begin.</summary>
+    /// <summary>The id of the new cluster.</summary>
     public ulong ClusterId { get; init; }
 }
 
-/// <summary>The host has a state.</summary>
-/// <param name="Store">Has passed <see cref="OriginStep.Prepare"/>, and is the learner's from now on.</param>
+/// <summary>The host has loaded the restore source.</summary>
+/// <param name="Store">The store after <see cref="OriginStep.Prepare"/>. The learner owns it from now on.</param>
 public sealed record OriginLoaded(BeginFrom Command, KeyValueStore Store) : Message
 {
-    /// <summary>The state of <see cref="Origin.Empty"/>. It has no users, so its key of tokens is never used.</summary>
+    /// <summary>The state of <see cref="Origin.Empty"/>. It has no users, so its token signing key is never used.</summary>
     public static OriginLoaded CreateEmpty()
     {
         var store = new KeyValueStore();
@@ -29,9 +31,9 @@ public sealed record OriginLoaded(BeginFrom Command, KeyValueStore Store) : Mess
     }
 }
 
-/// <summary>The host cannot load the state now.</summary>
-/// <param name="Reason">For users.</param>
+/// <summary>The host could not load the restore source. The learner retries later.</summary>
+/// <param name="Reason">The error text for users.</param>
 public sealed record OriginNotLoaded(string Reason) : Message;
 
-/// <summary>A learner's store has begun from an earlier state.</summary>
+/// <summary>A learner has restored its store.</summary>
 public sealed record StoreBegun(Origin Origin, int Keys) : Event;

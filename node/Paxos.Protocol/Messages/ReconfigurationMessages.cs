@@ -4,15 +4,15 @@ namespace Paxos.Protocol.Messages;
 
 // Between a proposer and its host, about the acceptors. Every request gets one AcceptorsResponse at once.
 
-/// <summary>Asks the leader how the acceptors stand.</summary>
+/// <summary>Requests the status of the acceptors from the leader.</summary>
 /// <param name="RequestId">Chosen by the host, and unique in this incarnation.</param>
 public record AcceptorsRequest(ulong RequestId) : Message;
 
 /// <summary>Asks the leader to propose other acceptors.</summary>
 /// <param name="FromEpoch">The epoch that the caller has seen; the request is refused in any other.</param>
 /// <param name="Names">All acceptors afterwards. A member keeps its disk; every other name needs a blank one.</param>
-/// <param name="Replaced">The members among them whose place the blank disk under their name takes.</param>
-/// <param name="IsDryRun">Whether only the guards are asked.</param>
+/// <param name="Replaced">The members whose disk is replaced by the blank disk under the same name.</param>
+/// <param name="IsDryRun">Whether the change is only validated.</param>
 public sealed record AcceptorChangeRequest(
     ulong RequestId, uint FromEpoch, IReadOnlyList<string> Names, IReadOnlyList<string> Replaced, bool IsDryRun = false)
     : AcceptorsRequest(RequestId);
@@ -21,15 +21,15 @@ public sealed record AcceptorChangeRequest(
 public sealed record ExpectationRequest(ulong RequestId, ExpectMembers Expected) : AcceptorsRequest(RequestId);
 
 /// <summary>The response to an <see cref="AcceptorsRequest"/>.</summary>
-/// <param name="Report">How the acceptors stand after it; null if this proposer does not lead.</param>
-/// <param name="Refusal">Why nothing was proposed; null if the request was taken.</param>
+/// <param name="Report">The status of the acceptors afterwards; null if this proposer does not lead.</param>
+/// <param name="Refusal">Why nothing was proposed; null if the request was accepted.</param>
 public sealed record AcceptorsResponse(ulong RequestId, AcceptorsReport? Report, ChangeRefusal? Refusal) : Message;
 
 /// <summary>Why the leader proposes no change.</summary>
 /// <param name="Sentence">For users: which node, and what to do.</param>
 public sealed record ChangeRefusal(ChangeRule Rule, string Sentence);
 
-/// <summary>What a change of the acceptors must keep to.</summary>
+/// <summary>The preconditions of a change of the acceptors.</summary>
 public enum ChangeRule
 {
     /// <summary>It names 1 to 64 acceptors, each once, and replaces only members.</summary>
@@ -47,7 +47,7 @@ public enum ChangeRule
     /// <summary>Every running node has a version that knows changes.</summary>
     AllUpgraded = 5,
 
-    /// <summary>Every joining acceptor answers with a blank disk.</summary>
+    /// <summary>Every joining acceptor reports a blank disk.</summary>
     BlankDisk = 6,
 
     /// <summary>A quorum of the acceptors afterwards can vote.</summary>
@@ -60,13 +60,13 @@ public enum ChangeRule
 /// <summary>How far the newest change has come, as the leader knows it.</summary>
 public enum ChangePhase
 {
-    /// <summary>No learner has yet applied what earlier leaders left, among which a change may be.</summary>
+    /// <summary>No learner has applied the slots of earlier leaders yet, and those may contain a change.</summary>
     Recovering = 1,
 
     /// <summary>A change is proposed, and no learner has applied it yet.</summary>
     Proposed = 2,
 
-    /// <summary>The next acceptors are in the log; the present ones still vote.</summary>
+    /// <summary>The next acceptors are in the log; the current ones still vote.</summary>
     Decided = 3,
 
     /// <summary>The new acceptors vote; elections need the former ones too.</summary>
@@ -79,7 +79,7 @@ public enum ChangePhase
     Complete = 6,
 }
 
-/// <summary>What a disk is to the newest configuration.</summary>
+/// <summary>A disk's membership status in the newest configuration.</summary>
 public enum DiskStanding
 {
     /// <summary>It belongs to it.</summary>
@@ -88,25 +88,25 @@ public enum DiskStanding
     /// <summary>It belongs to a configuration that does not vote yet.</summary>
     Joining = 2,
 
-    /// <summary>It was taken out, and is needed until the change is complete.</summary>
+    /// <summary>It was removed, and is needed until the change is complete.</summary>
     Leaving = 3,
 
-    /// <summary>It was taken out, and may be deleted.</summary>
+    /// <summary>It was removed, and may be deleted.</summary>
     Removed = 4,
 
     /// <summary>It is empty, and may join.</summary>
     Blank = 5,
 }
 
-/// <summary>A disk that is needed, or that answers the leader.</summary>
-/// <param name="Answers">Whether it does now; a member answers only if it can vote.</param>
+/// <summary>A disk that is needed, or that responds to the leader.</summary>
+/// <param name="Answers">Whether it currently responds. A member counts as responding only if it can vote.</param>
 public sealed record ReportedDisk(string Name, DiskId Disk, DiskStanding Standing, bool Answers)
 {
     /// <summary>Whether it must not be deleted (rule E5).</summary>
     public bool IsNeeded => Standing is DiskStanding.Member or DiskStanding.Joining or DiskStanding.Leaving;
 }
 
-/// <summary>How the acceptors stand.</summary>
+/// <summary>The status of the acceptors and of their newest change.</summary>
 /// <param name="Newest">The newest configuration that is decided.</param>
 /// <param name="WaitsFor">For users: what the next step waits for; empty if there is none to take.</param>
 /// <param name="Disks">By name. A disk that is not among them is not needed.</param>

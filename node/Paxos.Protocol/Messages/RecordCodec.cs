@@ -5,9 +5,9 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Messages;
 
 /// <summary>
-/// The bytes of the durable records: one byte for the kind, then the fields. Records that are only recovered (<see cref="FaultyRecord"/>,
-/// <see cref="NewestGroupRecord"/>, <see cref="SnapshotRecord"/>) have no encoding, because the disk layer makes them from what it found.
-/// Nor has <see cref="QuarantineRecord"/>, whose reason the superblock holds as text.
+/// The binary encoding of the durable records: one byte for the kind, then the fields. Records that are only recovered
+/// (<see cref="FaultyRecord"/>, <see cref="NewestGroupRecord"/>, <see cref="SnapshotRecord"/>) have no encoding, because the disk layer
+/// makes them from what it found. Nor has <see cref="QuarantineRecord"/>, whose reason the superblock holds as text.
 /// </summary>
 public static class RecordCodec
 {
@@ -82,13 +82,17 @@ public static class RecordCodec
 
     private static IdentityRecord ReadIdentity(ref ByteReader reader)
     {
-        var (state, disk, newest) = ((DiskState)reader.Byte(), reader.Disk(), reader.Configuration());
+        var state = (DiskState)reader.Byte();
+        var disk = reader.Disk();
+        var newest = reader.Configuration();
         return new IdentityRecord(state, disk, newest, reader.TrailingPrevious(newest));
     }
 
     private static VoteRecord ReadVote(ref ByteReader reader)
     {
-        var (ballot, slot, chosenTo) = (reader.FixedBallot(), reader.Slot(), reader.Slot());
+        var ballot = reader.FixedBallot();
+        var slot = reader.Slot();
+        var chosenTo = reader.Slot();
         return new VoteRecord(ballot, slot, reader.Batch(), chosenTo);
     }
 

@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Messages;
 public abstract record DurableRecord;
 
 /// <summary>The disk's identity and configuration. The newest record counts; the superblock holds it.</summary>
-/// <param name="State">How far forming has come.</param>
+/// <param name="State">The disk's state in cluster formation.</param>
 /// <param name="Disk">The disk's identity, which never changes.</param>
 /// <param name="Configuration">The newest configuration that it has recorded; null while blank.</param>
 /// <param name="Previous">The one before it; null until the first change.</param>
@@ -63,7 +63,7 @@ public sealed record DivergedRecord(string Learner, DiskId Disk, string Reason) 
 /// The promises of the disk are not known, because it is damaged or was restored to an older state. The acceptor never votes again. The
 /// superblock holds the record, so that every later start finds it.
 /// </summary>
-/// <param name="Reason">For users.</param>
+/// <param name="Reason">The error text for users.</param>
 public sealed record QuarantineRecord(string Reason) : DurableRecord;
 
 /// <summary>Only recovered: the newest group of records in the journal at the start.</summary>
@@ -81,7 +81,7 @@ public sealed record SnapshotRecord(SnapshotManifest Manifest) : DurableRecord
 public sealed record SnapshotChunkRecord(SnapshotChunk Chunk) : DurableRecord;
 
 /// <summary>Only recovered: a snapshot that was found, but could not be used.</summary>
-/// <param name="Reason">For users.</param>
+/// <param name="Reason">The error text for users.</param>
 public sealed record UnusableSnapshotRecord(string Reason) : DurableRecord;
 
 /// <summary>

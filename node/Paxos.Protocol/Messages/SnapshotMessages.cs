@@ -8,9 +8,9 @@ namespace Paxos.Protocol.Messages;
 /// <param name="Sequence">Grows with every request, so that a response can be dated by its request.</param>
 public sealed record SnapshotStatusRequest(Ballot Ballot, ulong Sequence) : Message;
 
-/// <summary>A learner's newest durable snapshot. Trimming rests on it (rule T1).</summary>
-/// <param name="Ballot">That of the request.</param>
-/// <param name="Sequence">That of the request.</param>
+/// <summary>A learner's newest durable snapshot. Trimming depends on it (rule T1).</summary>
+/// <param name="Ballot">Copied from the request.</param>
+/// <param name="Sequence">Copied from the request.</param>
 /// <param name="Learner">The learner's disk.</param>
 /// <param name="Slot">The last slot in the snapshot; <see cref="Slot.None"/> without one.</param>
 /// <param name="Hash">The hash of all batches up to there.</param>
@@ -34,12 +34,12 @@ public sealed record OfferRequest(Slot Above) : Message;
 /// <param name="Manifest">The encoded <see cref="SnapshotManifest"/>.</param>
 public sealed record OfferResponse(ReadOnlyMemory<byte> Manifest) : Message;
 
-/// <summary>Asks for one chunk of a snapshot.</summary>
+/// <summary>Requests one chunk of a snapshot.</summary>
 /// <param name="Index">The chunk's index, from 0.</param>
 public sealed record ChunkRequest(SnapshotId Snapshot, int Index) : Message;
 
 /// <summary>One chunk of a snapshot.</summary>
-/// <param name="Snapshot">That of the request.</param>
-/// <param name="Index">That of the request.</param>
+/// <param name="Snapshot">Copied from the request.</param>
+/// <param name="Index">Copied from the request.</param>
 /// <param name="Chunk">The chunk; empty if the snapshot was deleted or cannot be read.</param>
 public sealed record ChunkResponse(SnapshotId Snapshot, int Index, ReadOnlyMemory<byte> Chunk) : Message;

@@ -11,8 +11,8 @@ public sealed record ValuesRequest(ulong Nonce, IReadOnlyList<ValueName> Names) 
 public sealed record ValuesResponse(ulong Nonce, IReadOnlyList<ReadOnlyMemory<byte>> Values) : Message;
 
 /// <summary>
-/// Work on the value files, from a learner to its host. The host does it outside the event loop, reads in any order and the rest in the
-/// order of its arrival, and gives the learner what it returns.
+/// I/O on value files that a learner hands to its host. The host runs it outside the event loop and passes the result back. Reads may run
+/// in any order; all other work runs in order of arrival.
 /// </summary>
 public abstract record ValueWork : Message
 {
@@ -81,10 +81,10 @@ public sealed record MeasureFreeSpace : ValueWork
 }
 
 /// <summary>The outcome of <see cref="MeasureFreeSpace"/>.</summary>
-/// <param name="Bytes">Null if the disk does not tell.</param>
+/// <param name="Bytes">The free space; null if it is unknown.</param>
 public sealed record FreeSpaceMeasured(long? Bytes) : Message;
 
-/// <summary>A learner begins to move the large values of its store into value files.</summary>
+/// <summary>Key-value separation was enabled, and a learner starts moving its large values into value files.</summary>
 public sealed record ValuesGoApart(long Count, long Bytes) : Event;
 
 /// <summary>A learner has found values damaged or missing in a file. It is reported once a second at most.</summary>
@@ -95,7 +95,7 @@ public sealed record ValuesDamaged(long File, long Count) : Event;
 public sealed record ValuesComplete(long Count) : Event;
 
 /// <summary>No running learner has values that this one lacks.</summary>
-/// <param name="Names">Those of the first few.</param>
+/// <param name="Names">The first few lost values.</param>
 public sealed record ValuesLost(long Count, IReadOnlyList<ValueName> Names) : Event;
 
 /// <summary>A learner cannot write values to its disk, or can again.</summary>

@@ -18,9 +18,23 @@ public abstract class AdoptingNode(Role role, NodeContext context, Prng random, 
     protected string WrongClusterReason { get; private set; } = string.Empty;
 
     /// <summary>Why the role has no configuration; empty once it has one.</summary>
-    protected string NotAdoptedReason => WrongClusterReason.Length > 0 ? WrongClusterReason
-        : Configuration is null ? $"waits for a majority of the acceptors {string.Join(", ", Context.InitialAcceptors)}"
-        : string.Empty;
+    protected string NotAdoptedReason
+    {
+        get
+        {
+            if (WrongClusterReason.Length > 0)
+            {
+                return WrongClusterReason;
+            }
+
+            if (Configuration is null)
+            {
+                return $"waits for a majority of the acceptors {string.Join(", ", Context.InitialAcceptors)}";
+            }
+
+            return string.Empty;
+        }
+    }
 
     // Gossip of any cluster reaches a node that has none yet, so its acceptors are asked only where the settings pin the cluster.
     private IEnumerable<string> AskedNames => Context.InitialAcceptors

@@ -6,10 +6,10 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// What every role shares: one entrance for messages, the cluster's identity, its part in the process's gossip, and the order of effects.
-/// Its inputs are <see cref="Recover"/>, <see cref="Receive"/> and time, and its output is <see cref="TakeEffects"/>. Synchronous and
-/// single-threaded, without a clock, disk, network or thread of its own: the same object runs in production and in the simulator. The parts
-/// of a role take this class to send, persist and report.
+/// The base class of all roles: message dispatch, cluster identity, gossip, and the ordering of effects. Its inputs are
+/// <see cref="Recover"/>, <see cref="Receive"/> and time, and its output is <see cref="TakeEffects"/>. It is a single-threaded state
+/// machine without clock or I/O, so the same code runs in production and in the simulator. A role's components use it to send, persist and
+/// report.
 /// </summary>
 /// <param name="carriesGossip">True for exactly one role of a process: the one that carries its gossip.</param>
 public abstract class BaseNode(Role role, NodeContext context, Prng random, bool carriesGossip)
@@ -19,9 +19,9 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     private readonly List<Envelope> atOnce = [];
     private readonly List<Event> events = [];
 
-    // Who was told the configurations since toldSince; at most one entry for each role that sends to this one.
-    private readonly HashSet<NodeId> told = [];
-    private Instant toldSince;
+    // The roles that were sent the configurations since notifiedSince; at most one entry for each sender.
+    private readonly HashSet<NodeId> notified = [];
+    private Instant notifiedSince;
 
     /// <summary>This role's address.</summary>
     public NodeId Id { get; } = new(context.Name, role);
@@ -32,7 +32,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>The newest of them.</summary>
     public Configuration? Configuration => Configurations?.Newest;
 
-    /// <summary>Why this role cannot do its work, for people; empty when it can.</summary>
+    /// <summary>Why this role cannot do its work, for users; empty when it can.</summary>
     public abstract string NotReadyReason { get; }
 
     /// <summary>The process this role runs in.</summary>
@@ -54,7 +54,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     public virtual void Recover(DurableRecord record) =>
         throw new System.Diagnostics.UnreachableException($"{Id} keeps no records and was given {record.GetType().Name}.");
 
-    /// <summary>Takes one message. One of another cluster is dropped, and so is one that its sender's role never sends.</summary>
+    /// <summary>Handles one message. One of another cluster is dropped, and so is one that its sender's role never sends.</summary>
     public void Receive(Envelope envelope)
     {
         if (envelope.From != NodeId.Host && envelope.Message is not GossipMessage
@@ -97,7 +97,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     }
 
     /// <summary>
-    /// Moves time forward. Called every few milliseconds, and once before the first message. All time-outs are noticed here.
+    /// Moves time forward. Called every few milliseconds, and once before the first message. All timeouts are noticed here.
     /// </summary>
     /// <param name="now">Not earlier than the last one.</param>
     public void Tick(Instant now)
@@ -112,8 +112,8 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     }
 
     /// <summary>
-    /// Moves time forward between two ticks, and fires no timer. Called after the messages and before <see cref="TakeEffects"/>, so that
-    /// no batch bears a time from before its commands arrived, which would end a lease early (rule C2).
+    /// Advances time between two ticks, without firing timers. Called after the messages and before <see cref="TakeEffects"/>, so that no
+    /// batch has a timestamp from before its commands arrived, which would expire a lease early (rule C2).
     /// </summary>
     /// <param name="now">Not earlier than the last one.</param>
     public void AdvanceClock(Instant now)
@@ -169,7 +169,8 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
         }
 
         var shared = Math.Min(known.Epoch, reported.Epoch);
-        var (own, other) = (known.Find(shared), reported.Find(shared));
+        var own = known.Find(shared);
+        var other = reported.Find(shared);
         Invariant.Check(own is null || other is null || own.Equals(other), $"E1: epoch {shared} is {own} here and {other} elsewhere");
         if (reported.Epoch > known.Epoch)
         {
@@ -179,7 +180,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
         }
     }
 
-    /// <summary>Asks for an identity, and tells the configurations if the acceptors were ever changed.</summary>
+    /// <summary>Requests an identity. The request includes the configurations if the acceptors were ever changed.</summary>
     protected internal void RequestIdentity(NodeId to, ulong nonce) =>
         SendAtOnce(to, new IdentityRequest(nonce, Configurations is { Epoch: > 0 } ? Configurations : null));
 
@@ -189,7 +190,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>Sends after everything persisted so far is durable (rule D1).</summary>
     protected internal void Send(NodeId to, Message message) => afterDurable.Add(CreateEnvelope(to, message));
 
-    /// <summary>Sends without waiting for the disk: for messages that rest on no new record.</summary>
+    /// <summary>Sends without waiting for the disk: for messages that depend on no new record.</summary>
     protected internal void SendAtOnce(NodeId to, Message message) => atOnce.Add(CreateEnvelope(to, message));
 
     /// <summary>Sends at once to every acceptor of a configuration.</summary>
@@ -201,7 +202,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
         }
     }
 
-    /// <summary>Sends at once to acceptors of several configurations, in which one name may stand with two disks.</summary>
+    /// <summary>Sends at once to acceptors of several configurations, in which one name may appear with two disks.</summary>
     protected internal void SendToAcceptors(IEnumerable<ConfiguredAcceptor> acceptors, Message message)
     {
         foreach (var acceptor in acceptors.DistinctBy(acceptor => acceptor.Name))
@@ -214,20 +215,20 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     protected internal void SendToAcceptor(ConfiguredAcceptor acceptor, Message message) =>
         SendAtOnce(new NodeId(acceptor.Name, Role.Acceptor), message);
 
-    /// <summary>Milliseconds in which a majority of the acceptors can answer this role.</summary>
+    /// <summary>The round-trip time to a majority of the acceptors, in milliseconds.</summary>
     protected internal long FindQuorumRoundTrip() => Configuration!.Acceptors
         .Select(acceptor => Membership.RoundTripTo(acceptor.Name))
         .Order()
         .ElementAt(Configuration.Phase1Quorum - 1);
 
-    /// <summary>Sends a message to the process around this role.</summary>
+    /// <summary>Sends a message to the host.</summary>
     protected internal void SendToHost(Message message) => atOnce.Add(new Envelope(Id, NodeId.Host, 0, 0, message));
 
     /// <summary>Reports a fact for the log and the metrics.</summary>
     protected internal void Report(Event fact) => events.Add(fact);
 
-    // Whoever slept through changes is brought up to date by the first frame in either direction: a role that knows less sends a request,
-    // which is such a frame to the one that knows more.
+    // A role that missed reconfigurations is updated by the first frame in either direction: if it is the receiver, it sends a request,
+    // from which the other role sees that it is behind.
     private void CompareEpochs(Envelope envelope)
     {
         LearnConfigurations(envelope.Message switch
@@ -242,13 +243,13 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
             return;
         }
 
-        if (Now.Since(toldSince) >= Options.ResendMilliseconds)
+        if (Now.Since(notifiedSince) >= Options.ResendMilliseconds)
         {
-            toldSince = Now;
-            told.Clear();
+            notifiedSince = Now;
+            notified.Clear();
         }
 
-        if (told.Add(envelope.From))
+        if (notified.Add(envelope.From))
         {
             RequestIdentity(envelope.From, Context.IncarnationId);
         }
@@ -275,8 +276,8 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
 /// earlier one that is still being written (rule D1).
 /// </summary>
 /// <param name="Records">What to make durable, in order. A host may merge groups but never split or reorder them.</param>
-/// <param name="AfterDurable">Messages that rest on records.</param>
-/// <param name="AtOnce">Messages that rest on no new record.</param>
+/// <param name="AfterDurable">Messages that depend on records.</param>
+/// <param name="AtOnce">Messages that depend on no new record.</param>
 /// <param name="Events">Facts for the log and the metrics.</param>
 public sealed record Effects(
     IReadOnlyList<DurableRecord> Records,

@@ -4,8 +4,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// What the roles of a process may ask one another without a message. They run one at a time, so an answer holds for the moment of the
-/// question.
+/// Direct calls between the roles of one process, without messages. The roles never run concurrently, so a result is current when it is
+/// returned.
 /// </summary>
 public sealed class LocalRoles
 {
@@ -19,6 +19,8 @@ public sealed class LocalRoles
     /// <summary>The acceptor's confirmation (rule R2); null if the process has no acceptor, or one that may not vote.</summary>
     internal Confirmation? Confirm() => acceptor?.Invoke();
 
-    /// <summary>Whether the process has a learner that is ready, so hears a leader, and has applied <paramref name="slot"/>.</summary>
+    /// <summary>
+    /// Whether the process has a ready learner, which implies contact with a leader, that has applied <paramref name="slot"/>.
+    /// </summary>
     internal bool IsLearnerReadyAt(Slot slot) => learner?.Invoke(slot) ?? false;
 }

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// How long to wait for a node that sends regularly (rule Q2): the configured time, or twice the longest recent silence after which the
-/// node went on. So elections back off where processes stall again and again, and tighten within a minute of the last stall.
+/// An adaptive timeout for a node that sends regularly (rule Q2): the configured time, or twice the longest recent silence from which a
+/// node recovered. So elections back off while processes stall repeatedly, and return to normal within a minute of the last stall.
 /// </summary>
 internal sealed class SilenceTimeout(BaseNode node, long configuredMilliseconds)
 {
@@ -23,7 +23,9 @@ internal sealed class SilenceTimeout(BaseNode node, long configuredMilliseconds)
         }
     }
 
-    /// <summary>A node was silent for so long, and is not dead. A silence that no time-out would have outlasted was an outage.</summary>
+    /// <summary>
+    /// Records a silence of a node that is still alive. One that exceeds the maximum timeout is an outage, and is ignored.
+    /// </summary>
     public void Observe(long silenceMilliseconds)
     {
         if (2 * silenceMilliseconds > configuredMilliseconds && silenceMilliseconds < StretchMax * configuredMilliseconds)

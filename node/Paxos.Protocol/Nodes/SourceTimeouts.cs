@@ -3,17 +3,17 @@ using Paxos.Protocol.Timing;
 namespace Paxos.Protocol.Nodes;
 
 /// <summary>
-/// How long to wait for each node that a learner fetches from (rule Q2). Large answers over a narrow link, or from a slow disk, take far
-/// longer than a round trip. Late answers are timed too, so a time-out that is too short corrects itself.
+/// Adaptive timeouts for the nodes that a learner fetches from (rule Q2). Large responses over a slow link or from a slow disk take far
+/// longer than a round trip. Late responses are measured too, so a timeout that is too short corrects itself.
 /// </summary>
 internal sealed class SourceTimeouts(BaseNode node)
 {
-    // More than a cluster has; names that come and go are forgotten together.
+    // More than any cluster has. The table is cleared when departed nodes have filled it.
     private const int SourcesMax = 64;
 
     private readonly SortedDictionary<NodeId, Source> sources = [];
 
-    /// <summary>The time-out for a source, given that on a local network.</summary>
+    /// <summary>Adds a source's measured latency to a timeout that suits a local network.</summary>
     public long Stretch(NodeId source, long milliseconds) => milliseconds
         + (2 * Math.Max(node.Membership.RoundTripTo(source.Name), sources.GetValueOrDefault(source)?.Latency.Milliseconds ?? 0));
 
@@ -29,15 +29,15 @@ internal sealed class SourceTimeouts(BaseNode node)
             sources.Add(to, source = new Source());
         }
 
-        source.UnansweredSince ??= node.Now;
+        source.PendingSince ??= node.Now;
     }
 
-    public void OnAnswer(NodeId from)
+    public void OnResponse(NodeId from)
     {
-        if (sources.GetValueOrDefault(from) is { UnansweredSince: { } since } source)
+        if (sources.GetValueOrDefault(from) is { PendingSince: { } since } source)
         {
             source.Latency.Add(since, node.Now);
-            source.UnansweredSince = null;
+            source.PendingSince = null;
         }
     }
 
@@ -45,6 +45,6 @@ internal sealed class SourceTimeouts(BaseNode node)
     {
         public LatencyEstimate Latency { get; } = new();
 
-        public Instant? UnansweredSince { get; set; }
+        public Instant? PendingSince { get; set; }
     }
 }

@@ -3,8 +3,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Placing;
 
 /// <summary>
-/// What a proposer remembers of the last time that it offered its leadership to a nearer one. Round trips can mislead: the successor may be
-/// unable to lead, and on saturated links whoever leads seems far. Each transfer delays writes, so repeated ones back off exponentially.
+/// Applies exponential backoff to automatic leadership transfers, because each one delays writes. Round-trip times can mislead: the
+/// successor may be unable to lead, and on saturated links any leader seems far away.
 /// </summary>
 internal sealed class FlapDamping(BaseNode node)
 {

@@ -6,7 +6,7 @@ namespace Paxos.Protocol.Placing;
 /// <summary>
 /// Finds the proposer that should take over from a leader that is far from the acceptors (rule Q3). The leader times its heartbeats. After
 /// a period without a fast one it asks the other proposers for their round trips, and compares its best of the next period with their
-/// worst. So a leader on a local network sends nothing, and neither a pause nor a lucky answer moves the leadership.
+/// worst. So a leader on a local network sends nothing, and neither a pause nor a lucky response moves the leadership.
 /// </summary>
 /// <param name="isPinned">Whether a user has chosen this leader. Then it stays, unless it gets much farther away than it has been.</param>
 internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool isPinned)
@@ -15,7 +15,7 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private const long RequestMilliseconds = 1_000;
     private const int ResponsesMin = 3;
 
-    // More than lies between the zones of a region, or than a busy processor adds to every heartbeat of a period.
+    // Above the latency between the zones of a region, and above what a busy CPU adds to every heartbeat of a period.
     private const long GainMillisecondsMin = 10;
 
     private static readonly Version FirstVersion = new(0, 6, 0);
@@ -34,7 +34,7 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     public void OnHeartbeatSent(ulong counter) => heartbeat ??= (counter, node.Now);
 
     /// <summary>Called at a flush, because only then is the clock exact.</summary>
-    /// <param name="confirmed">The highest counter that a quorum has answered.</param>
+    /// <param name="confirmed">The highest counter that a quorum has responded.</param>
     public void OnConfirmed(ulong confirmed)
     {
         if (heartbeat is not { } sent || confirmed < sent.Counter)

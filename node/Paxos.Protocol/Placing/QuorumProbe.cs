@@ -5,23 +5,23 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Placing;
 
 /// <summary>
-/// A standby proposer's measurement of its round trip to a quorum, for the leader that asked. Gossip's round trips are as coarse as the
-/// ticks, and say nothing of who may vote. So it sends a pre-election request, which changes nothing and waits for no disk.
+/// Measures a standby proposer's round trip to a quorum, at the leader's request. Gossip's measurements have only tick resolution and
+/// ignore who may vote. So it times a pre-election request, which changes nothing and needs no disk.
 /// </summary>
 internal sealed class QuorumProbe(BaseNode node, NodeId leader, FlapDamping damping)
 {
     private readonly Configuration configuration = node.Configuration!;
-    private AcceptorSet answered;
+    private AcceptorSet responded;
     private Instant? sentAt;
 
-    /// <summary>Even, so that no answer counts in a pre-election, whose nonces are odd.</summary>
+    /// <summary>Even, so that no response counts in a pre-election, whose nonces are odd.</summary>
     public ulong Nonce { get; } = node.Random.NextBits() << 1;
 
     public void OnResponse(PreElectionResponse response)
     {
         if (configuration.IndexOf(response.Acceptor) is >= 0 and var index)
         {
-            answered = answered.With(index);
+            responded = responded.With(index);
         }
     }
 
@@ -35,7 +35,7 @@ internal sealed class QuorumProbe(BaseNode node, NodeId leader, FlapDamping damp
             node.SendToAcceptors(configuration, new PreElectionRequest(Nonce, Owner: 0));
         }
 
-        if (answered.Count < configuration.Phase2Quorum)
+        if (responded.Count < configuration.Phase2Quorum)
         {
             return false;
         }

@@ -8,24 +8,24 @@ namespace Paxos.Protocol.Proposing;
 internal sealed class AcceptorContacts(BaseNode node, Configuration own, SilenceTimeout timeout)
 {
     private readonly Instant[] lastContacts = [.. own.Acceptors.Select(_ => node.Now)];
-    private AcceptorSet answered;
+    private AcceptorSet responded;
     private AcceptorSet fullDisks;
 
     public bool HasQuorumSpace => lastContacts.Length - fullDisks.Count >= own.Phase2Quorum;
 
     public bool HaveTimedOut => Enumerable.Range(0, lastContacts.Length).Count(IsInContact) < own.Phase2Quorum;
 
-    /// <summary>The acceptor at <paramref name="index"/> of the configuration has answered.</summary>
+    /// <summary>The acceptor at <paramref name="index"/> of the configuration has responded.</summary>
     /// <returns>Whether the quorum has just lost its disk space.</returns>
     public bool Record(int index, bool hasSpace)
     {
-        // The wait for the first answer is a round trip, and no stall.
-        if (answered.Contains(index))
+        // The wait for the first response is a round trip, not a stall.
+        if (responded.Contains(index))
         {
             timeout.Observe(node.Now.Since(lastContacts[index]));
         }
 
-        answered = answered.With(index);
+        responded = responded.With(index);
         lastContacts[index] = node.Now;
         var hadQuorumSpace = HasQuorumSpace;
         fullDisks = hasSpace ? fullDisks.Without(index) : fullDisks.With(index);

@@ -1,7 +1,7 @@
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// The time that a leader writes on its batches. It continues from the log by the milliseconds counted here, so no wall clock matters.
+/// The cluster time that a leader stamps on its batches. It continues from the log using elapsed time, so wall clocks do not matter.
 /// </summary>
 /// <param name="milliseconds">The highest cluster time that phase 1 has shown.</param>
 internal sealed class ClusterClock(long milliseconds)
@@ -11,8 +11,8 @@ internal sealed class ClusterClock(long milliseconds)
     public long Milliseconds { get; private set; } = milliseconds;
 
     /// <summary>
-    /// A learner has applied this time (rule C1). Phase 1 does not show the batches that acceptors know to be chosen, so the clock may
-    /// have begun far too low, and would not move cluster time until it had caught up.
+    /// Raises the clock to a time that a learner has applied (rule C1). Phase 1 omits batches that are known to be chosen, so the clock may
+    /// have started far too low, and cluster time would stall until it caught up.
     /// </summary>
     public void RaiseTo(long reported) => Milliseconds = Math.Max(Milliseconds, reported);
 

@@ -4,13 +4,13 @@ using Paxos.Protocol.Scheduling;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// Commands that wait at the leader, bounded by count and bytes. Client nodes take turns, and so do the sessions of each. A copy of a
-/// command that waits or is in flight in this leadership is dropped. A later copy is proposed again, and the session executes it only once.
+/// The leader's queue of commands, bounded by count and bytes, with fair queueing between client nodes and between the sessions of each. A
+/// duplicate of a queued or in-flight command is dropped. A later duplicate is proposed again, and the session executes it only once.
 /// </summary>
 internal sealed class CommandQueue(ProtocolOptions options)
 {
-    // A full queue takes an eighth more from sessions that have less than this part of it.
-    private const int ModestParts = 128;
+    // A full queue may grow by another eighth for light sessions: those that hold less than 1/128 of its bytes.
+    private const int LightSessionDivisor = 128;
 
     private readonly HashSet<CommandKey> known = [];
     private FairQueue<(NodeId From, Command Command)> waiting = new();
@@ -34,7 +34,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
         _ => false,
     };
 
-    /// <summary>Adds a command; false when there is no room for it.</summary>
+    /// <summary>Adds a command; false if the queue is full.</summary>
     public bool TryAdd(NodeId from, Command command)
     {
         if (Contains(command))
@@ -42,8 +42,9 @@ internal sealed class CommandQueue(ProtocolOptions options)
             return true;
         }
 
-        var (flow, size) = (new FlowId(from.Name, (command as Execute)?.Session.Number ?? 0), SizeOf(command));
-        if (!Fits(size, eighths: 8) && !(Fits(size, eighths: 9) && waiting.BytesOf(flow) + size <= waiting.Bytes / ModestParts))
+        var flow = new FlowId(from.Name, (command as Execute)?.Session.Number ?? 0);
+        var size = SizeOf(command);
+        if (!Fits(size, eighths: 8) && !(Fits(size, eighths: 9) && waiting.BytesOf(flow) + size <= waiting.Bytes / LightSessionDivisor))
         {
             return false;
         }
@@ -59,7 +60,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
     }
 
     /// <summary>Takes the commands of one batch: everything that waits, up to the bounds of a batch.</summary>
-    /// <param name="date">Stands before them.</param>
+    /// <param name="date">If given, it becomes the first command.</param>
     public IReadOnlyList<Command> TakeBatch(CommitDate? date = null)
     {
         var taken = new List<Command>(Math.Min(waiting.Count + 1, Batch.CommandsMax));
@@ -79,7 +80,7 @@ internal sealed class CommandQueue(ProtocolOptions options)
         return taken;
     }
 
-    /// <summary>The commands of a batch are chosen. The leader takes a copy that arrives from now on for a new command.</summary>
+    /// <summary>Stops deduplicating the commands of a chosen batch: a later copy counts as a new command.</summary>
     public void Forget(Batch batch)
     {
         hasPassTime = hasPassTime && !batch.Commands.Any(command => command is PassTime);

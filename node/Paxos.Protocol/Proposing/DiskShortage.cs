@@ -5,8 +5,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// Whether writes are about to stop because acceptors' disks are full. Gossip tells it, so it may be wrong: it only decides when a
-/// permission of the owner is used, and never which copies count (rule T1).
+/// Detects that writes are about to stop because acceptors' disks are full. It relies on gossip and may be wrong, so it only decides when
+/// <see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/> takes effect, never which copies count (rule T1).
 /// </summary>
 public static class DiskShortage
 {
@@ -14,7 +14,7 @@ public static class DiskShortage
     public static bool IsNearlyFull(string conditions) => conditions.Split(", ").Any(condition =>
         condition.Split(' ') is ["NoSpace"] or ["DiskFullIn", _, "s"] or ["DiskFullIn", "1", "min"]);
 
-    /// <summary>Whether some disks are nearly full, and the living acceptors without them are no phase-2 quorum.</summary>
+    /// <summary>Whether some disks are nearly full, and the living acceptors without them are not a phase-2 quorum.</summary>
     internal static bool EndangersQuorum(Membership membership, Configuration own)
     {
         var living = own.Acceptors

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Offers the leadership to another proposer. The acceptors grant that one a pre-election meanwhile; if no higher ballot shows up in time,
-/// the leader goes on leading.
+/// the leader remains the leader.
 /// </summary>
 internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
 {
@@ -17,7 +17,7 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
     private Instant endsAt;
     private Instant nextNomination;
 
-    /// <summary>Whether a successor is nominated: then the leader takes no new commands.</summary>
+    /// <summary>Whether a successor is nominated: then the leader accepts no new commands.</summary>
     public bool IsPending => successor != 0;
 
     /// <summary>
@@ -53,7 +53,7 @@ internal sealed class LeadershipTransfer(BaseNode node, Ballot ballot)
     {
         if (IsPending && node.Now.HasReached(endsAt))
         {
-            node.Report(new HandOverFailed(target, "it took no higher ballot in time"));
+            node.Report(new HandOverFailed(target, "it did not take over in time"));
             successor = 0;
         }
         else if (IsPending && node.Now.HasReached(nextNomination))

@@ -4,7 +4,7 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Proposing;
 
-/// <summary>Which learners a leader reaches. Without any it should not lead, for clients get their answers from learners.</summary>
+/// <summary>Tracks which learners a leader can reach. With none it should step down, because responses come from learners.</summary>
 internal sealed class LearnerContacts(BaseNode node)
 {
     private readonly SortedDictionary<NodeId, (Slot AppliedTo, Instant ReceivedAt)> reports = [];

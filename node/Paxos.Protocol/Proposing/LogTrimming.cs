@@ -4,21 +4,21 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Proposing;
 
-/// <summary>Asks learners for their snapshots, and acceptors to forget the votes that those make unnecessary (rules T1 and T2).</summary>
+/// <summary>Polls learners for their snapshots, and instructs acceptors to delete the votes that those cover (rules T1 and T2).</summary>
 internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration own, LearnerContacts learners)
 {
     private readonly Slot[] trimmedTo = new Slot[own.Acceptors.Count];
     private Instant? requestedAt;
 
-    /// <summary>How far acceptors may forget their votes.</summary>
+    /// <summary>How far acceptors may trim their votes.</summary>
     public TrimTracker Tracker { get; } = new(node.Options.LimitsTrimCopiesToAcceptors
         ? node.Options with { TrimCopies = Math.Min(node.Options.TrimCopies, own.Acceptors.Count) }
         : node.Options);
 
-    /// <summary>Up to here an acceptor has forgotten its votes.</summary>
+    /// <summary>Up to here an acceptor has trimmed its votes.</summary>
     public Slot TrimmedTo => trimmedTo.Max();
 
-    /// <summary>Whether a phase-2 quorum has forgotten its votes up to a slot, so that every phase-1 quorum says so (rule E5).</summary>
+    /// <summary>Whether a phase-2 quorum has trimmed its votes up to a slot, so that every phase-1 quorum says so (rule E5).</summary>
     public bool HasQuorumTrimmed(Slot slot) => slot == Slot.None || trimmedTo.Count(trimmed => trimmed >= slot) >= own.Phase2Quorum;
 
     /// <summary>Repeats both requests.</summary>

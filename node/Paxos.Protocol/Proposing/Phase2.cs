@@ -45,7 +45,7 @@ internal sealed class Phase2(
     public bool IsOverdue => inFlight.Find(ChosenTo.Next) is { } oldest
         && node.Now.Since(oldest.ProposedAt) > node.Options.OverdueMilliseconds + (3 * commits.Milliseconds);
 
-    /// <summary>Whether learners have been sent the present watermark.</summary>
+    /// <summary>Whether learners have been sent the current watermark.</summary>
     public bool IsChosenToReported => reportedChosenTo == ChosenTo;
 
     /// <summary>When a message was last sent to all learners.</summary>

@@ -5,8 +5,8 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Reads that wait for the leader to be confirmed (Ongaro's thesis, section 6.4, with an acceptor quorum in place of followers). A read
-/// captures the watermark when it arrives. It is released when a phase-2 quorum of acceptors has answered a frame that was sent after the
-/// capture, because then no higher ballot had finished phase 1 before it (rule R1).
+/// captures the watermark when it arrives. It is released when a phase-2 quorum of acceptors has acknowledged a frame that was sent after
+/// the capture, because then no higher ballot had finished phase 1 before it (rule R1).
 /// </summary>
 /// <param name="quorum">How many must confirm.</param>
 /// <param name="countMax">Reads that wait at most. One more is dropped, and its learner repeats the request.</param>
@@ -23,17 +23,17 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
     public ulong Counter { get; private set; }
 
     /// <summary>
-    /// Whether a read waits for a frame that was not sent yet. Only one confirmation is under way at a time; later reads share the next.
+    /// Whether a read waits for a frame that was not sent yet. Only one confirmation is in flight at a time; later reads share the next.
     /// </summary>
     public bool NeedsConfirm => waiting.Count > 0 && newestNeededCounter > requestedCounter && requestedCounter <= Confirmed;
 
     /// <summary>The reads that are not released yet.</summary>
     public IEnumerable<(NodeId Learner, ulong Nonce)> Unreleased => early.Concat(waiting.Select(read => (read.Learner, read.Nonce)));
 
-    /// <summary>The highest counter that a quorum has answered.</summary>
+    /// <summary>The highest counter that a quorum has responded.</summary>
     public ulong Confirmed { get; private set; }
 
-    /// <summary>The quorum that was the first to answer that counter; empty before any has.</summary>
+    /// <summary>The first quorum that acknowledged that counter; empty before any has.</summary>
     public AcceptorSet Fastest { get; private set; }
 
     /// <summary>The counter for a frame that is about to be sent to every acceptor.</summary>
@@ -44,7 +44,7 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
 
     /// <summary>
     /// A read arrives. It captures <paramref name="chosenTo"/>, but not before the slots that phase 1 found are chosen: an earlier leader
-    /// may have answered writes in them.
+    /// may have acknowledged writes in them.
     /// </summary>
     public void Add(NodeId learner, ulong nonce, Slot chosenTo)
     {
@@ -67,7 +67,7 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
         }
     }
 
-    /// <summary>An acceptor answered, having processed the frames up to <paramref name="counter"/>.</summary>
+    /// <summary>Records that an acceptor has processed the frames up to <paramref name="counter"/>.</summary>
     /// <returns>The reads that this releases.</returns>
     public IReadOnlyList<(NodeId Learner, ReadIndexResponse Response)> OnAcceptorResponse(int acceptor, ulong counter)
     {
@@ -91,18 +91,21 @@ internal sealed class ReadIndexes(int acceptors, int quorum, int countMax, Slot 
     private void AdvanceConfirmed()
     {
         // One response adds at most one acceptor to those that are ahead, so they are never more than a quorum.
-        var (ahead, lowest) = (default(AcceptorSet), ulong.MaxValue);
+        var ahead = default(AcceptorSet);
+        var lowest = ulong.MaxValue;
         for (var index = 0; index < processed.Length; index++)
         {
             if (processed[index] > Confirmed)
             {
-                (ahead, lowest) = (ahead.With(index), Math.Min(lowest, processed[index]));
+                ahead = ahead.With(index);
+                lowest = Math.Min(lowest, processed[index]);
             }
         }
 
         if (ahead.Count >= quorum)
         {
-            (Fastest, Confirmed) = (ahead, lowest);
+            Fastest = ahead;
+            Confirmed = lowest;
         }
     }
 

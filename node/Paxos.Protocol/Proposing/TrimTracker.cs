@@ -4,9 +4,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Protocol.Proposing;
 
 /// <summary>
-/// How far acceptors may forget their votes: as far as enough learners hold the slots in durable snapshots (rule T1). A learner counts only
-/// by its own answer to this leader, and only for a short while after the request: a learner that is silent, lost or emptied holds nothing
-/// as far as the leader knows. Each disk counts once, whatever names it uses.
+/// Computes how far acceptors may trim their votes: as far as enough learners have durable snapshots (rule T1). A learner counts only
+/// through its own recent response to this leader, because a silent one may have lost its disk. Each disk counts once, whatever names it
+/// uses.
 /// </summary>
 internal sealed class TrimTracker(ProtocolOptions options)
 {
@@ -18,15 +18,18 @@ internal sealed class TrimTracker(ProtocolOptions options)
     /// <summary>How many learners must hold a slot.</summary>
     public int CopiesNeeded => options.TrimCopies;
 
-    /// <summary>How many learners hold what is ordered now; fewer than are needed only by the owner's permission.</summary>
+    /// <summary>
+    /// How many learners hold the slots up to <see cref="OrderedTo"/>. It is below <see cref="CopiesNeeded"/> only if the settings allow
+    /// that.
+    /// </summary>
     public int CopiesCounted { get; private set; }
 
-    /// <summary>The highest slot that acceptors were told to forget; never falls.</summary>
+    /// <summary>The highest slot that acceptors were ever instructed to trim.</summary>
     public Slot TrimTo { get; private set; }
 
     /// <summary>
-    /// What acceptors are told to forget. It falls when a copy is lost, so that an acceptor that has missed the earlier order keeps its
-    /// votes.
+    /// The slot that acceptors are currently instructed to trim to. It drops when a copy is lost, so that an acceptor that missed the
+    /// earlier instruction keeps its votes.
     /// </summary>
     public Slot OrderedTo { get; private set; }
 
@@ -48,14 +51,14 @@ internal sealed class TrimTracker(ProtocolOptions options)
 
     public void OnSnapshotStatus(NodeId learner, SnapshotStatusResponse response)
     {
-        // An answer to a request that is no longer remembered was under way for too long.
+        // A response to a request that is no longer remembered was in flight for too long.
         var request = requests.FirstOrDefault(request => request.Sequence == response.Sequence);
         if (request.Sequence == 0)
         {
             return;
         }
 
-        // A learner that answers for another disk has lost the old one, even if the old one's answer arrives later.
+        // A learner that reports another disk has lost the old one, even if the old one's response arrives later.
         copies.RemoveAll(copy =>
             copy.Sequence <= response.Sequence && (copy.Disk == response.Learner || copy.Learner == learner));
         if (copies.All(copy => copy.Disk != response.Learner && copy.Learner != learner))
@@ -71,7 +74,7 @@ internal sealed class TrimTracker(ProtocolOptions options)
     /// <summary>Counts the copies that there are now.</summary>
     /// <param name="chosenTo">The leader's watermark: nothing above it is ever trimmed.</param>
     /// <param name="known">The learners that gossip knows, dead ones too; only to name who is missing.</param>
-    /// <param name="mayUseFewerCopies">Whether those learners do that keep up, if they are too few.</param>
+    /// <param name="mayUseFewerCopies">Whether the learners that keep up suffice, even if they are fewer than required.</param>
     /// <returns>Whether <see cref="WaitsFor"/> changed.</returns>
     public bool Advance(Instant now, Slot chosenTo, IEnumerable<string> known, bool mayUseFewerCopies = false)
     {
@@ -82,7 +85,7 @@ internal sealed class TrimTracker(ProtocolOptions options)
         OrderedTo = Slot.Min(held, chosenTo);
         TrimTo = Slot.Max(TrimTo, OrderedTo);
 
-        // Trimming is blocked when too few learners answer, or too few of those can make their next snapshot.
+        // Trimming is blocked when too few learners respond, or too few of those can take their next snapshot.
         var isBlocked = keepingUp < options.TrimCopies;
         blockedSince = isBlocked ? blockedSince ?? now : null;
         var before = WaitsFor;

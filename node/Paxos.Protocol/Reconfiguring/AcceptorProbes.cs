@@ -6,39 +6,39 @@ using Paxos.Protocol.Timing;
 namespace Paxos.Protocol.Reconfiguring;
 
 /// <summary>
-/// What acceptors have lately told this leader about their own disks. Members that confirm the leader are not asked, so a healthy cluster
-/// sends nothing for it. Gossip only says whom to ask (rule G1).
+/// Polls acceptors for the identity of their disks, on behalf of the leader. Members that acknowledge heartbeats are not polled, so a
+/// healthy cluster has no extra traffic. Gossip only selects whom to poll (rule G1).
 /// </summary>
 internal sealed class AcceptorProbes(BaseNode node, Ballot ballot, Configuration own)
 {
     private readonly SortedDictionary<string, IdentityResponse> identities = new(StringComparer.Ordinal);
 
-    // An answer waits for the acceptor's disk, so how long it counts follows how long answers take (rule Q1).
+    // A response waits for the acceptor's disk, so its validity period adapts to the measured latency (rule Q1).
     private readonly SortedDictionary<string, LatencyEstimate> latencies = new(StringComparer.Ordinal);
     private readonly Contact[] contacts = [.. own.Acceptors.Select(_ => new Contact(node.Now, CanVote: false))];
 
-    // A nonce is this number plus the time of its request, so that an answer that was held back does not pass for a fresh one.
+    // A nonce is this number plus the request's time, so that a delayed response is recognised as stale.
     private readonly ulong firstNonce = ballot.Owner + (ballot.Round << 40);
     private readonly Instant began = node.Now;
     private Instant nextRequest;
 
-    /// <summary>The fresh answers, by name.</summary>
+    /// <summary>The fresh responses, by name.</summary>
     public IEnumerable<KeyValuePair<string, IdentityResponse>> Identities => identities.Where(each => IsFresh(each.Key, each.Value));
 
-    /// <summary>What the acceptor of this name has just said; null if it has not answered.</summary>
+    /// <summary>The named acceptor's recent response; null if there is none.</summary>
     public IdentityResponse? Find(string name) =>
         identities.TryGetValue(name, out var identity) && IsFresh(name, identity) ? identity : null;
 
-    /// <summary>The disk under this name, if it may join. One that was taken out may not: it may be deleted at any moment.</summary>
+    /// <summary>The blank disk under this name, if it may join. A removed disk may not, because it can be deleted at any time.</summary>
     public DiskId? FindBlank(string name)
     {
         return Find(name) is { State: DiskState.Blank, Disk: var disk } && !node.Configurations!.Contains(disk) ? disk : null;
     }
 
-    /// <summary>Whether a member of the leader's own configuration answers and has disk space.</summary>
+    /// <summary>Whether a member of the leader's own configuration responds and has disk space.</summary>
     public bool CanVote(DiskId disk) => own.IndexOf(disk) is >= 0 and var index && contacts[index].CanVote && !IsSilent(disk);
 
-    /// <summary>Milliseconds since a member of the leader's own configuration answered, or since this leadership began.</summary>
+    /// <summary>Milliseconds since a member of the leader's own configuration responded, or since this leadership started.</summary>
     public long SilenceOf(DiskId disk) => node.Now.Since(contacts[own.IndexOf(disk)].At);
 
     /// <summary>The member at <paramref name="index"/> has voted or confirmed.</summary>

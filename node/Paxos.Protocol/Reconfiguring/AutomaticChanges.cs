@@ -3,7 +3,7 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Reconfiguring;
 
-/// <summary>A change that nobody has to ask for.</summary>
+/// <summary>A change of the acceptors that the leader makes without a request.</summary>
 /// <param name="Reason">For users: why it is made.</param>
 /// <param name="Obstacle">For users: what it still waits for; empty when it is due.</param>
 internal sealed record AutomaticChange(IReadOnlyList<string> Names, IReadOnlyList<string> Replaced, string Reason, string Obstacle);
@@ -43,18 +43,30 @@ internal sealed class AutomaticChanges(BaseNode node, Configuration own, Accepto
             return null;
         }
 
-        // The delay leaves time for a volume that was only mounted late. With another member missing, a person should look first.
-        var left = node.Options.ReplaceAfterMilliseconds - lost.Min(member => probes.SilenceOf(member.Disk));
-        var missing = own.Acceptors.Except(lost).Where(member => !probes.CanVote(member.Disk)).ToArray();
-        var command = $"paxosctl acceptors replace {string.Join(' ', lost.Select(member => member.Name))}";
         return new AutomaticChange(
             [.. own.Acceptors.Select(member => member.Name)],
             [.. lost.Select(member => member.Name)],
             $"a blank disk replaces that of {ChangeGuards.Join(lost)}",
-            node.Options.ReplaceAfterMilliseconds == 0 ? $"replace-after-seconds is 0, so run {command}"
-            : missing.Length > 0 ? $"bring {ChangeGuards.Join(missing)} back, or run {command}"
-            : left > 0 ? $"in {(left + 999) / 1_000} s, or at once by {command}"
-            : string.Empty);
+            DescribeObstacle(lost));
+    }
+
+    private string DescribeObstacle(ConfiguredAcceptor[] lost)
+    {
+        // The delay leaves time for a volume that was only mounted late. With another member missing, a person should look first.
+        var left = node.Options.ReplaceAfterMilliseconds - lost.Min(member => probes.SilenceOf(member.Disk));
+        var missing = own.Acceptors.Except(lost).Where(member => !probes.CanVote(member.Disk)).ToArray();
+        var command = $"paxosctl acceptors replace {string.Join(' ', lost.Select(member => member.Name))}";
+        if (node.Options.ReplaceAfterMilliseconds == 0)
+        {
+            return $"replace-after-seconds is 0, so run {command}";
+        }
+
+        if (missing.Length > 0)
+        {
+            return $"bring {ChangeGuards.Join(missing)} back, or run {command}";
+        }
+
+        return left > 0 ? $"in {(left + 999) / 1_000} s, or at once by {command}" : string.Empty;
     }
 
     private AutomaticChange? FindAddition(ExpectMembers expected)

@@ -5,7 +5,7 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Reconfiguring;
 
-/// <summary>Refuses changes after which the cluster might not serve. No safety rule rests on these guards.</summary>
+/// <summary>Refuses changes after which the cluster might not serve. No safety rule depends on these guards.</summary>
 internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorProbes probes)
 {
     private static readonly Version FirstVersion = new(0, 3, 0);
@@ -17,7 +17,7 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
             && member.IsOlderThan(FirstVersion)),
     ];
 
-    /// <summary>What is wrong with the names, however the cluster stands.</summary>
+    /// <summary>Validates the list of names, independently of the cluster's state.</summary>
     public static ChangeRefusal? CheckNames(IReadOnlyList<string> names)
     {
         if (names.Count is 0 or > Configuration.AcceptorsMax)
@@ -64,16 +64,31 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
 
     private ChangeRefusal? CheckJoining(string name, string[] joining)
     {
-        var blank = probes.FindBlank(name);
-        var fault = own.Find(name) is { } member && probes.CanVote(member.Disk)
-                ? $"{name} still votes with its disk {member.Disk}. Stop it, and start it with an empty data folder."
-            : probes.Find(name) is not { } identity
-                ? $"no acceptor named {name} answers the leader. Check the name, or start it with an empty data folder and --join-only."
-            : blank is null ? $"the disk {identity.Disk} of {name} has been used. Stop it, and start it with an empty data folder."
-            : joining.FirstOrDefault(other => other != name && probes.FindBlank(other) == blank) is { } copy
-                ? $"the data folders of {name} and {copy} are copies of each other. Stop one, and start it with an empty data folder."
-            : null;
+        var fault = FindDiskFault(name, joining);
         return fault is null ? null : new(ChangeRule.BlankDisk, $"An acceptor joins only with a blank disk of its own, and {fault}");
+    }
+
+    private string? FindDiskFault(string name, string[] joining)
+    {
+        if (own.Find(name) is { } member && probes.CanVote(member.Disk))
+        {
+            return $"{name} still votes with its disk {member.Disk}. Stop it, and start it with an empty data folder.";
+        }
+
+        if (probes.Find(name) is not { } identity)
+        {
+            return $"no acceptor named {name} responds to the leader. Check the name, "
+                + "or start it with an empty data folder and --join-only.";
+        }
+
+        if (probes.FindBlank(name) is not { } blank)
+        {
+            return $"the disk {identity.Disk} of {name} has been used. Stop it, and start it with an empty data folder.";
+        }
+
+        return joining.FirstOrDefault(other => other != name && probes.FindBlank(other) == blank) is { } copy
+            ? $"the data folders of {name} and {copy} are copies of each other. Stop one, and start it with an empty data folder."
+            : null;
     }
 
     private ChangeRefusal? CheckQuorum(int count, ConfiguredAcceptor[] staying)
@@ -87,7 +102,7 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
         }
 
         return count > own.Acceptors.Count && missing.Length > 0
-            ? new(ChangeRule.HealthyToGrow, $"The set grows only while all of its members vote, and {Join(missing)} cannot. {remedy}")
+            ? new(ChangeRule.HealthyToGrow, $"Acceptors can be added only while all members vote, and {Join(missing)} cannot. {remedy}")
             : null;
     }
 }

@@ -6,8 +6,8 @@ using Paxos.Protocol.Proposing;
 namespace Paxos.Protocol.Reconfiguring;
 
 /// <summary>
-/// A leader's part in changing the acceptors: it takes a change, says when to switch to the new epoch, and finds when the change is
-/// complete. Each step follows from what learners and acceptors report, so the next leader continues wherever this one stops.
+/// The leader's side of a membership change: it accepts the request, decides when to switch to the new epoch, and detects completion. Each
+/// step follows from what learners and acceptors report, so the next leader can resume at any point.
 /// </summary>
 internal sealed class Reconfiguration
 {
@@ -31,7 +31,11 @@ internal sealed class Reconfiguration
     /// <param name="propose">Proposes a command in the next slot.</param>
     public Reconfiguration(BaseNode node, Ballot ballot, Configuration own, Phase2 phase2, LogTrimming trimming, Action<Command> propose)
     {
-        (this.node, this.own, this.phase2, this.trimming, this.propose) = (node, own, phase2, trimming, propose);
+        this.node = node;
+        this.own = own;
+        this.phase2 = phase2;
+        this.trimming = trimming;
+        this.propose = propose;
         Probes = new AcceptorProbes(node, ballot, own);
         guards = new ChangeGuards(node, own, Probes);
         automatic = new AutomaticChanges(node, own, Probes, guards);
@@ -43,12 +47,38 @@ internal sealed class Reconfiguration
     /// <summary>The slot that a quorum must trim for the change to be complete; <see cref="Slot.None"/> if none is waited for.</summary>
     public Slot AwaitedTrim => Phase == ChangePhase.Started ? applied.StartedIn : Slot.None;
 
-    private ChangePhase Phase => node.Configurations!.Epoch > own.Epoch ? ChangePhase.Decided
-        : !applied.HasStarted(own.Epoch) ? ChangePhase.Switched
-        : !trimming.HasQuorumTrimmed(applied.StartedIn) ? ChangePhase.Started
-        : appliedTo >= unsettledTo ? ChangePhase.Complete
-        : proposed is null ? ChangePhase.Recovering
-        : ChangePhase.Proposed;
+    private ChangePhase Phase
+    {
+        get
+        {
+            if (node.Configurations!.Epoch > own.Epoch)
+            {
+                return ChangePhase.Decided;
+            }
+
+            if (!applied.HasStarted(own.Epoch))
+            {
+                return ChangePhase.Switched;
+            }
+
+            if (!trimming.HasQuorumTrimmed(applied.StartedIn))
+            {
+                return ChangePhase.Started;
+            }
+
+            if (appliedTo >= unsettledTo)
+            {
+                return ChangePhase.Complete;
+            }
+
+            if (proposed is null)
+            {
+                return ChangePhase.Recovering;
+            }
+
+            return ChangePhase.Proposed;
+        }
+    }
 
     /// <summary>To be called when everything that phase 1 found is proposed, and nothing else (rule E4).</summary>
     public void StartEpoch()
@@ -65,7 +95,8 @@ internal sealed class Reconfiguration
     {
         if (progress is not null && progress.AppliedTo > appliedTo)
         {
-            (applied, appliedTo) = (progress.Reconfiguration, progress.AppliedTo);
+            applied = progress.Reconfiguration;
+            appliedTo = progress.AppliedTo;
         }
     }
 
@@ -99,8 +130,8 @@ internal sealed class Reconfiguration
     }
 
     /// <summary>
-    /// Whether to run phase 1 in the next epoch now. Writes pause for it, so a quorum of both sets must be able to answer at once. A
-    /// joining acceptor that is slower than the quorums gets one election time, because it would miss the first votes.
+    /// Whether to run phase 1 in the next epoch now. Writes pause for it, so a quorum of both sets must be able to respond at once. A
+    /// joining acceptor that is slower than the quorums gets one election timeout, because it would miss the first votes.
     /// </summary>
     public bool IsSwitchDue()
     {
@@ -140,7 +171,7 @@ internal sealed class Reconfiguration
             ?? guards.Check(request.Names, request.Replaced);
         if (refusal is null && !request.IsDryRun)
         {
-            ProposeChange(request.Names, request.Replaced, "it was asked for");
+            ProposeChange(request.Names, request.Replaced, "a user requested it");
         }
 
         return refusal;
@@ -161,7 +192,7 @@ internal sealed class Reconfiguration
 
     private ChangeRefusal? CheckEpoch(uint epoch) => node.Configuration is { } newest && newest.Epoch != epoch
         ? new(ChangeRule.NewestEpoch, $"This change starts from epoch {epoch}, and the newest is epoch {newest.Epoch} with "
-            + $"{ChangeGuards.Join(newest.Acceptors)}. Check whether it is still wanted, and ask again.")
+            + $"{ChangeGuards.Join(newest.Acceptors)}. Check whether it is still wanted, and try again.")
         : null;
 
     private ChangeRefusal? CheckComplete()
@@ -169,8 +200,8 @@ internal sealed class Reconfiguration
         var running = Phase == ChangePhase.Proposed && proposed is ChangeAcceptors change ? change.To : node.Configuration!;
         return Phase == ChangePhase.Complete ? null : new(
             ChangeRule.OneAtATime,
-            $"One change runs at a time, and that to {ChangeGuards.Join(running.Acceptors)} is not known to be complete: "
-                + $"{DescribeWait()}. Ask again when paxosctl acceptors says complete.");
+            $"One change runs at a time, and the change to {ChangeGuards.Join(running.Acceptors)} is not known to be complete: "
+                + $"{DescribeWait()}. Try again when paxosctl acceptors says complete.");
     }
 
     private void ProposeChange(IReadOnlyList<string> names, IReadOnlyList<string> replaced, string reason)
@@ -182,7 +213,8 @@ internal sealed class Reconfiguration
 
     private void Propose(ReconfigurationCommand command)
     {
-        (proposed, unsettledTo) = (command, phase2.NextSlot);
+        proposed = command;
+        unsettledTo = phase2.NextSlot;
         propose(command);
     }
 
@@ -208,19 +240,25 @@ internal sealed class Reconfiguration
         };
         var disks = needed.Select(Describe).ToList();
         var others = Probes.Identities
-            .Where(answer => disks.TrueForAll(disk => disk.Disk != answer.Value.Disk))
-            .Where(answer => (answer.Value.Configuration ?? own).ClusterId == own.ClusterId)
-            .Select(answer => new ReportedDisk(
-                answer.Key, answer.Value.Disk, Probes.FindBlank(answer.Key) is null ? DiskStanding.Removed : DiskStanding.Blank, true));
+            .Where(identity => disks.TrueForAll(disk => disk.Disk != identity.Value.Disk))
+            .Where(identity => (identity.Value.Configuration ?? own).ClusterId == own.ClusterId)
+            .Select(identity => new ReportedDisk(
+                identity.Key,
+                identity.Value.Disk,
+                Probes.FindBlank(identity.Key) is null ? DiskStanding.Removed : DiskStanding.Blank,
+                Answers: true));
         return [.. disks.Concat(others).OrderBy(disk => disk.Name, StringComparer.Ordinal)];
     }
 
     private ReportedDisk Describe(ConfiguredAcceptor acceptor)
     {
         var (name, disk) = acceptor;
-        var standing = node.Configurations!.Contains(disk) && !node.Configuration!.Contains(disk) ? DiskStanding.Leaving
-            : own.Contains(disk) ? DiskStanding.Member
-            : DiskStanding.Joining;
+        var standing = own.Contains(disk) ? DiskStanding.Member : DiskStanding.Joining;
+        if (node.Configurations!.Contains(disk) && !node.Configuration!.Contains(disk))
+        {
+            standing = DiskStanding.Leaving;
+        }
+
         return new ReportedDisk(name, disk, standing, own.Contains(disk) ? Probes.CanVote(disk) : Probes.Find(name)?.Disk == disk);
     }
 }

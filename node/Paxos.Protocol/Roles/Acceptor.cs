@@ -6,8 +6,8 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Roles;
 
 /// <summary>
-/// Promises and votes (Lamport, "Paxos Made Simple", section 2.2). One promise holds for all slots, and each answer leaves only when it is
-/// durable (rule D1), so this is the only role whose disk delays a write.
+/// The acceptor role: promises ballots and votes for batches (Lamport, "Paxos Made Simple", section 2.2). One promise covers all slots. A
+/// response is sent only once it is durable (rule D1), so this is the only role whose disk delays a write.
 /// </summary>
 public sealed class Acceptor : BaseNode
 {
@@ -55,19 +55,35 @@ public sealed class Acceptor : BaseNode
     /// <summary>How many slots' votes are damaged on its disk and not yet repaired.</summary>
     public int FaultyCount => votes.FaultyCount;
 
-    /// <summary>Whether its disk has room for votes.</summary>
+    /// <summary>Whether its disk has free space for votes.</summary>
     public bool HasSpace { get; private set; } = true;
 
     /// <summary>The name of the leader that sends it messages; empty when none does.</summary>
     public string Leader => leader.Name;
 
     /// <inheritdoc/>
-    public override string NotReadyReason => Disk.NotReadyReason.Length > 0 ? Disk.NotReadyReason
-        : HasSpace ? string.Empty
-        : "the disk has no space for votes";
+    public override string NotReadyReason
+    {
+        get
+        {
+            if (Disk.NotReadyReason.Length > 0)
+            {
+                return Disk.NotReadyReason;
+            }
 
-    /// <summary>Reads the votes from a slot on that fit into one message, for a rescue. Nothing shows that they are chosen.</summary>
-    /// <param name="onRead">Gets them, maybe after a read of the journal; none if there are no more, null if too many reads wait.</param>
+            if (HasSpace)
+            {
+                return string.Empty;
+            }
+
+            return "the disk has no space for votes";
+        }
+    }
+
+    /// <summary>Reads one message's worth of votes from a slot on, for disaster recovery. They are not necessarily chosen.</summary>
+    /// <param name="onRead">
+    /// Receives them, maybe after a read of the journal; none if there are no more, null if too many reads wait.
+    /// </param>
     public void ReadVotes(Slot first, Action<IReadOnlyList<Vote>?> onRead)
     {
         var unloaded = votes.FindUnloaded(new SlotRange(first, new Slot(ulong.MaxValue)));
@@ -122,7 +138,7 @@ public sealed class Acceptor : BaseNode
     {
         if (!isStarted)
         {
-            // It cannot know whether it had contact with a leader before its start, so a living leader gets one more election time.
+            // It cannot know whether it had contact with a leader before its start, so a living leader gets one more election timeout.
             isStarted = true;
             leader.Record(string.Empty);
         }
@@ -219,7 +235,7 @@ public sealed class Acceptor : BaseNode
         }
     }
 
-    // The message is handled anew when the journal has been read. If too many wait it is lost, as it could be in the network.
+    // The message is handled again when the journal has been read. If too many wait it is lost, as it could be in the network.
     private void Defer(NodeId from, Message message, Slot unloaded)
     {
         var bytes = (message as Accept)?.Batches.Sum(batch => (long)batch.Bytes.Length) ?? 0;
@@ -272,7 +288,7 @@ public sealed class Acceptor : BaseNode
             slot = slot.Next;
         }
 
-        // A repeated Accept appends nothing and waits for the same disk write, so its answer never overtakes the first one's.
+        // A repeated Accept appends nothing and waits for the same disk write, so its response never overtakes the first one's.
         var first = Slot.Max(accept.First, TrimmedTo.Next);
         if (first > accept.First)
         {

@@ -6,8 +6,8 @@ using Paxos.Protocol.Routing;
 namespace Paxos.Protocol.Roles;
 
 /// <summary>
-/// Serves the applications of a client node: takes their requests from the process around it, sends writes to the leader and everything
-/// else to a learner, repeats them until their deadline, and matches responses to requests. The parts in <see cref="Routing"/> do the work.
+/// Serves the applications of a client node: takes their requests from the host, sends writes to the leader and everything else to a
+/// learner, repeats them until their deadline, and matches responses to requests. The parts in <see cref="Routing"/> do the work.
 /// </summary>
 public sealed class Client : AdoptingNode
 {
@@ -31,11 +31,33 @@ public sealed class Client : AdoptingNode
     }
 
     /// <inheritdoc/>
-    public override string NotReadyReason => NotAdoptedReason.Length > 0 ? NotAdoptedReason
-        : LearnerName.Length == 0 ? "no learner is known"
-        : Leader.Length == 0 ? "no leader is known"
-        : SessionCount == 0 ? "no session is open yet"
-        : string.Empty;
+    public override string NotReadyReason
+    {
+        get
+        {
+            if (NotAdoptedReason.Length > 0)
+            {
+                return NotAdoptedReason;
+            }
+
+            if (LearnerName.Length == 0)
+            {
+                return "no learner is known";
+            }
+
+            if (Leader.Length == 0)
+            {
+                return "no leader is known";
+            }
+
+            if (SessionCount == 0)
+            {
+                return "no session is open yet";
+            }
+
+            return string.Empty;
+        }
+    }
 
     /// <summary>The name of the leader that it sends commands to; empty when there is none.</summary>
     public string Leader => routes.Leader;
@@ -120,7 +142,7 @@ public sealed class Client : AdoptingNode
         {
             everyLearnerQueries.Add(request, deadline);
         }
-        else if (!HasRoomFor(request))
+        else if (!HasCapacityFor(request))
         {
             routes.Fail(request, ClientResponseKind.Overloaded, $"{PendingCount} requests wait at {Context.Name}");
         }
@@ -134,10 +156,11 @@ public sealed class Client : AdoptingNode
         }
     }
 
-    // Urgent requests have an eighth more, which nothing else takes.
-    private bool HasRoomFor(ClientRequest request)
+    // Urgent requests have an extra eighth of capacity reserved.
+    private bool HasCapacityFor(ClientRequest request)
     {
-        var (eighths, bytes) = (request.IsUrgent ? 9L : 8L, writes.Bytes + queries.ReadBytes + request.Operation.Length);
+        var eighths = request.IsUrgent ? 9L : 8L;
+        var bytes = writes.Bytes + queries.ReadBytes + request.Operation.Length;
         return PendingCount < Options.PendingRequestsMax * eighths / 8
             && (PendingCount == 0 || bytes <= Options.PendingBytesMax * eighths / 8);
     }

@@ -8,8 +8,8 @@ using Paxos.Protocol.Reconfiguring;
 namespace Paxos.Protocol.Roles;
 
 /// <summary>
-/// Leads at one ballot: runs phase 2 for what phase 1 found and then for new batches, answers read indexes, and steps down when it cannot
-/// do its work. When to step down is a matter of liveness only; no safety rule rests on it.
+/// Leads at one ballot: runs phase 2 for what phase 1 found and then for new batches, serves read indexes, and steps down when it cannot do
+/// its work. When to step down is a matter of liveness only; no safety rule depends on it.
 /// </summary>
 internal sealed class Leading : ProposerState
 {
@@ -33,7 +33,7 @@ internal sealed class Leading : ProposerState
         this.own = own;
         recoveredTo = plan.RecoveredTo;
 
-        // The clock stands until the first slot is chosen, so an empty log needs no fence.
+        // Cluster time does not advance until the first slot is chosen, so an empty log needs no fence.
         fencedTo = recoveredTo == Slot.None ? Slot.None : recoveredTo.Plus((ulong)proposer.Options.FenceSlots);
         clock = new ClusterClock(plan.Batches.Select(batch => batch.ClusterTime).Append(proposer.BestProgress?.ClusterTime ?? 0).Max());
         Queue = kept?.Queue ?? new CommandQueue(proposer.Options);
@@ -45,7 +45,7 @@ internal sealed class Leading : ProposerState
         placement = new LeaderPlacement(proposer, proposer.Damping, proposer.IsPinned);
         Phase2 = new Phase2(proposer, ballot, own, plan, reads, Trimming, learners, proposer.Now.Since(electionBegan));
 
-        // These commands wait for no free slot, so they may lie beyond the next leader's fence. Therefore they bear no time.
+        // These commands ignore the in-flight limit, so they may lie beyond the next leader's fence. Therefore they have no timestamp.
         Reconfiguration = new Reconfiguration(proposer, ballot, own, Phase2, Trimming, command => Propose(clusterTime: 0, [command]));
         Reconfiguration.OnProgress(proposer.BestProgress);
 
@@ -122,7 +122,7 @@ internal sealed class Leading : ProposerState
         if (acceptors.HaveTimedOut)
         {
             Proposer.QuorumTimeout.Observe(Proposer.QuorumTimeout.Milliseconds);
-            StepDown("no phase-2 quorum of acceptors answers", campaignFrom: default);
+            StepDown("no phase-2 quorum of acceptors responds", campaignFrom: default);
         }
         else if (learners.HaveTimedOut(Phase2.ChosenTo))
         {
@@ -136,7 +136,7 @@ internal sealed class Leading : ProposerState
         }
         else if (!transfer.IsPending)
         {
-            GiveWayIfFar();
+            TransferIfFar();
         }
     }
 
@@ -161,8 +161,8 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    // C2: a former leader may have left batches with a later time at acceptors that phase 1 did not ask. If a later leader found them
-    // behind this one's commands, cluster time would jump. So no-ops are chosen in their slots first.
+    // C2: a former leader may have left batches with later timestamps at acceptors outside the phase-1 quorum. If a later leader recovered
+    // them after this one's commands, cluster time would jump. So no-ops are chosen in their slots first (the fence).
     private void ProposeQueued()
     {
         if (Phase2.NextSlot <= fencedTo)
@@ -179,8 +179,8 @@ internal sealed class Leading : ProposerState
     private void Propose(long clusterTime, IReadOnlyList<Command> commands) =>
         Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands)]);
 
-    // Once a change of the acceptors is decided, the other proposers measure their way to the next set, and this one still to its own.
-    private void GiveWayIfFar()
+    // Once a change of the acceptors is decided, round trips are not comparable: the other proposers measure to the new acceptors.
+    private void TransferIfFar()
     {
         if (own.Epoch == Proposer.Configuration!.Epoch && placement.Tick() is { } nearer)
         {
@@ -233,7 +233,7 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    // R2: the acceptors in the learner's process and in this one have both confirmed after the reads began, and may be a quorum.
+    // R2: the acceptors in the learner's process and in this one have both confirmed after the reads started, and may be a quorum.
     private bool IsConfirmedWithoutRound(ReadIndexRequest request)
     {
         var confirmed = AddConfirmed(AddConfirmed(default, request.Confirmation), Proposer.Context.LocalRoles.Confirm());
@@ -255,7 +255,7 @@ internal sealed class Leading : ProposerState
         }
     }
 
-    // Each answer also shows that the acceptor has promised no higher ballot.
+    // Each response also shows that the acceptor has promised no higher ballot.
     private int OnAcceptorResponse(DiskId acceptor, ulong counter, bool hasSpace)
     {
         var index = own.IndexOf(acceptor);

@@ -9,29 +9,26 @@ using Paxos.Protocol.Snapshots;
 namespace Paxos.Protocol.Roles;
 
 /// <summary>
-/// Learns which batches are chosen, applies them in slot order without gaps, answers reads and watches, and sends client nodes the results
-/// of their commands. Its disk only saves time: what is missing there is fetched again. This class hands messages and ticks to the parts in
-/// <see cref="Learning"/>, each of which has its own state.
+/// The learner role: applies chosen batches in slot order, serves reads and watches, and sends client nodes the results of their commands.
+/// Its disk only saves time: what is missing there is fetched again. This class dispatches messages and ticks to the components in
+/// <see cref="Learning"/>.
 /// </summary>
-public sealed partial class Learner : AdoptingNode
+public sealed class Learner : AdoptingNode
 {
     private readonly AppliedState state;
     private readonly LearnWindow window;
-    private readonly ValueKeeper values;
+    private readonly ValueStorage values;
     private readonly BatchGate gate;
-    private readonly ValueUpkeep upkeep;
+    private readonly ValueSeparationPolicy separation;
     private readonly BatchApplier applier;
     private readonly LogCatchUp catchUp;
     private readonly CurrentLeader leader;
     private readonly DivergenceCheck divergence;
     private readonly SnapshotRecovery recovery;
     private readonly SnapshotWriter snapshots;
-    private readonly OriginLoad origin;
+    private readonly RestoreCoordinator restore;
     private readonly SnapshotTransfer transfer;
-    private readonly Subscriptions subscriptions;
-    private readonly QueryResponder responder;
-    private readonly ReadQueue reads;
-    private readonly WaitingWatches watches;
+    private readonly ClientHandler clients;
     private readonly PassTimeTimer passTime;
     private IdentityRecord? identity;
     private ReconfigurationState reported = ReconfigurationState.Initial;
@@ -45,20 +42,16 @@ public sealed partial class Learner : AdoptingNode
         window = new LearnWindow(Options.LearnWindowSlotsMax, Options.LearnWindowBytesMax);
         leader = new CurrentLeader(this, state);
         divergence = new DivergenceCheck(this, state);
-        values = new ValueKeeper(this, state);
+        values = new ValueStorage(this, state);
         gate = new BatchGate(this, state, values) { Advance = Advance };
-        var readGate = new ReadGate(state, values, () => MayAnswer);
         recovery = new SnapshotRecovery(this, state, values);
         snapshots = new SnapshotWriter(this, state, divergence, values);
-        upkeep = new ValueUpkeep(this, state, values, snapshots);
-        origin = new OriginLoad(this, state, snapshots, values);
-        transfer = new SnapshotTransfer(this, state, window, snapshots, origin, gate);
-        subscriptions = new Subscriptions(this, state);
-        responder = new QueryResponder(this, state, values, readGate);
-        reads = new ReadQueue(this, state, responder);
-        watches = new WaitingWatches(this, state, readGate);
+        separation = new ValueSeparationPolicy(this, state, values, snapshots);
+        restore = new RestoreCoordinator(this, state, snapshots, values);
+        transfer = new SnapshotTransfer(this, state, window, snapshots, restore, gate);
+        clients = new ClientHandler(this, state, values, leader, restore, gate, () => MayServe);
         passTime = new PassTimeTimer(this, state, snapshots);
-        applier = new BatchApplier(this, state, window, snapshots, origin, values, gate, subscriptions, watches);
+        applier = new BatchApplier(this, state, window, snapshots, restore, values, gate, clients.Subscriptions, clients.Watches);
         catchUp = new LogCatchUp(this, state, window, applier, snapshots);
         context.LocalRoles.AddLearner(slot => AppliedTo >= slot && NotReadyReason.Length == 0);
     }
@@ -81,14 +74,14 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>How many sessions are open.</summary>
     public int SessionCount => state.Machine.Sessions.Count;
 
-    /// <summary>Milliseconds for which a lease has been due by this learner's own clock while cluster time stood still; else 0.</summary>
+    /// <summary>Milliseconds for which a lease has been due by this learner's own clock while cluster time was stalled; else 0.</summary>
     public long LeaseOverdueMilliseconds => passTime.LeaseOverdueMilliseconds;
 
     /// <summary>How many watches wait for changes.</summary>
-    public int WatchCount => watches.Count;
+    public int WatchCount => clients.Watches.Count;
 
-    /// <summary>How many frozen views it holds for large answers.</summary>
-    public int ViewCount => responder.ViewCount;
+    /// <summary>How many frozen views it holds for large responses.</summary>
+    public int ViewCount => clients.Responder.ViewCount;
 
     /// <summary>The highest ballot received from a leader.</summary>
     public Ballot LeaderBallot => window.Ballot;
@@ -100,10 +93,16 @@ public sealed partial class Learner : AdoptingNode
     public SnapshotId? Snapshot => snapshots.Durable?.Id;
 
     /// <summary>The slot of that snapshot; none if this learner lacks some of its values.</summary>
-    public Slot WholeSnapshotAt => snapshots.Whole?.Slot ?? Slot.None;
+    public Slot WholeSnapshotAt => snapshots.Intact?.Slot ?? Slot.None;
 
-    /// <summary>Whether it would propose to keep large values apart, if <see cref="SetSurroundings"/> allowed it.</summary>
-    public bool WantsValuesApart => upkeep.IsWanted;
+    /// <summary>Whether it would propose key-value separation if <see cref="MayProposeValueSeparation"/> were set.</summary>
+    public bool WantsValuesApart => separation.IsWanted;
+
+    /// <summary>Whether it may propose key-value separation. The host sets this when all nodes support it.</summary>
+    public bool MayProposeValueSeparation { get => separation.MayPropose; set => separation.MayPropose = value; }
+
+    /// <summary>Whether it reclaims space as if its disk were nearly full, regardless of the measured free space.</summary>
+    public bool ForcesLowDiskMode { get => values.ForcesLowDiskMode; set => values.ForcesLowDiskMode = value; }
 
     /// <summary>For an archive, to be read on the thread that drives this role.</summary>
     public ArchiveFeed ArchiveFeed => state.ArchiveFeed;
@@ -117,49 +116,86 @@ public sealed partial class Learner : AdoptingNode
     /// <summary>Bytes of the newest durable snapshot; 0 without one.</summary>
     public long SnapshotBytes => snapshots.Durable?.Length ?? 0;
 
-    /// <summary>What is going on with snapshots: Idle, Writing, Fetching or Failed.</summary>
+    /// <summary>The current snapshot activity: Idle, Writing, Fetching or Failed.</summary>
     public string SnapshotState => snapshots.Activity;
 
-    /// <summary>Whether the store is going to begin from an earlier state, or has begun and is not on this disk yet.</summary>
-    public bool IsBeginning => origin.IsPending;
+    /// <summary>Whether a restore is pending, or the restored state is not on this disk yet.</summary>
+    public bool IsBeginning => restore.IsPending;
 
     /// <summary>Why this learner stopped, because its state differs from that of others; empty while it has not.</summary>
     public string DivergedReason => divergence.DivergedReason;
 
     /// <inheritdoc/>
-    public override string NotReadyReason => NotAdoptedReason.Length > 0 ? NotAdoptedReason
-        : divergence.HasDiverged ? $"{DivergedReason}; find out which is right, and empty the other's data folder"
-        : transfer.WaitingReason is { Length: > 0 } reason ? reason
-        : origin.IsPending ? origin.WaitingReason
-        : gate.WaitingReason is { Length: > 0 } lack ? lack
-        : Leader.Length == 0 ? "no leader is known"
-        : IsFarBehind ? $"applied {AppliedTo} of {KnownChosenTo}"
-        : string.Empty;
+    public override string NotReadyReason
+    {
+        get
+        {
+            if (NotAdoptedReason.Length > 0)
+            {
+                return NotAdoptedReason;
+            }
+
+            if (divergence.HasDiverged)
+            {
+                return $"{DivergedReason}; find out which is right, and empty the other's data folder";
+            }
+
+            if (transfer.WaitingReason is { Length: > 0 } reason)
+            {
+                return reason;
+            }
+
+            if (restore.IsPending)
+            {
+                return restore.WaitingReason;
+            }
+
+            if (gate.WaitingReason is { Length: > 0 } lack)
+            {
+                return lack;
+            }
+
+            if (Leader.Length == 0)
+            {
+                return "no leader is known";
+            }
+
+            if (IsFarBehind)
+            {
+                return $"applied {AppliedTo} of {KnownChosenTo}";
+            }
+
+            return string.Empty;
+        }
+    }
 
     /// <summary>The frozen views that it holds.</summary>
-    internal IEnumerable<Store.Engine.StoreView> Views => responder.Views;
+    internal IEnumerable<Store.Engine.StoreView> Views => clients.Responder.Views;
 
     /// <inheritdoc/>
     protected override bool IsClusterConfirmed => wasClusterChecked;
 
-    private bool MayAnswer => !divergence.HasDiverged && !state.IsTorn;
+    private bool MayServe => !divergence.HasDiverged && !state.IsPartlyApplied;
 
     private bool IsFarBehind => AppliedTo.Plus((ulong)Options.LearnWindowSlotsMax) < KnownChosenTo;
 
     /// <summary>How far it has applied; null before the first tick.</summary>
     public ProgressReport? ReadProgress() => identity is null ? null : state.CreateReport(identity.Disk);
 
-    /// <summary>A copy of its state, for a rescue; null if it has none that another cluster could begin from.</summary>
+    /// <summary>A copy of its state for disaster recovery; null if it has none that a new cluster could be restored from.</summary>
     public SalvagedState? Salvage() =>
         !divergence.HasDiverged && snapshots.Freeze() is { } source ? new(source, Options, values.Log) : null;
 
-    /// <summary>Tells what only the host knows.</summary>
+    /// <summary>Sets <see cref="MayProposeValueSeparation"/> and <see cref="ForcesLowDiskMode"/> in one call.</summary>
     /// <param name="mayKeepValuesApart">Whether no node is older than 0.5.0.</param>
     /// <param name="isDiskShort">Whether to save space even where the value files report enough of it.</param>
-    public void SetSurroundings(bool mayKeepValuesApart, bool isDiskShort) =>
-        (upkeep.MayPropose, values.SavesSpace) = (mayKeepValuesApart, isDiskShort);
+    public void SetSurroundings(bool mayKeepValuesApart, bool isDiskShort)
+    {
+        MayProposeValueSeparation = mayKeepValuesApart;
+        ForcesLowDiskMode = isDiskShort;
+    }
 
-    /// <summary>For an archive: keeps the journal after a slot, or with null no longer.</summary>
+    /// <summary>For the archive: retains the journal after <paramref name="slot"/>. Null ends the retention.</summary>
     public void KeepLogAfter(Slot? slot) => snapshots.KeepsLogAfter = slot;
 
     /// <summary>For an archive: makes a snapshot soon, unless the newest one holds <paramref name="least"/>.</summary>
@@ -174,8 +210,8 @@ public sealed partial class Learner : AdoptingNode
         }
     }
 
-    /// <summary>For an archive: has a value repaired that a backup could not read.</summary>
-    public void Repair(DamagedValueException damage) => values.Reads.Lose(damage.Name, damage.Place);
+    /// <summary>For the archive: starts the repair of a value that a backup could not read.</summary>
+    public void Repair(DamagedValueException damage) => values.Reads.MarkDamaged(damage.Name, damage.Place);
 
     /// <inheritdoc/>
     public override void Recover(DurableRecord record)
@@ -186,7 +222,7 @@ public sealed partial class Learner : AdoptingNode
                 identity = recovered;
                 Configurations = recovered.FindConfigurations();
                 break;
-            case ChosenRecord chosen when chosen.Slot == AppliedTo.Next && state.FindBeginning(chosen.Batch) is null:
+            case ChosenRecord chosen when chosen.Slot == AppliedTo.Next && state.FindRestoreCommand(chosen.Batch) is null:
                 if (gate.TryPassAtStart(chosen.Slot, chosen.Batch) && gate.Apply(chosen.Slot, chosen.Batch) is not null)
                 {
                     snapshots.CountSlot(chosen.Batch, isRecovering: true);
@@ -194,7 +230,7 @@ public sealed partial class Learner : AdoptingNode
 
                 break;
             case ChosenRecord or FaultyRecord or QuarantineRecord or TrimRecord:
-                // The slots after a damaged place or from an origin on are fetched again, and those of a snapshot are applied already.
+                // Slots after a damaged record or from a restore command on are fetched again. Those in a snapshot are applied already.
                 break;
             case DivergedRecord diverged:
                 divergence.Recover(diverged);
@@ -239,6 +275,55 @@ public sealed partial class Learner : AdoptingNode
     }
 
     /// <inheritdoc/>
+    protected override void OnRoleMessage(NodeId from, Message message)
+    {
+        switch (message)
+        {
+            case StateReport report:
+                divergence.OnStateReport(from, report);
+                break;
+            case SnapshotChunkWritten written:
+                snapshots.OnChunkWritten(written);
+                transfer.RequestChunks();
+                break;
+            case SnapshotWritten written:
+                snapshots.OnWritten(written);
+                break;
+            case SnapshotWriteFailed failed:
+                snapshots.OnWriteFailed(failed);
+                break;
+            case SnapshotChunkRead read:
+                transfer.OnChunkRead(read);
+                break;
+            case OlderSnapshotsDeleted deleted:
+                snapshots.OnOlderDeleted(deleted);
+                break;
+            case FreeSpaceMeasured measured:
+                values.OnMeasured(measured, SnapshotBytes);
+                break;
+            case ValuesRead read:
+                values.Reads.OnRead(read);
+                break;
+            case ValuesWritten written:
+                values.OnWritten(written);
+                Advance();
+                break;
+            case ValuesSynced synced:
+                values.Writer.OnSynced(synced);
+                snapshots.SealIfReady();
+                break;
+            default:
+                // A learner that diverged may hold wrong data, so it serves nothing else.
+                if (!divergence.HasDiverged)
+                {
+                    OnLogMessage(from, message);
+                }
+
+                break;
+        }
+    }
+
+    /// <inheritdoc/>
     protected override void OnRoleTick()
     {
         if (identity is null)
@@ -258,21 +343,17 @@ public sealed partial class Learner : AdoptingNode
             return;
         }
 
-        origin.Tick(Configuration.ClusterId, leader.Node, mayStart: AppliedTo >= KnownChosenTo);
+        restore.Tick(Configuration.ClusterId, leader.Node, mayStart: AppliedTo >= KnownChosenTo);
         transfer.Tick();
         snapshots.Tick();
         Store.Repack();
-        responder.Tick();
-        values.Tick(origin.HasLoaded ? long.MinValue : responder.OldestView);
-        upkeep.Tick(leader.Node);
+        clients.Responder.Tick();
+        values.Tick(restore.HasLoaded ? long.MinValue : clients.Responder.OldestView);
+        separation.Tick(leader.Node);
         leader.DropSilent();
         catchUp.RequestMissing();
         passTime.Tick(leader.Node, isUrgent: values.NeedsSpace);
-        foreach (var client in subscriptions.RemoveSilent())
-        {
-            watches.RemoveAll(client);
-        }
-
+        clients.RemoveSilent();
         leader.ReportProgress(identity.Disk);
     }
 
@@ -280,12 +361,80 @@ public sealed partial class Learner : AdoptingNode
     protected override void OnFlush()
     {
         values.Flush(isTick: false);
-        if (MayAnswer)
+        if (MayServe)
         {
-            reads.Flush(leader.Node);
-            watches.EndExpired();
-            subscriptions.Flush();
+            clients.Flush();
             ReportReconfiguration();
+        }
+    }
+
+    private void OnLogMessage(NodeId from, Message message)
+    {
+        switch (message)
+        {
+            case Learn learn:
+                OnLearn(from, learn);
+                break;
+            case FetchRequest request:
+                catchUp.OnFetchRequest(from, request);
+                break;
+            case FetchResponse response:
+                catchUp.OnFetchResponse(from, response);
+                break;
+            case VotesResponse response:
+                catchUp.OnVotesResponse(from, response);
+                break;
+            case ProgressRequest:
+                SendAtOnce(from, state.CreateReport(identity!.Disk));
+                break;
+            case OriginLoaded loaded:
+                restore.OnLoaded(loaded);
+                applier.Advance();
+                break;
+            case OriginNotLoaded failed:
+                restore.OnNotLoaded(failed);
+                break;
+            case LinkLost lost:
+                leader.OnLinkLost(lost);
+                break;
+            default:
+                OnSnapshotMessage(from, message);
+                break;
+        }
+    }
+
+    private void OnSnapshotMessage(NodeId from, Message message)
+    {
+        switch (message)
+        {
+            case SnapshotStatusRequest request:
+                snapshots.OnStatusRequest(from, request, identity!.Disk, transfer.NeedsSnapshot || IsFarBehind);
+                break;
+            case OfferRequest request:
+                transfer.OnOfferRequest(from, request);
+                break;
+            case OfferResponse response:
+                transfer.OnOfferResponse(from, response);
+                break;
+            case ChunkRequest request:
+                transfer.OnChunkRequest(from, request);
+                break;
+            case ChunkResponse response:
+                if (transfer.OnChunkResponse(from, response) is { } restored)
+                {
+                    Install(restored);
+                }
+
+                break;
+            case ValuesRequest request:
+                values.OnRequest(from, request);
+                break;
+            case ValuesResponse response:
+                values.OnResponse(response);
+                break;
+            default:
+                clients.OnMessage(from, message);
+                break;
         }
     }
 
@@ -316,8 +465,7 @@ public sealed partial class Learner : AdoptingNode
 
         if (leader.Confirm(from, learn.Ballot))
         {
-            reads.OnLeaderChanged();
-            subscriptions.AnnounceLeader(Leader);
+            clients.OnLeaderChanged();
         }
 
         applier.Advance();

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Roles;
 
 /// <summary>
 /// Phase 1, once for all slots: collects promises at its ballot until a phase-1 quorum covers every slot that may have a vote. It repeats
-/// its request to each acceptor that has not answered. A leader that switches to the next epoch comes through here as well.
+/// its request to each acceptor that has not responded. A leader that switches to the next epoch comes through here as well.
 /// </summary>
 internal sealed class Preparing : ProposerState
 {
@@ -95,7 +95,7 @@ internal sealed class Preparing : ProposerState
         {
             SendPrepare();
 
-            // Its answer names the acceptor's promise and waits for no disk, so it tells a slow disk from a lost acceptor.
+            // The response includes the promised ballot and needs no disk, so it distinguishes a slow disk from a lost acceptor.
             Proposer.SendToAcceptors(Awaited, new PreElectionRequest(Nonce: 0, Proposer.Owner));
         }
     }

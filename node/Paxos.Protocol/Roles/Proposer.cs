@@ -39,9 +39,23 @@ public sealed class Proposer : AdoptingNode
     }
 
     /// <inheritdoc/>
-    public override string NotReadyReason => NotAdoptedReason.Length > 0 ? NotAdoptedReason
-        : Leader.Length == 0 ? "no leader is known"
-        : string.Empty;
+    public override string NotReadyReason
+    {
+        get
+        {
+            if (NotAdoptedReason.Length > 0)
+            {
+                return NotAdoptedReason;
+            }
+
+            if (Leader.Length == 0)
+            {
+                return "no leader is known";
+            }
+
+            return string.Empty;
+        }
+    }
 
     /// <summary>What it is doing.</summary>
     public ProposerActivity Activity => state switch
@@ -78,7 +92,7 @@ public sealed class Proposer : AdoptingNode
     /// <summary>While leading: the learners whose durable snapshots trimming waits for; empty when it waits for none.</summary>
     public string TrimWaitsFor => state is Leading leading ? leading.Trimming.Tracker.WaitsFor : string.Empty;
 
-    /// <summary>While leading: how the acceptors stand; otherwise null.</summary>
+    /// <summary>While leading: the status of the acceptors; otherwise null.</summary>
     public AcceptorsReport? Acceptors => (state as Leading)?.Reconfiguration.CreateReport();
 
     /// <summary>How long the last election that it won took, in milliseconds from the pre-election to the leadership.</summary>
@@ -87,7 +101,7 @@ public sealed class Proposer : AdoptingNode
     /// <summary>The learners' report that is furthest in the log: what is certainly chosen, and cluster time there.</summary>
     internal ProgressReport? BestProgress { get; private set; }
 
-    /// <summary>How long it waits for acceptors while it leads. It outlasts a leadership, so that the next one is more patient.</summary>
+    /// <summary>How long it waits for a quorum while it leads. The backoff carries over to its next leadership.</summary>
     internal SilenceTimeout QuorumTimeout { get; }
 
     internal FlapDamping Damping { get; }
@@ -101,7 +115,7 @@ public sealed class Proposer : AdoptingNode
 
     internal bool IsStopping { get; private set; }
 
-    /// <summary>Rounds go on rising across epochs, because etcd's clients see them as terms.</summary>
+    /// <summary>Rounds keep rising across epochs, because etcd's clients see them as terms.</summary>
     internal ulong HighestRound { get; private set; }
 
     internal void Become(ProposerState next) => state = next;
@@ -113,7 +127,7 @@ public sealed class Proposer : AdoptingNode
     }
 
     /// <summary>
-    /// Whose promises count (rule E3). That an epoch has started is taken from the very report behind whose slot phase 1 begins.
+    /// Whose promises count (rule E3). Whether the epoch has started comes from the same report that sets the first slot of phase 1.
     /// </summary>
     internal Electorate? FindElectorate(uint epoch)
     {
@@ -143,11 +157,11 @@ public sealed class Proposer : AdoptingNode
         }
     }
 
-    /// <summary>Takes no commands, and names the leader.</summary>
+    /// <summary>Rejects commands, and names the leader.</summary>
     internal void Reject(NodeId from, IEnumerable<Command> commands, RejectionReason reason) =>
         SendAtOnce(from, new Rejected(reason, Leader, CommandQueue.FindKeys(commands)));
 
-    /// <summary>Lets commands wait for a slot, and rejects those for which there is no room.</summary>
+    /// <summary>Queues commands for a slot, and rejects those that do not fit.</summary>
     internal void Enqueue(CommandQueue queue, NodeId from, Submit submit)
     {
         if (submit.Commands.Where(command => !queue.TryAdd(from, command)).ToArray() is { Length: > 0 } rejected)

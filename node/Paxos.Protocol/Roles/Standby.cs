@@ -8,11 +8,11 @@ namespace Paxos.Protocol.Roles;
 
 /// <summary>
 /// Watches the leader. When that is silent for a random time, it asks the acceptors whether they would promise a ballot (pre-election), and
-/// begins phase 1 only if a phase-1 quorum would. So a node that was cut off and comes back does not depose a working leader.
+/// starts phase 1 only if a phase-1 quorum would. So a node that was cut off and comes back does not depose a working leader.
 /// </summary>
 internal sealed class Standby(Proposer proposer, Instant campaignFrom) : ProposerState(proposer)
 {
-    // Gossip may delay a campaign by so many election times but never prevent it.
+    // Gossip may delay a campaign by so many election timeouts but never prevent it.
     private const int TimeoutsDespiteGossip = 2;
 
     private readonly SortedSet<DiskId> grants = [];
@@ -96,7 +96,8 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     // far from the acceptors waits longer still: its pre-election needs the time, and a nearer one would make the faster leader.
     private long NextElectionDelay()
     {
-        var (minimum, maximum) = (Proposer.Options.ElectionMinimumMilliseconds, Proposer.Options.ElectionMaximumMilliseconds);
+        var minimum = Proposer.Options.ElectionMinimumMilliseconds;
+        var maximum = Proposer.Options.ElectionMaximumMilliseconds;
         var random = (long)Proposer.Random.Next(minimum, maximum);
         if (!Proposer.HasKnownLeader)
         {
@@ -173,7 +174,7 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         }
     }
 
-    // A candidate stays in the epoch of the highest promise. Only a leader begins the next one, when its acceptors are ready.
+    // A candidate stays in the epoch of the highest promise. Only a leader starts the next one, when its acceptors are ready.
     private void CountGrants()
     {
         if (Proposer.FindElectorate(Proposer.HighestBallot.Epoch) is { } electorate && electorate.IsQuorum(grants))

@@ -4,7 +4,7 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Routing;
 
-/// <summary>Where a client node sends requests at present, and how it answers the process around it.</summary>
+/// <summary>A client node's current leader and learner, with helpers to send them requests and to respond to the host.</summary>
 internal sealed class ClientRoutes(BaseNode node)
 {
     /// <summary>The name of the leader, which takes the commands; empty while none is known.</summary>
@@ -16,10 +16,10 @@ internal sealed class ClientRoutes(BaseNode node)
     /// <summary>Why this client node cannot serve, or else where it sends requests.</summary>
     public string Description => node.NotReadyReason is { Length: > 0 } reason ? reason : $"leader {Leader}, learner {Learner}";
 
-    /// <summary>What the answer to a request says whose deadline has come.</summary>
+    /// <summary>The error text for a request that has timed out.</summary>
     public string TimeOutReason => $"no answer in time; {Description}";
 
-    // On each request to a learner, which may respond long after this process was restarted and counts its requests from 1 again.
+    // Mixed into each request id, because ids restart at 1 with the process, and a learner may respond to an earlier process.
     private ulong RequestIdMask =>
         node.Context.IncarnationId << 16;
 

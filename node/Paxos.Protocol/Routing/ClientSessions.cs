@@ -12,7 +12,7 @@ internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
 
     public SessionId Id { get; } = id;
 
-    /// <summary>Whether it takes only urgent writes, which then wait neither for a late number of others nor behind them.</summary>
+    /// <summary>Whether it carries only urgent writes, so that other writes can neither fill its window nor queue ahead of them.</summary>
     public bool IsUrgent { get; } = isUrgent;
 
     /// <summary>When a response last showed that the session exists.</summary>
@@ -24,7 +24,7 @@ internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
     /// <summary>No response below this number is waited for.</summary>
     public ulong AckedBelow => Pending.Count > 0 ? Pending.Lowest : next;
 
-    public bool HasRoom => next < AckedBelow + SessionTable.WindowMax;
+    public bool HasCapacity => next < AckedBelow + SessionTable.WindowMax;
 
     public SequenceWindow<PendingRequest> Pending { get; } = new();
 
@@ -37,7 +37,7 @@ internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
 }
 
 /// <summary>
-/// A client node's sessions (Ongaro's thesis, section 6.3): opens one when the others have no room, and keeps idle ones from expiring.
+/// A client node's sessions (Ongaro's thesis, section 6.3). It opens one when all others are full, and keeps idle ones alive.
 /// </summary>
 internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 {
@@ -63,7 +63,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
     /// Whether a new command may be sent under the session: one without a response for half its time to live may expire before it arrives.
     /// </summary>
     public bool IsOpenForWrites(ClientSession session) =>
-        session.HasRoom && node.Now.Since(session.ConfirmedAt) < node.Options.SessionTimeToLiveMilliseconds / 2;
+        session.HasCapacity && node.Now.Since(session.ConfirmedAt) < node.Options.SessionTimeToLiveMilliseconds / 2;
 
     /// <summary>The first session of that sort that is open for writes; null if there is none.</summary>
     public ClientSession? FindOpen(bool isUrgent)
@@ -82,7 +82,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
     public IReadOnlyList<SubscribedSession> ToSubscribed() =>
         [.. sessions.Values.Select(session => new SubscribedSession(session.Id, session.AckedBelow))];
 
-    /// <summary>Opens, keeps and gives up sessions. None is opened before a learner can report its id.</summary>
+    /// <summary>Opens, keeps and abandons sessions. None is opened before a learner can report its id.</summary>
     public void Tick()
     {
         if (routes.Leader.Length > 0)
@@ -97,7 +97,7 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
             KeepAlive();
         }
 
-        // A session that takes no new commands and waits for nothing makes room for another.
+        // Drop sessions that accept no new commands and have none pending, so that others can be opened.
         foreach (var session in sessions.Values.Where(session => !IsOpenForWrites(session) && session.Pending.Count == 0).ToArray())
         {
             sessions.Remove(session.Id);
@@ -106,9 +106,9 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
 
     public void OnSessionOpened(SessionOpened opened)
     {
-        if (opening.Remove(opened.Nonce, out var asked))
+        if (opening.Remove(opened.Nonce, out var pending))
         {
-            sessions.Add(opened.Session, new ClientSession(opened.Session, node.Now, asked.IsUrgent));
+            sessions.Add(opened.Session, new ClientSession(opened.Session, node.Now, pending.IsUrgent));
             node.Report(new SessionReady(opened.Session));
         }
     }
@@ -128,17 +128,18 @@ internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
         }
     }
 
-    // The nonce stays, so that the answer to any copy counts (rule Q1). The sessions that the other copies open expire unused.
+    // The nonce stays, so that the response to any copy counts (rule Q1). The sessions that the other copies open expire unused.
     private void RepeatOpening()
     {
         for (var index = 0; index < opening.Count; index++)
         {
-            var (nonce, asked) = (opening.GetKeyAtIndex(index), opening.GetValueAtIndex(index));
-            var isSameRoute = asked.Leader == routes.Leader && asked.Learner == routes.Learner;
-            var timeout = (5L * node.Options.ResendMilliseconds) << Math.Min(asked.Repeats, DoublingsMax);
-            if (!isSameRoute || node.Now.Since(asked.SentAt) >= timeout)
+            var nonce = opening.GetKeyAtIndex(index);
+            var pending = opening.GetValueAtIndex(index);
+            var isSameRoute = pending.Leader == routes.Leader && pending.Learner == routes.Learner;
+            var timeout = (5L * node.Options.ResendMilliseconds) << Math.Min(pending.Repeats, DoublingsMax);
+            if (!isSameRoute || node.Now.Since(pending.SentAt) >= timeout)
             {
-                Open(nonce, asked.IsUrgent, isSameRoute ? asked.Repeats + 1 : 0);
+                Open(nonce, pending.IsUrgent, isSameRoute ? pending.Repeats + 1 : 0);
             }
         }
     }

@@ -6,8 +6,7 @@ using Paxos.Protocol.Store.Codecs;
 namespace Paxos.Protocol.Routing;
 
 /// <summary>
-/// Requests that every learner must answer, such as whether it understands an operation. They are rare, so that all of them are looked at
-/// in each tick.
+/// Requests that go to every learner, for example to check that all support an operation. They are rare, so each tick scans all.
 /// </summary>
 internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
 {
@@ -36,7 +35,7 @@ internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
         }
     }
 
-    /// <summary>Takes a learner's result. The first failure, or the last result, answers the request.</summary>
+    /// <summary>Handles a learner's result. The first failure or the last result completes the request.</summary>
     public void OnResponse(ulong requestId, NodeId from, ReadOnlyMemory<byte> result)
     {
         if (queries.TryGetValue(requestId, out var entry))
@@ -50,7 +49,7 @@ internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
         }
     }
 
-    /// <summary>Sends requests again to the learners that did not answer, and answers those whose deadline has come.</summary>
+    /// <summary>Resends requests to the learners that have not responded, and fails those whose deadline has passed.</summary>
     public void Tick()
     {
         if (queries.Count == 0)
@@ -63,7 +62,7 @@ internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
             if (node.Now.HasReached(query.Deadline))
             {
                 queries.Remove(requestId);
-                routes.Fail(query.Request, ClientResponseKind.Unavailable, $"no answer in time of {string.Join(", ", unanswered)}");
+                routes.Fail(query.Request, ClientResponseKind.Unavailable, $"no answer in time from {string.Join(", ", unanswered)}");
             }
             else
             {

@@ -6,7 +6,7 @@ namespace Paxos.Protocol.Routing;
 /// <summary>
 /// Chooses the learner that serves a client node, subscribes to it, and replaces it when it falls silent: by the next one in the order of
 /// names, so that the client nodes of a lost learner do not all move to the same one. It returns to the learner of its own process, whose
-/// answers need no network, as soon as that can serve.
+/// responses need no network, as soon as that can serve.
 /// </summary>
 internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSessions sessions, LearnerQueries queries)
 {
@@ -29,7 +29,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
         }
     }
 
-    /// <summary>Takes the response to a subscription; returns false if it is not to the newest one.</summary>
+    /// <summary>Handles the response to a subscription; returns false if it is not to the newest one.</summary>
     public bool Confirm(NodeId from, SubscribeResponse response)
     {
         if (!string.Equals(from.Name, routes.Learner, StringComparison.Ordinal) || response.Generation != generation)
@@ -37,7 +37,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
             return false;
         }
 
-        // Without a leader it can answer neither writes nor linearizable reads, so it counts as silent if there is another learner.
+        // Without a leader it can serve neither writes nor linearizable reads, so it counts as silent if there is another learner.
         if (response.Leader.Length > 0 || node.Membership.AliveWith(Role.Learner).Count < 2)
         {
             lastContact = node.Now;

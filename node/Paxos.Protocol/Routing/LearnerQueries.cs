@@ -3,9 +3,7 @@ using Paxos.Protocol.Nodes;
 
 namespace Paxos.Protocol.Routing;
 
-/// <summary>
-/// The reads and watches that the learner has not answered. They are sent again when it is late, and when another one is chosen.
-/// </summary>
+/// <summary>The reads and watches that are pending at the learner. They are resent after a timeout, and when the learner changes.</summary>
 internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
 {
     private readonly Queue<PendingRequest> due = new();
@@ -44,13 +42,13 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
         MakeDue(watch);
     }
 
-    /// <summary>Takes the result of a read or a watch; returns false if the request is neither.</summary>
+    /// <summary>Handles the result of a read or a watch; returns false if the request is neither.</summary>
     public bool TryComplete(ulong requestId, ReadOnlyMemory<byte> result)
     {
         var read = RemoveRead(requestId);
         if (read is not null)
         {
-            readTimer.OnAnswered(read);
+            readTimer.OnResponse(read);
         }
 
         if ((read ?? RemoveWatch(requestId)) is not { } query)
@@ -62,7 +60,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
         return true;
     }
 
-    /// <summary>Answers the requests whose deadline has come, and sends watches again that were sent long ago.</summary>
+    /// <summary>Fails the requests whose deadline has passed, and resends watches that were sent long ago.</summary>
     public void Expire()
     {
         ExpireReads();

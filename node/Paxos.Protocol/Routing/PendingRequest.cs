@@ -2,8 +2,8 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Protocol.Routing;
 
-/// <summary>A request of an application, until it is answered.</summary>
-/// <param name="deadline">When it is answered even without a result.</param>
+/// <summary>An application's request that has no response yet.</summary>
+/// <param name="deadline">When it times out.</param>
 internal sealed class PendingRequest(ClientRequest request, Instant deadline)
 {
     public ClientRequest Request { get; } = request;

@@ -6,8 +6,8 @@ using Paxos.Protocol.Sessions;
 namespace Paxos.Protocol.Routing;
 
 /// <summary>
-/// The writes that are not answered. Each is sent to the leader until its response arrives, always under the same session and number, so
-/// that it is executed once however often it is sent.
+/// A client node's pending writes. Each is resent to the leader until its response arrives, always with the same session and sequence
+/// number, so that it is executed exactly once.
 /// </summary>
 internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSessions sessions)
 {
@@ -98,7 +98,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
                     {
                         Count--;
                         Bytes -= write.Request.Operation.Length;
-                        timer.OnAnswered(write);
+                        timer.OnResponse(write);
                         routes.Complete(write.Request, response.Result);
                     }
 

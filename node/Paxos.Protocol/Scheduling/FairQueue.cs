@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Scheduling;
 
-/// <summary>The items of one sender, which keep their order.</summary>
-/// <param name="Owner">Who has one share for all its flows, such as a user; empty if the flow has a share of its own.</param>
-/// <param name="Number">Tells the flows of an owner apart, such as its connections.</param>
+/// <summary>Identifies a flow: the items of one sender, which stay in order.</summary>
+/// <param name="Owner">The owner, such as a user, whose flows split one share; empty if the flow has its own share.</param>
+/// <param name="Number">Distinguishes an owner's flows, such as its connections.</param>
 public readonly record struct FlowId(string Owner, ulong Number);
 
 /// <summary>
@@ -44,7 +44,9 @@ public sealed class FairQueue<T>
 
         var place = new Place(item, bytes, flow);
         flow.Places.AddLast(place.Node);
-        (Count, Bytes, flow.Bytes) = (Count + 1, Bytes + bytes, flow.Bytes + bytes);
+        Count++;
+        Bytes += bytes;
+        flow.Bytes += bytes;
         if (flow.Places.Count == 1)
         {
             Schedule(flow, virtualTime);
@@ -60,13 +62,13 @@ public sealed class FairQueue<T>
         var place = Next ?? throw new InvalidOperationException("Nothing waits.");
         var flow = place.Flow;
 
-        // Newcomers begin at this time. It stays within the item that is served, so they neither wait behind a backlog nor starve it.
+        // Newcomers start at this time. It stays within the item that is served, so they neither wait behind a backlog nor starve it.
         virtualTime = Math.Max(virtualTime, Math.Clamp(virtualTime + ((double)place.Bytes / shares), flow.Start, flow.Finish));
         Unlink(place, nextStart: flow.Finish);
         return place.Item;
     }
 
-    /// <summary>Takes an item out of turn; false if it no longer waits.</summary>
+    /// <summary>Removes an item from any position; false if it is no longer queued.</summary>
     public bool Remove(Place place)
     {
         if (place.Node.List is null)
@@ -86,7 +88,9 @@ public sealed class FairQueue<T>
         var flow = place.Flow;
         var wasFirst = flow.Places.First == place.Node;
         flow.Places.Remove(place.Node);
-        (Count, Bytes, flow.Bytes) = (Count - 1, Bytes - place.Bytes, flow.Bytes - place.Bytes);
+        Count--;
+        Bytes -= place.Bytes;
+        flow.Bytes -= place.Bytes;
         if (flow.Places.Count == 0)
         {
             byFinish.Remove(flow);
@@ -96,7 +100,7 @@ public sealed class FairQueue<T>
         }
         else if (wasFirst && flows.Count == 1)
         {
-            // A lone flow has no place to change.
+            // A single flow needs no reordering.
             Schedule(flow, nextStart);
         }
         else if (wasFirst)
@@ -107,8 +111,11 @@ public sealed class FairQueue<T>
         }
     }
 
-    private void Schedule(Flow flow, double start) =>
-        (flow.Start, flow.Finish) = (start, start + (flow.Places.First!.Value.Bytes * flowsOfOwner.GetValueOrDefault(flow.Id.Owner, 1)));
+    private void Schedule(Flow flow, double start)
+    {
+        flow.Start = start;
+        flow.Finish = start + (flow.Places.First!.Value.Bytes * flowsOfOwner.GetValueOrDefault(flow.Id.Owner, 1));
+    }
 
     private void CountFlow(FlowId id, int change)
     {
@@ -133,7 +140,10 @@ public sealed class FairQueue<T>
     {
         internal Place(T item, long bytes, Flow flow)
         {
-            (Item, Bytes, Flow, Node) = (item, bytes, flow, new(this));
+            Item = item;
+            Bytes = bytes;
+            Flow = flow;
+            Node = new(this);
         }
 
         /// <summary>What was added.</summary>

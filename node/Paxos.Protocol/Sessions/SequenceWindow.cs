@@ -20,7 +20,8 @@ internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
     public SequenceWindow(SequenceWindow<T> other)
     {
         values = new Dictionary<ulong, T>(other.values);
-        (Lowest, end) = (other.Lowest, other.end);
+        Lowest = other.Lowest;
+        end = other.end;
     }
 
     public int Count => values.Count;
@@ -64,7 +65,8 @@ internal sealed class SequenceWindow<T> : IEnumerable<KeyValuePair<ulong, T>>
 
     public IEnumerator<KeyValuePair<ulong, T>> GetEnumerator()
     {
-        for (var (sequence, left) = (Lowest, values.Count); left > 0 && sequence < end; sequence++)
+        var left = values.Count;
+        for (var sequence = Lowest; left > 0 && sequence < end; sequence++)
         {
             if (values.TryGetValue(sequence, out var value))
             {

@@ -48,7 +48,7 @@ public sealed class SessionTable
 
     /// <summary>
     /// The maximum number of sessions; one more replaces the session that was idle for longest. A client node has a handful of them, so the
-    /// bound only matters for client nodes that restart again and again before their sessions expire.
+    /// bound only matters for client nodes that restart repeatedly before their sessions expire.
     /// </summary>
     public const int CountMax = 65_536;
 
@@ -72,7 +72,7 @@ public sealed class SessionTable
     {
         if (Count == CountMax || sessions.ContainsKey(entry.Id))
         {
-            throw new EncodingException($"Session {entry.Id} stands twice or beyond the {CountMax} allowed.");
+            throw new EncodingException($"Session {entry.Id} is a duplicate, or exceeds the limit of {CountMax} sessions.");
         }
 
         var session = new SessionState(entry.Id, entry.Nonce, entry.LastActive);
@@ -195,10 +195,7 @@ public sealed class SessionTable
     /// <summary>The replicated state of all sessions, by id.</summary>
     public IEnumerable<SessionSnapshot> Export() => sessions.Values.Select(session => session.Export());
 
-    /// <summary>
-    /// The same as <see cref="Export"/>, but of the table at this moment, however late it is read: a session that changes later is copied
-    /// first.
-    /// </summary>
+    /// <summary>Like <see cref="Export"/>, but a copy-on-write snapshot: later changes do not affect it.</summary>
     public IEnumerable<SessionSnapshot> Freeze()
     {
         generation++;

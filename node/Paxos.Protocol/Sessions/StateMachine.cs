@@ -25,7 +25,7 @@ internal sealed record CommandAppliedResult(CommandResponse Response) : ApplyRes
 /// <param name="sessions">The initial sessions.</param>
 internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueStore store, SessionTable sessions)
 {
-    // A session keeps this instead of a response that is too long for it.
+    // A session keeps this instead of a response that is too long for it. The text is part of snapshots, and must not change.
     private static readonly ReadOnlyMemory<byte> ForgottenResult = OperationResultCodec.Encode(new FailedResult(
         StoreError.ResultForgotten, "It was done. The answer was too long to be kept for a second question."));
 

@@ -6,14 +6,17 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Protocol.Snapshots;
 
-/// <summary>The replicated state outside any cluster: a snapshot, and the batches behind it, applied by a learner's own code.</summary>
+/// <summary>
+/// Rebuilds the replicated state offline, as for point-in-time recovery: loads a snapshot and replays the batches after it with the
+/// learner's own code.
+/// </summary>
 public sealed class ReplayedState
 {
     private readonly StateMachine machine;
     private readonly ValueSpill? spill;
 
     /// <summary>Loads a snapshot.</summary>
-    /// <param name="spill">Takes large values out of memory; null to keep all there.</param>
+    /// <param name="spill">Spills large values to disk; null to keep them in memory.</param>
     /// <exception cref="EncodingException">It is damaged or incomplete.</exception>
     public ReplayedState(SnapshotManifest manifest, IEnumerable<SnapshotChunk> chunks, ValueSpill? spill = null)
     {
@@ -25,10 +28,12 @@ public sealed class ReplayedState
             decoder.Add(chunk);
         }
 
-        (machine, AppliedTo, Hash) = (decoder.Finish().Machine, manifest.Slot, manifest.ChainHash);
+        machine = decoder.Finish().Machine;
+        AppliedTo = manifest.Slot;
+        Hash = manifest.ChainHash;
     }
 
-    /// <summary>The last slot that is applied whole.</summary>
+    /// <summary>The last slot that is completely applied.</summary>
     public Slot AppliedTo { get; private set; }
 
     /// <summary>The hash of all batches up to there.</summary>
@@ -55,19 +60,22 @@ public sealed class ReplayedState
     }
 
     /// <summary>Applies the batch of the next slot, or its part up to a revision. Nothing may follow such a part.</summary>
-    /// <exception cref="EncodingException">The bytes are no batch.</exception>
+    /// <exception cref="EncodingException">The bytes are not a batch.</exception>
     public void Apply(Batch batch, long untilRevision = long.MaxValue)
     {
         machine.Apply(AppliedTo.Next, batch, untilRevision);
         spill?.Settle(Store);
         if (Store.Revision < untilRevision)
         {
-            (AppliedTo, Hash) = (AppliedTo.Next, Hash.With(AppliedTo.Next, batch));
+            AppliedTo = AppliedTo.Next;
+            Hash = Hash.With(AppliedTo, batch);
         }
     }
 
-    /// <summary>Whether a learner that has this state writes that very snapshot.</summary>
-    /// <param name="header">That snapshot's. It tells what a learner knows beside the log: the first acceptors, and its settings.</param>
+    /// <summary>Whether a learner with this state would write exactly the given snapshot.</summary>
+    /// <param name="header">
+    /// That snapshot's header. It supplies what the log lacks: the initial acceptors and the learner's settings.
+    /// </param>
     public bool Matches(SnapshotManifest manifest, SnapshotHeader header)
     {
         var source = new SnapshotSource(header.Configuration, AppliedTo, Hash, header.Growth, Store.Snapshot(), machine.Sessions.Freeze())

@@ -2,8 +2,8 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Snapshots;
 
-/// <summary>What one learner keeps beside a snapshot that leaves its values apart. Learners differ in it, and never exchange it.</summary>
-/// <param name="Addresses">That of each large value, in the snapshot's order; 0 for one that this learner has not got yet.</param>
+/// <summary>The file addresses of a snapshot's separated values. They are local to one learner, and never sent to another.</summary>
+/// <param name="Addresses">The address of each large value, in snapshot order; 0 for one that is not fetched yet.</param>
 /// <param name="NextFile">Neither this snapshot nor an older one names a value file from this number on.</param>
 public sealed record SnapshotAddresses(IReadOnlyList<long> Addresses, long NextFile)
 {

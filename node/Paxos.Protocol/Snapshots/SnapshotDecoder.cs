@@ -47,10 +47,10 @@ internal sealed class SnapshotDecoder
         this.sessionTimeToLiveMilliseconds = sessionTimeToLiveMilliseconds;
     }
 
-    /// <summary>Tells where this learner has a value that the snapshot leaves apart. Without it, all of them are missing.</summary>
+    /// <summary>Finds a separated value in this learner's files. If null, all separated values count as missing.</summary>
     public Func<ValueName, ValuePlace, (long Address, bool IsMissing)>? Locate { get; init; }
 
-    /// <summary>Takes large values that the snapshot has out of memory; null to keep all there.</summary>
+    /// <summary>Spills the snapshot's inline large values to disk; null to keep them in memory.</summary>
     public ValueSpill? Spill { get; init; }
 
     /// <summary>The index of the next chunk.</summary>
@@ -110,7 +110,7 @@ internal sealed class SnapshotDecoder
                 Require(responsesDue > 0, $"Session {session?.Id} of a snapshot has a response too many.");
                 responses.Add(new CachedResponse(reader.Varint(), reader.Bytes().ToArray()));
                 responsesDue--;
-                AddSessionIfWhole();
+                AddSessionIfComplete();
                 break;
             case SnapshotItemKind.Lease:
                 Require(versions == 0, $"A lease of a snapshot follows {versions} versions of keys.");
@@ -159,7 +159,7 @@ internal sealed class SnapshotDecoder
         versions++;
         Require(
             manifest.LeavesValuesApart ? version.Value.Length <= ValuePlace.SmallBytesMax : kind == SnapshotItemKind.KeyVersion,
-            $"The value of revision {version.ModRevision} is not where the format of the snapshot {manifest} has it.");
+            $"The value of revision {version.ModRevision} is not stored as the format of the snapshot {manifest} requires.");
         if (kind == SnapshotItemKind.KeyVersion)
         {
             store!.Add(version);
@@ -180,10 +180,10 @@ internal sealed class SnapshotDecoder
             responsesDue <= SessionTable.WindowMax,
             $"Session {id} of a snapshot has {responsesDue} responses; at most {SessionTable.WindowMax} fit.");
         responses.Clear();
-        AddSessionIfWhole();
+        AddSessionIfComplete();
     }
 
-    private void AddSessionIfWhole()
+    private void AddSessionIfComplete()
     {
         if (responsesDue == 0)
         {

@@ -39,7 +39,7 @@ internal sealed class SnapshotEncoder
     /// <inheritdoc cref="SnapshotSource.LeavesValuesApart"/>
     public bool LeavesValuesApart => source.LeavesValuesApart;
 
-    /// <summary>The address of each value that was left apart so far.</summary>
+    /// <summary>The addresses of the separated values encoded so far.</summary>
     public List<long> Addresses { get; } = [];
 
     /// <summary>Encodes at most <paramref name="itemsMax"/> items, or until a chunk is full.</summary>
@@ -60,7 +60,8 @@ internal sealed class SnapshotEncoder
 
         if (writer.Length == 0)
         {
-            var (clusterId, epoch) = (source.Configuration.ClusterId, source.Configuration.Epoch);
+            var clusterId = source.Configuration.ClusterId;
+            var epoch = source.Configuration.Epoch;
             var metadata = source.Store.Metadata;
             var format = source.LeavesValuesApart ? SnapshotManifest.ApartFormat
                 : SnapshotManifest.FormatOf(metadata.Quotas.Count > 0, !metadata.Access.State.IsInitial, source.Reconfiguration);
@@ -98,7 +99,9 @@ internal sealed class SnapshotEncoder
     // Each step writes one item.
     private IEnumerable<bool> Items()
     {
-        var (sessions, leases, versions) = (0UL, 0UL, 0UL);
+        var sessions = 0UL;
+        var leases = 0UL;
+        var versions = 0UL;
         var item = Begin(SnapshotItemKind.Header);
         WriteHeader();
         yield return End(item);
@@ -211,9 +214,7 @@ internal sealed class SnapshotEncoder
             .Varint((ulong)session.Responses.Count);
 }
 
-/// <summary>
-/// The replicated state after one slot, in a form that never changes, so that it can be encoded while the learner continues.
-/// </summary>
+/// <summary>The replicated state after one slot, as an immutable copy, so that it can be encoded while the learner continues.</summary>
 /// <param name="Configuration">The configuration after <paramref name="Slot"/>.</param>
 /// <param name="Slot">The last slot applied.</param>
 /// <param name="ChainHash">The hash of all batches up to there.</param>

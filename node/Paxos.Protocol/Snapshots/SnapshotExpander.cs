@@ -6,11 +6,11 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Snapshots;
 
 /// <summary>
-/// Turns a snapshot that leaves its values apart into the one that has them, as a backup must be. It holds a few chunks at a time. A first
-/// pass finds the manifest; after it chunks can be read, best in ascending order. Every call may throw <see cref="EncodingException"/>.
+/// Converts a snapshot with separated values into a self-contained one, as backups need. It holds only a few chunks in memory. A first pass
+/// computes the manifest; then chunks can be read, fastest in ascending order. Every call may throw <see cref="EncodingException"/>.
 /// </summary>
 /// <param name="index">The manifest of the snapshot without values.</param>
-/// <param name="readChunk">Reads a chunk of that.</param>
+/// <param name="readChunk">Reads a chunk of the snapshot without values.</param>
 public sealed class SnapshotExpander(
     SnapshotManifest index, Func<int, SnapshotChunk> readChunk, SnapshotAddresses addresses, IValueFiles files)
 {
@@ -53,8 +53,13 @@ public sealed class SnapshotExpander(
 
     private IEnumerable<SnapshotChunk> ListChunks(int first)
     {
-        var (items, writer, size) = (new SnapshotItems(), new ByteWriter(), index.ChunkBytes);
-        var (chunk, filled, values, skipped) = (new byte[size], 0, 0, (long)first * size);
+        var items = new SnapshotItems();
+        var writer = new ByteWriter();
+        var size = index.ChunkBytes;
+        var chunk = new byte[size];
+        var filled = 0;
+        var values = 0;
+        var skipped = (long)first * size;
         foreach (var item in Enumerable.Range(0, index.Chunks.Count).SelectMany(number => items.Split(readChunk(number).Bytes)))
         {
             Expand(item, writer, ref values, skipped);
@@ -64,11 +69,13 @@ public sealed class SnapshotExpander(
             {
                 var count = Math.Min(rest.Length, size - filled);
                 rest[..count].CopyTo(chunk.AsMemory(filled));
-                (rest, filled) = (rest[count..], filled + count);
+                rest = rest[count..];
+                filled += count;
                 if (filled == size)
                 {
                     yield return new SnapshotChunk(chunk);
-                    (chunk, filled) = (new byte[size], 0);
+                    chunk = new byte[size];
+                    filled = 0;
                 }
             }
         }
@@ -93,7 +100,8 @@ public sealed class SnapshotExpander(
             return;
         }
 
-        var (version, order) = (reader.KeyValue(), reader.SignedVarint());
+        var version = reader.KeyValue();
+        var order = reader.SignedVarint();
         var place = new ValuePlace(addresses.Addresses.ElementAtOrDefault(values++), (int)reader.Fixed32(), reader.Fixed32());
         var value = skipped > item.Length + place.Length + sizeof(uint) ? new byte[place.Length]
             : place.ReadFrom(files) ?? throw new DamagedValueException(new ValueName(version.Key.ToArray(), version.ModRevision), place);
@@ -102,7 +110,7 @@ public sealed class SnapshotExpander(
     }
 }
 
-/// <summary>A value that a snapshot leaves apart is not in its file.</summary>
+/// <summary>A separated value of a snapshot is damaged or missing in its value file.</summary>
 public sealed class DamagedValueException(ValueName name, ValuePlace place)
     : EncodingException($"The value of revision {name.Revision} is damaged or missing.")
 {

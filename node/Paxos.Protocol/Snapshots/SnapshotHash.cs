@@ -38,7 +38,7 @@ public readonly record struct SnapshotId(Slot Slot, SnapshotHash Hash)
     public override string ToString() => $"{Slot}#{Hash}";
 }
 
-/// <summary>How the hashes and ids of snapshots are encoded.</summary>
+/// <summary>Encodes and decodes the hashes and ids of snapshots.</summary>
 internal static class SnapshotFields
 {
     public static ByteWriter Hash(this ByteWriter writer, SnapshotHash hash) => writer.Fixed64(hash.High).Fixed64(hash.Low);

@@ -13,7 +13,7 @@ internal sealed class SnapshotItems
 
     private ReadOnlyMemory<byte> pending;
 
-    /// <summary>The bytes of an item that has begun and not ended.</summary>
+    /// <summary>The bytes of an item that has started and not ended.</summary>
     public int PendingBytes => pending.Length;
 
     /// <summary>Writes the beginning of an item.</summary>
@@ -39,7 +39,8 @@ internal sealed class SnapshotItems
             chunk = chunk[taken..];
             if (CountMissing(pending.Span, pending.Length) == 0)
             {
-                (var item, pending) = (pending[sizeof(uint)..], default);
+                var item = pending[sizeof(uint)..];
+                pending = default;
                 yield return item;
             }
         }
@@ -49,7 +50,7 @@ internal sealed class SnapshotItems
     private static int CountMissing(ReadOnlySpan<byte> start, int present)
     {
         var size = BinaryPrimitives.TryReadUInt32LittleEndian(start, out var stated) ? stated : 0;
-        Require(size <= ItemBytesMax, $"An item of a snapshot has at most {ItemBytesMax} bytes. One says {size}.");
+        Require(size <= ItemBytesMax, $"An item of a snapshot has at most {ItemBytesMax} bytes. One has a length of {size}.");
         return sizeof(uint) + (int)size - present;
     }
 }
@@ -79,7 +80,7 @@ internal enum SnapshotItemKind : byte
     /// <summary>A lease.</summary>
     Lease = 6,
 
-    /// <summary>The auth revision and the key of tokens.</summary>
+    /// <summary>The auth revision and the token signing key.</summary>
     Access = 7,
 
     /// <summary>A role.</summary>

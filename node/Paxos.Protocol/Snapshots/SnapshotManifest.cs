@@ -21,7 +21,7 @@ public sealed class SnapshotManifest
     /// <summary>The format while a prefix has a quota.</summary>
     public const uint QuotaFormat = 5;
 
-    /// <summary>The format once the store keeps its large values apart, whatever else it has.</summary>
+    /// <summary>The format once key-value separation is enabled, regardless of other features.</summary>
     public const uint ApartFormat = 6;
 
     /// <summary>The maximum size of a chunk: 1 MiB, so that none blocks a stream between nodes for long.</summary>
@@ -137,7 +137,7 @@ public sealed class SnapshotManifest
         ArgumentNullException.ThrowIfNull(chunk);
         if (index < 0 || index >= Chunks.Count)
         {
-            throw new EncodingException($"The snapshot {Id} has {Chunks.Count} chunks. Chunk {index} is none of them.");
+            throw new EncodingException($"The snapshot {Id} has {Chunks.Count} chunks. Chunk {index} does not exist.");
         }
 
         if (chunk.Bytes.Length != ChunkLength(index))
@@ -167,16 +167,32 @@ public sealed class SnapshotManifest
     public override string ToString() => Id.ToString();
 
     /// <summary>The oldest format that holds a state with its values, so that as many versions as possible can read it.</summary>
-    internal static uint FormatOf(bool hasQuotas, bool hasUsers, ReconfigurationState reconfiguration) =>
-        hasQuotas ? QuotaFormat : hasUsers ? AccessFormat : reconfiguration.IsInitial ? CurrentFormat : ReconfiguredFormat;
+    internal static uint FormatOf(bool hasQuotas, bool hasUsers, ReconfigurationState reconfiguration)
+    {
+        if (hasQuotas)
+        {
+            return QuotaFormat;
+        }
+
+        if (hasUsers)
+        {
+            return AccessFormat;
+        }
+
+        return reconfiguration.IsInitial ? CurrentFormat : ReconfiguredFormat;
+    }
 
     private static SnapshotManifest DecodeBody(ReadOnlyMemory<byte> body)
     {
         var reader = new ByteReader(body);
         reader.Fixed64();
         var format = reader.Fixed32();
-        var (clusterId, epoch, slot, chainHash) = (reader.Fixed64(), reader.Fixed32(), reader.Slot(), reader.Hash());
-        var (length, chunkBytes) = (reader.Varint(), reader.Varint());
+        var clusterId = reader.Fixed64();
+        var epoch = reader.Fixed32();
+        var slot = reader.Slot();
+        var chainHash = reader.Hash();
+        var length = reader.Varint();
+        var chunkBytes = reader.Varint();
         var count = reader.Count();
         if (chunkBytes is 0 or > ChunkBytesMax || count is 0 or > ChunksMax
             || length > (ulong)count * chunkBytes || length <= (ulong)(count - 1) * chunkBytes)

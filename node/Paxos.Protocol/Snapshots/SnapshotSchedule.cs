@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Snapshots;
 /// <param name="bytesMax">The maximum growth between two snapshots of a small store.</param>
 internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
 {
-    private const int ApartValueWeight = 320;
+    private const int SeparatedValueWeight = 320;
 
     // Each slot counts as a minimum growth. If slots were counted separately, one snapshot would often directly follow another.
     private readonly long slotBytesMin = (bytesMax + slotsMax - 1) / slotsMax;
@@ -24,10 +24,11 @@ internal sealed class SnapshotSchedule(int slotsMax, long bytesMax)
     public long Growth { get; private set; }
 
     /// <summary>
-    /// The size of a store, in which a value that is kept apart counts as a few hundred bytes. The distance is then some four times the
-    /// snapshot: little is written twice, and a start has little log to apply.
+    /// The store's size for scheduling, where a separated value counts as a few hundred bytes. The log between two snapshots is then about
+    /// four times a snapshot, which keeps both write amplification and replay at startup low.
     /// </summary>
-    public static long WeightOf(KeyValueStore store) => Math.Min(store.Bytes, store.IndexBytes + (ApartValueWeight * store.Values.Count));
+    public static long WeightOf(KeyValueStore store) =>
+        Math.Min(store.Bytes, store.IndexBytes + (SeparatedValueWeight * store.Values.Count));
 
     /// <summary>Continues after a restored snapshot.</summary>
     /// <param name="growth">The growth up to its slot.</param>

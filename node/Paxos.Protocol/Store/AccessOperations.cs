@@ -1,26 +1,26 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>An operation in somebody's name. While authentication is enabled, the store refuses operations without one.</summary>
+/// <summary>An operation on behalf of a caller. While authentication is enabled, the store refuses operations without a caller.</summary>
 /// <param name="Inner">Any other kind of operation.</param>
 public sealed record CalledOperation(Caller Caller, Operation Inner) : Operation;
 
-/// <summary>Who asks, as the client node has verified it.</summary>
+/// <summary>The identity behind a request, as authenticated by the client node.</summary>
 /// <param name="Name">The user; empty for a node.</param>
 public sealed record Caller(CallerKind Kind, string Name)
 {
-    /// <summary>A client node in its own name, which writes no key.</summary>
+    /// <summary>The client node itself. It may not write keys.</summary>
     public static Caller Node { get; } = new(CallerKind.Node, string.Empty);
 
-    /// <summary>Of a token: the <see cref="User.Stamp"/> at the login.</summary>
+    /// <summary>For a token: the <see cref="User.Stamp"/> at login.</summary>
     public long Stamp { get; init; }
 
-    /// <summary>Of a token: the <see cref="AccessState.KeyRevision"/> of the key that verified it.</summary>
+    /// <summary>For a token: the <see cref="AccessState.KeyRevision"/> of the key that verified it.</summary>
     public long KeyRevision { get; init; }
 
     /// <summary>Of a token: the cluster time at which it expires, in milliseconds; 0 for one that is in use.</summary>
     public long EndsAt { get; init; }
 
-    /// <summary>The operation in the name of <paramref name="caller"/>; without one it stays as it is.</summary>
+    /// <summary>The operation on behalf of <paramref name="caller"/>; without one it stays as it is.</summary>
     public static Operation Wrap(Caller? caller, Operation operation) =>
         caller is null ? operation : new CalledOperation(caller, operation);
 
@@ -35,7 +35,7 @@ public enum CallerKind
     /// <summary>By a token from a login.</summary>
     Token = 1,
 
-    /// <summary>By the name alone: that of a client certificate, or of a token that was taken earlier in the same call.</summary>
+    /// <summary>By name: from a client certificate, or from a token that was accepted earlier in the same call.</summary>
     Name = 2,
 
     /// <summary>It is the client node itself.</summary>
@@ -49,7 +49,7 @@ public abstract record AccessOperation : Operation;
 /// <param name="TokenKey"><see cref="AccessTable.TokenKeyBytes"/> random bytes, because the store has no randomness of its own.</param>
 public sealed record EnableAuthOperation(ReadOnlyMemory<byte> TokenKey) : AccessOperation;
 
-/// <summary>Disables authentication, which ends all tokens.</summary>
+/// <summary>Disables authentication, which invalidates all tokens.</summary>
 public sealed record DisableAuthOperation : AccessOperation;
 
 /// <summary>Adds a user without roles.</summary>
@@ -58,25 +58,25 @@ public sealed record AddUserOperation(string Name, ReadOnlyMemory<byte> Password
 /// <summary>Deletes a user.</summary>
 public sealed record DeleteUserOperation(string Name) : AccessOperation;
 
-/// <summary>Sets a password, which ends the user's tokens. A user without a password stays without one.</summary>
+/// <summary>Sets a password, which invalidates the user's tokens. A user without a password stays without one.</summary>
 public sealed record ChangePasswordOperation(string Name, ReadOnlyMemory<byte> PasswordHash) : AccessOperation;
 
 /// <summary>Gives a user a role. The role root need not exist.</summary>
 public sealed record GrantRoleOperation(string Name, string RoleName) : AccessOperation;
 
-/// <summary>Takes a role from a user.</summary>
+/// <summary>Revokes a role from a user.</summary>
 public sealed record RevokeRoleOperation(string Name, string RoleName) : AccessOperation;
 
 /// <summary>Adds a role without permissions.</summary>
 public sealed record AddRoleOperation(string Name) : AccessOperation;
 
-/// <summary>Deletes a role, and takes it from its users.</summary>
+/// <summary>Deletes a role, and revokes it from its users.</summary>
 public sealed record DeleteRoleOperation(string Name) : AccessOperation;
 
 /// <summary>Gives a role a permission, in place of one for the same range.</summary>
 public sealed record GrantPermissionOperation(string Name, KeyGrant Grant) : AccessOperation;
 
-/// <summary>Takes the permission for exactly this range from a role.</summary>
+/// <summary>Revokes a role's permission for exactly this range.</summary>
 public sealed record RevokePermissionOperation(string Name, KeyRange Range) : AccessOperation;
 
 /// <summary>An <see cref="AccessOperation"/> that changes nothing.</summary>
@@ -94,7 +94,7 @@ public sealed record ListUsersOperation : AccessQuery;
 /// <summary>Reads the names of all roles.</summary>
 public sealed record ListRolesOperation : AccessQuery;
 
-/// <summary>Reads what a client node needs to verify callers: the key of tokens, and this user if there is one.</summary>
+/// <summary>Reads what a client node needs to verify callers: the token signing key, and this user if there is one.</summary>
 public sealed record SecretsOperation(string Name) : AccessQuery;
 
 /// <summary>Succeeds if the caller has a right, for calls that the store does not execute itself.</summary>
@@ -108,18 +108,18 @@ public sealed record ExportAccessOperation(int Skip) : AccessQuery;
 /// <summary>What <see cref="AuthorizeOperation"/> asks about. Messages contain the numbers.</summary>
 public enum Right
 {
-    /// <summary>To be a user.</summary>
+    /// <summary>The caller is any authenticated user.</summary>
     AnyUser = 1,
 
-    /// <summary>To have the role root.</summary>
+    /// <summary>The caller has the role root.</summary>
     Root = 2,
 
-    /// <summary>To read a range.</summary>
+    /// <summary>The caller may read a range.</summary>
     Read = 3,
 }
 
 /// <summary>The result of an <see cref="AccessOperation"/>. Lists that it did not ask for are empty.</summary>
-/// <param name="State">Without the key of tokens, except for <see cref="SecretsOperation"/>.</param>
+/// <param name="State">Without the token signing key, except for <see cref="SecretsOperation"/>.</param>
 /// <param name="ClusterTime">Cluster time, in milliseconds.</param>
 public sealed record AccessResult(long Revision, AccessState State, long ClusterTime) : OperationResult
 {

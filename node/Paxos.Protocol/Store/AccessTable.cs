@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Paxos.Protocol.Store;
 
-/// <summary>The users and roles of a store. It never changes: each change makes another table.</summary>
+/// <summary>The users and roles of a store (etcd's auth store). Immutable: each change returns a new table.</summary>
 public sealed record AccessTable
 {
     /// <summary>The name of the role that may do everything, and of the user who must have it.</summary>
@@ -23,13 +23,13 @@ public sealed record AccessTable
     /// <summary>The maximum size of the table, which does not count for the store's quota.</summary>
     public const int BytesMax = 64 << 20;
 
-    /// <summary>The length of the key of tokens.</summary>
+    /// <summary>The length of the token signing key.</summary>
     public const int TokenKeyBytes = 32;
 
     /// <summary>The table of a store that never had a user or a role.</summary>
     public static AccessTable Empty { get; } = new();
 
-    /// <summary>The table apart from users and roles.</summary>
+    /// <summary>The authentication settings and revision.</summary>
     public AccessState State { get; init; } = AccessState.Initial;
 
     /// <summary>The users by name.</summary>

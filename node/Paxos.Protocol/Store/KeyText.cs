@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>Keys in messages and logs.</summary>
+/// <summary>Formats keys for messages and logs.</summary>
 public static class KeyText
 {
     /// <summary>Printable ASCII, with every other byte, backslashes and quotes as <c>\xff</c>.</summary>

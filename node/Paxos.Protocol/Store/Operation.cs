@@ -86,14 +86,14 @@ public sealed record LoadBackupOperation(
     public BackupAccess? Access { get; init; }
 
     /// <summary>
-    /// For each lease the seconds that it had left, or 0 for all of them. None unless the backup has a checkpoint of a lease, because
-    /// learners know them from version 0.5.0 on. A part has these or <see cref="Access"/>.
+    /// Each lease's remaining seconds, or 0 for its full time to live. Empty unless the backup has a lease checkpoint, because learners
+    /// before 0.5.0 do not support it. A part has either this or <see cref="Access"/>.
     /// </summary>
     public IReadOnlyList<long> SecondsLeft { get; init; } = [];
 }
 
 /// <summary>Roles and users of a backup.</summary>
-/// <param name="State">No file has the key of tokens. Each sender of a backup draws one, and the first counts.</param>
+/// <param name="State">Backups omit the token signing key. Each sender generates one, and the first in the log wins.</param>
 public sealed record BackupAccess(AccessState State, IReadOnlyList<UserRole> Roles, IReadOnlyList<User> Users);
 
 /// <summary>Reads the keys of a range in the order of their bytes.</summary>
@@ -156,7 +156,7 @@ public sealed record GrantLeaseOperation(long Lease, long TimeToLiveSeconds) : O
 /// <summary>Renews a lease for its whole time to live.</summary>
 public sealed record RenewLeaseOperation(long Lease) : Operation;
 
-/// <summary>Ends a lease, and deletes its keys.</summary>
+/// <summary>Revokes a lease, and deletes its keys.</summary>
 public sealed record RevokeLeaseOperation(long Lease) : Operation;
 
 /// <summary>Reads the remaining time of a lease. It goes through the log, because cluster time moves only with batches.</summary>
@@ -171,8 +171,7 @@ public sealed record LeasesOperation : Operation;
 public sealed record AlarmOperation(ulong MemberId, AlarmKind Kind, bool IsRaised) : Operation;
 
 /// <summary>
-/// Reads the changes to the keys of a range in their order: as many whole revisions as fit. As a watch it is answered when there are
-/// changes.
+/// Reads the changes to a range in order: as many complete revisions as fit. As a watch, it waits until there are changes.
 /// </summary>
 /// <param name="Key">The first key; empty for the first key of the store.</param>
 /// <param name="RangeEnd">As in <see cref="RangeOperation"/>.</param>
@@ -191,7 +190,7 @@ public sealed record ChangesOperation(ReadOnlyMemory<byte> Key, ReadOnlyMemory<b
     /// <summary>Whether deletions are omitted.</summary>
     public bool SkipsDeletions { get; init; }
 
-    /// <summary>A watch is also answered when <see cref="ChangesResult.AccessVersion"/> is above this.</summary>
+    /// <summary>A watch also returns when <see cref="ChangesResult.AccessVersion"/> is above this.</summary>
     public long KnownAccessVersion { get; init; }
 }
 

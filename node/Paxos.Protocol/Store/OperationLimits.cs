@@ -12,7 +12,7 @@ public sealed record OperationLimits(int KeyBytesMax, int ValueBytesMax, int Tra
     /// <summary>What learners of every version accept. Before 0.3.0 they reject more, and would then differ from the others.</summary>
     public static OperationLimits Basic { get; } = new(KeyBytesMax: 4096, ValueBytesMax: 1_572_864, TransactionOperationsMax: 128);
 
-    /// <summary>What the store accepts. It is no setting, because all learners must decide alike.</summary>
+    /// <summary>What the store accepts. It is not a setting, because all learners must decide alike.</summary>
     public static OperationLimits Full { get; } = new(StoreLimits.EntryBytesMax, StoreLimits.EntryBytesMax, 1 << 16);
 
     /// <summary>The length of a range's bounds: a scan continues after the longest key from that key with a zero byte appended.</summary>

@@ -90,8 +90,8 @@ public sealed record AlarmResult(long Revision, IReadOnlyList<Alarm> Alarms) : O
 
 /// <summary>The changes to a range, up to a revision.</summary>
 /// <param name="Next">
-/// The revision to continue from. If it is above <paramref name="Revision"/>, there are no more changes at present; otherwise there may
-/// be some, even if this result has none.
+/// The revision to continue from. If it is above <paramref name="Revision"/>, there are no more changes currently; otherwise there may be
+/// some, even if this result has none.
 /// </param>
 /// <param name="Changes">
 /// All changes to the range from the requested revision to the one before <paramref name="Next"/>, in their order.
@@ -126,5 +126,8 @@ public sealed record StatisticsResult(long Revision, long CompactRevision, long 
 }
 
 /// <summary>The operation was rejected and changed nothing.</summary>
-/// <param name="Message">A sentence with the rule and the value, but without any stored bytes.</param>
+/// <param name="Message">
+/// A sentence with the rule and the value, but without any stored bytes. For a logged operation it is replicated state: sessions cache it
+/// and snapshots include it, so learners of different versions would diverge if its wording changed.
+/// </param>
 public sealed record FailedResult(StoreError Error, string Message) : OperationResult;

@@ -1,10 +1,10 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>A limit for the present keys that begin with a prefix. Bytes are counted as for the size of the store.</summary>
+/// <summary>A limit for the current keys that begin with a prefix. Bytes are counted as for the size of the store.</summary>
 /// <param name="BytesMax">Above 0; in a <see cref="SetQuotaOperation"/>, 0 removes the quota.</param>
 public sealed record PrefixQuota(ReadOnlyMemory<byte> Prefix, long BytesMax)
 {
-    /// <summary>Quotas in a store. A list of all of them fits into a message.</summary>
+    /// <summary>The maximum number of quotas in a store, so that a list of all fits into a message.</summary>
     public const int CountMax = 1_024;
 
     /// <summary>The longest prefix.</summary>
@@ -23,8 +23,8 @@ public sealed record QuotaUse(PrefixQuota Quota, long Bytes);
 /// <summary>Sets, changes or removes a quota. It takes no revision. Learners know it from version 0.5.0 on.</summary>
 public sealed record SetQuotaOperation(PrefixQuota Quota) : Operation;
 
-/// <summary>Lists the quotas of the prefixes that the caller may read whole.</summary>
+/// <summary>Lists the quotas of the prefixes whose keys the caller may all read.</summary>
 public sealed record QuotasOperation : Operation;
 
-/// <summary>Quotas in the order of their prefixes. After a change it has the one that was set, or none.</summary>
+/// <summary>Quotas, sorted by prefix. After a <see cref="SetQuotaOperation"/> it has only the quota that was set, or none.</summary>
 public sealed record QuotasResult(long Revision, IReadOnlyList<QuotaUse> Quotas) : OperationResult;

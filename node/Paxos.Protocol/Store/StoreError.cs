@@ -133,7 +133,9 @@ public static class AccessFailures
     public static FailedResult Denied { get; } = new(StoreError.PermissionDenied, "No role of the user allows this: ask root for one.");
 }
 
-/// <summary>The results of operations that the store's state does not allow.</summary>
+/// <summary>
+/// The errors for operations that the store's state does not allow. Their texts are replicated state, and must not change.
+/// </summary>
 internal static class StoreFailures
 {
     public static readonly FailedResult Corrupt = new(StoreError.Corrupt, "Learners differ: everything is refused until the alarm ends.");

@@ -14,7 +14,7 @@ public sealed record StoreMetadata(long Revision, long CompactRevision)
     /// <summary>Users and roles.</summary>
     public AccessTable Access { get; init; } = AccessTable.Empty;
 
-    /// <summary>The quotas of prefixes, in the order of those.</summary>
+    /// <summary>The prefix quotas, sorted by prefix.</summary>
     public IReadOnlyList<PrefixQuota> Quotas { get; init; } = [];
 
     /// <summary>The progress of the sweep after the last compaction; null when it is complete.</summary>
@@ -46,5 +46,5 @@ public readonly record struct Alarm(ulong MemberId, AlarmKind Kind);
 /// <param name="EndsAt">The cluster time at which it expires, in milliseconds.</param>
 public readonly record struct Lease(long Id, long TimeToLiveSeconds, long EndsAt);
 
-/// <summary>What a store has executed since it was loaded, inside transactions too. It is no part of the replicated state.</summary>
+/// <summary>What a store has executed since it was loaded, inside transactions too. It is not a part of the replicated state.</summary>
 public readonly record struct OperationCounts(long Puts, long Deletions, long Ranges, long Transactions);

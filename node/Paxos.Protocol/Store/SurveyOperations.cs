@@ -1,9 +1,9 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>What a <see cref="SurveyOperation"/> finds out. Messages contain the numbers.</summary>
+/// <summary>The kinds of <see cref="SurveyOperation"/>. Messages contain the numbers.</summary>
 public enum SurveyKind
 {
-    /// <summary>One level of the tree that slashes make: the next keys and prefixes, with their numbers of keys.</summary>
+    /// <summary>Lists one level of the slash-separated hierarchy, like a directory: keys, and prefixes with their key counts.</summary>
     Level = 1,
 
     /// <summary>The next keys that contain a text.</summary>
@@ -14,17 +14,17 @@ public enum SurveyKind
 }
 
 /// <summary>
-/// One step of a walk over the keys with a prefix. It visits a bounded number of keys in a frozen view, and only those that the caller may
-/// read.
+/// Reads one page of a key listing, search or usage report under a prefix, called a survey. It visits a bounded number of keys in a frozen
+/// view, and only keys that the caller may read.
 /// </summary>
 /// <param name="Prefix">At most <see cref="NameBytesMax"/> bytes.</param>
-/// <param name="Limit">The most rows, 1 to <see cref="RowsMax"/>. A survey of usage may add two that it has seen only in part.</param>
+/// <param name="Limit">The maximum number of rows, 1 to <see cref="RowsMax"/>. A usage report may add two partial rows.</param>
 public sealed record SurveyOperation(SurveyKind Kind, ReadOnlyMemory<byte> Prefix, int Limit) : ViewOperation
 {
-    /// <summary>Longer names are cut, so that a list of the longest keys stays small.</summary>
+    /// <summary>Longer names are truncated, so that a list of long keys stays small.</summary>
     public const int NameBytesMax = 1_024;
 
-    /// <summary>With the longest names these make a quarter of a megabyte.</summary>
+    /// <summary>The maximum number of rows: a quarter of a megabyte with the longest names.</summary>
     public const int RowsMax = 250;
 
     /// <summary>The keys that a step visits: a few milliseconds, for which other views wait.</summary>
@@ -54,18 +54,32 @@ public enum RowKind
 }
 
 /// <summary>A key or a group of keys.</summary>
-/// <param name="Keys">How many exist.</param>
-/// <param name="Bytes">Of those keys, as quotas count them. Only for usage.</param>
-/// <param name="HistoryBytes">Of older versions and deleted keys, which a compaction frees. Only for usage.</param>
+/// <param name="Keys">The number of live keys.</param>
+/// <param name="Bytes">Their size, as quotas count it. Only for usage.</param>
+/// <param name="HistoryBytes">The size of older versions and deleted keys, which a compaction frees. Only for usage.</param>
 public sealed record SurveyRow(ReadOnlyMemory<byte> Name, RowKind Kind, long Keys, long Bytes = 0, long HistoryBytes = 0)
 {
-    /// <summary>What rows of usage are ordered by.</summary>
+    /// <summary>The total size, by which usage rows are sorted.</summary>
     public long AllBytes => Bytes + HistoryBytes;
 
     /// <summary>The first key after those of this row; empty if there can be none.</summary>
-    public ReadOnlyMemory<byte> End => Kind == RowKind.Key ? (byte[])[.. Name.Span, 0]
-        : KeyRange.OfPrefix(Name) is { IsUnbounded: false } range ? range.RangeEnd
-        : default;
+    public ReadOnlyMemory<byte> End
+    {
+        get
+        {
+            if (Kind == RowKind.Key)
+            {
+                return (byte[])[.. Name.Span, 0];
+            }
+
+            if (KeyRange.OfPrefix(Name) is { IsUnbounded: false } range)
+            {
+                return range.RangeEnd;
+            }
+
+            return default;
+        }
+    }
 
     /// <summary>This row with the numbers of another added.</summary>
     public SurveyRow Plus(SurveyRow other) =>
@@ -79,20 +93,20 @@ public sealed record SurveyResult(long Revision, IReadOnlyList<SurveyRow> Rows, 
     : OperationResult;
 
 /// <summary>Reads the newest versions of one key between two revisions. A key that the caller may not read has none.</summary>
-/// <param name="IsCut">Whether the key is only the beginning of one, and stands for the first that exists.</param>
+/// <param name="IsCut">Whether the key is truncated. The first existing key with this prefix is read then.</param>
 /// <param name="After">Only versions above this revision.</param>
 /// <param name="Before">Only versions below this revision; 0 for no bound.</param>
 public sealed record VersionsOperation(ReadOnlyMemory<byte> Key, bool IsCut, long After, long Before) : ViewOperation
 {
-    /// <summary>Versions in a result.</summary>
+    /// <summary>The maximum number of versions in a result.</summary>
     public const int CountMax = 10;
 
-    /// <summary>Longer values are cut.</summary>
+    /// <summary>Longer values are truncated.</summary>
     public const int ValueBytesMax = 32 << 10;
 }
 
 /// <summary>A version without its key.</summary>
-/// <param name="ValueBytes">The length of its value before that was cut.</param>
+/// <param name="ValueBytes">The length of the value before truncation.</param>
 public sealed record ShownVersion(KeyValue Version, long ValueBytes);
 
 /// <summary>Versions of a key, the newest first.</summary>

@@ -1,21 +1,21 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>How a learner holds large values. Learners may differ in all of it.</summary>
+/// <summary>A learner's settings for key-value separation. They may differ between learners.</summary>
 public sealed record ValueLimits
 {
-    /// <summary>Large values in a store from which they are kept apart. Below it, a whole snapshot costs little.</summary>
+    /// <summary>The default of <see cref="ApartBytes"/>. Below it, a snapshot that includes all values is cheap.</summary>
     public const long ApartBytesDefault = 32 << 20;
 
-    /// <summary>What one read or batch loads beforehand at most. It is more than the answer of any single command.</summary>
+    /// <summary>The maximum that one read or batch prefetches. It exceeds the response of any single command.</summary>
     public const int LoadedBytesMax = 16 << 20;
 
-    /// <summary>The learner proposes to keep large values apart when the store has more of them than this.</summary>
+    /// <summary>The learner proposes key-value separation when the store's large values exceed this total size.</summary>
     public long ApartBytes { get; init; } = ApartBytesDefault;
 
-    /// <summary>The most memory for values that are in files too. It is less where the index leaves less.</summary>
+    /// <summary>The maximum size of the value cache. The cache is smaller if the index leaves less memory.</summary>
     public long CacheBytes { get; init; } = long.MaxValue;
 
-    /// <summary>The values that may wait for the disk, beyond which no batch is applied; as much again for those that are read.</summary>
+    /// <summary>The size of the write queue, beyond which no batch is applied. The same limit applies to reads in flight.</summary>
     public long QueueBytes { get; init; } = 64 << 20;
 
     /// <summary>The size of a value file.</summary>
@@ -27,6 +27,6 @@ public sealed record ValueLimits
     /// <summary>The time in which all values are read once, to find damage before a caller does: a day.</summary>
     public int ScrubMilliseconds { get; init; } = 86_400_000;
 
-    /// <summary>The bytes of replaced values that stay cached: more than a watch is behind while its caller reads.</summary>
+    /// <summary>How many bytes of overwritten values stay cached, for watches that lag slightly.</summary>
     public long ReplacedBytes { get; init; } = 16 << 20;
 }

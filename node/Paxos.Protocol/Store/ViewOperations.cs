@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store;
 
-// A large answer flows from a frozen view of one learner:
+// A large response is streamed from a frozen view of one learner:
 //
 //     client node                          learner
 //         │─ BoundedRead, or OpenView ──────▶│  checks the caller, freezes the store
@@ -8,10 +8,10 @@ namespace Paxos.Protocol.Store;
 //         │─ ReadSlice 0, 1, 2, … ──────────▶│  as fast as the application takes them
 //         │─ CloseView ─────────────────────▶│
 //
-// Any step may find the view closed. The client node then opens the same scans again, at whichever learner, and goes on with the next
+// Any step may find the view closed. The client node then opens the same scans again, at whichever learner, and continues with the next
 // slice: scans name their revisions, so they give the same bytes everywhere.
 
-/// <summary>A read that never enters the log. Learners before 0.5.0 answer it as malformed.</summary>
+/// <summary>A read that never enters the log. Learners before 0.5.0 reject it as malformed.</summary>
 public abstract record ViewOperation : Operation
 {
     private protected ViewOperation()
@@ -19,26 +19,28 @@ public abstract record ViewOperation : Operation
     }
 }
 
-/// <summary>Gives the ordinary result of a small and quick read, and a <see cref="ViewResult"/> with an outline otherwise.</summary>
+/// <summary>
+/// A read that returns its normal result if it is small and fast, and otherwise opens a view and returns a <see cref="ViewResult"/>.
+/// </summary>
 /// <param name="Read">A range, or a transaction of ranges.</param>
-/// <param name="BytesMax">The most keys and values that an ordinary result may have.</param>
+/// <param name="BytesMax">The maximum size of the keys and values in a normal result.</param>
 /// <param name="SliceBytes">The size of every slice but the last.</param>
 public sealed record BoundedReadOperation(Operation Read, int BytesMax, int SliceBytes) : ViewOperation;
 
-/// <summary>Opens a view for a call that has begun, whose revisions may be compacted by now (rule M2).</summary>
+/// <summary>Opens a view for a call in progress, whose revisions may have been compacted since it started (rule M2).</summary>
 /// <param name="SliceBytes">The size of every slice but the last.</param>
 public sealed record OpenViewOperation(IReadOnlyList<Scan> Scans, int SliceBytes) : ViewOperation;
 
 /// <summary>
-/// Reads changes for a watch that had begun before they were compacted, from the history that a learner retains for
-/// <see cref="ViewLimits.RetainedMilliseconds"/>. Learners before 0.6.0 answer it as malformed.
+/// Reads changes for a watch that had started before they were compacted, from the history that a learner retains for
+/// <see cref="ViewLimits.RetainedMilliseconds"/>. Learners before 0.6.0 reject it as malformed.
 /// </summary>
 public sealed record RetainedChangesOperation(ChangesOperation Changes) : ViewOperation;
 
 /// <summary>A step in an open view. Its caller was checked when the view was opened.</summary>
 public abstract record ViewStep(ulong View) : ViewOperation;
 
-/// <summary>Goes on measuring, for a few milliseconds; the result is a <see cref="ViewResult"/>.</summary>
+/// <summary>Continues computing the response size, for a few milliseconds; the result is a <see cref="ViewResult"/>.</summary>
 public sealed record MeasureViewOperation(ulong View) : ViewStep(View);
 
 /// <summary>Reads a slice of a view that is measured; the result is a <see cref="SliceResult"/>.</summary>
@@ -82,7 +84,7 @@ public readonly record struct ScanSize(long Bytes, bool More, long Count);
 /// <param name="Sizes">One for each scan; none until all are measured.</param>
 public sealed record ViewResult(ulong View, long Revision, IReadOnlyList<ScanSize> Sizes) : OperationResult
 {
-    /// <summary>For a <see cref="BoundedReadOperation"/>: its result with every range cut before the first key.</summary>
+    /// <summary>For a <see cref="BoundedReadOperation"/>: its result with the keys of every range omitted.</summary>
     public OperationResult? Outline { get; init; }
 }
 

@@ -6,14 +6,14 @@ namespace Paxos.Protocol.Timing;
 /// </summary>
 public sealed class MedianClock
 {
-    /// <summary>The error of a sample at most. A process whose clock is this near the median takes its own, which is exact.</summary>
+    /// <summary>The maximum error of a sample. A process whose clock is this close to the median uses its own clock.</summary>
     public const long ToleranceMilliseconds = 500;
 
     private const long SampleAgeMillisecondsMax = 60_000;
 
     private readonly SortedDictionary<string, (long Offset, Instant At)> samples = new(StringComparer.Ordinal);
 
-    // The median of all clocks is the own one, limited to these offsets.
+    // The median of all clocks equals this process's clock, clamped to these offsets.
     private (long Low, long High, Instant Until)? bounds;
 
     /// <summary>Another node has read its clock within a round trip that ends now.</summary>

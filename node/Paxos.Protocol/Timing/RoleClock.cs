@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Timing;
 
 /// <summary>
-/// The time that a process gives its roles: its monotonic clock without the time in which the process stood still, for lack of processor
-/// time or because a signal stopped it. The others' messages may still wait to be read then, so their silence means nothing.
+/// The clock that a process gives its roles: monotonic time, minus the time in which the process was stalled by CPU starvation or a signal.
+/// Peers' messages may be unread after a stall, so it must not count towards their timeouts.
 /// </summary>
 /// <param name="start">The monotonic clock when the roles start.</param>
 public sealed class RoleClock(Instant start)
@@ -17,7 +17,7 @@ public sealed class RoleClock(Instant start)
     public Instant Read(Instant monotonic) =>
         new(Math.Min(monotonic.Milliseconds - standstillMilliseconds, tickedAt.Milliseconds + StepMillisecondsMax));
 
-    /// <summary>The same for a tick. What the gap since the last one has beyond a step is left out for good.</summary>
+    /// <summary>Like <see cref="Read"/>, but for a tick. Any gap beyond <see cref="StepMillisecondsMax"/> is skipped permanently.</summary>
     public Instant Tick(Instant monotonic)
     {
         tickedAt = Read(monotonic);

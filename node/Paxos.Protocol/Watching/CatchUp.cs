@@ -5,8 +5,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Serves the watches that lag until the <see cref="SharedFeed"/> can take over: those that begin in the past, those whose events found no
-/// memory, and those that a very large revision concerns. Watches that need the same read share it, and connections are queued fairly.
+/// Serves lagging watches (etcd's unsynced watchers) until the <see cref="SharedFeed"/> can take over: those that start in the past, whose
+/// events did not fit into memory, or that hit a very large revision. Identical reads are shared, and connections are queued fairly.
 /// </summary>
 internal sealed class CatchUp(WatchHub hub)
 {
@@ -17,13 +17,13 @@ internal sealed class CatchUp(WatchHub hub)
 
     private readonly SortedDictionary<GroupKey, (LinkedList<Watch> Watches, FairQueue<GroupKey>.Place Place)> groups = new(Order);
 
-    // These read also while memory is short, because their events may be few enough for what each stream is guaranteed.
+    // Untried watches are read even while memory is low, because their events may fit into each stream's guaranteed memory.
     private readonly FairQueue<GroupKey> untried = new();
     private readonly FairQueue<GroupKey> refused = new();
     private int reads;
     private bool wasRefusedLast;
 
-    /// <summary>Whether a watch whose caller reads waits for the node's memory.</summary>
+    /// <summary>Whether a watch with a responsive caller is waiting for the node's memory.</summary>
     public bool IsStarved => refused.Count > 0 && hub.Memory.IsShort;
 
     /// <summary>Serves a watch from its position on.</summary>
@@ -56,7 +56,7 @@ internal sealed class CatchUp(WatchHub hub)
         }
     }
 
-    /// <summary>A stream or a connection has given memory back.</summary>
+    /// <summary>Resumes waiting watches after a stream or a connection has released memory.</summary>
     public void OnReleased(EventAccount account)
     {
         if (account.Waiting.Count > 0 && !hub.Memory.IsFull(account))
@@ -85,7 +85,7 @@ internal sealed class CatchUp(WatchHub hub)
         Add(watch);
     }
 
-    /// <summary>Begins the reads that are due.</summary>
+    /// <summary>Starts the reads that are due.</summary>
     public void Advance()
     {
         while (reads < hub.Limits.CatchUpReadsMax && ChooseQueue() is { } queue)
@@ -108,20 +108,33 @@ internal sealed class CatchUp(WatchHub hub)
 
     private FairQueue<GroupKey> QueueOf(GroupKey key) => key.NeedsMemory ? refused : untried;
 
-    private FairQueue<GroupKey>? ChooseQueue() =>
-        refused.Count > 0 && !hub.Memory.IsShort && (untried.Count == 0 || !wasRefusedLast) ? refused : untried.Count > 0 ? untried : null;
+    private FairQueue<GroupKey>? ChooseQueue()
+    {
+        if (refused.Count > 0 && !hub.Memory.IsShort && (untried.Count == 0 || !wasRefusedLast))
+        {
+            return refused;
+        }
 
-    // Nothing is read for a caller that has not taken what it has.
+        return untried.Count > 0 ? untried : null;
+    }
+
+    // Backpressure: read nothing more for a caller that has not consumed its pending replies.
     private bool TryPark(Watch watch)
     {
         var stream = watch.Session.Account;
-        var full = hub.Memory.IsFull(stream) ? stream : watch.NeedsMemory && hub.Memory.IsFull(stream.Parent!) ? stream.Parent : null;
-        if (full is not null)
+        if (hub.Memory.IsFull(stream))
         {
-            watch.MoveTo(full.Waiting);
+            watch.MoveTo(stream.Waiting);
+            return true;
         }
 
-        return full is not null;
+        if (watch.NeedsMemory && hub.Memory.IsFull(stream.Parent!))
+        {
+            watch.MoveTo(stream.Parent!.Waiting);
+            return true;
+        }
+
+        return false;
     }
 
     private void AddAll(LinkedList<Watch> watches) => Array.ForEach([.. watches], Add);
@@ -145,7 +158,7 @@ internal sealed class CatchUp(WatchHub hub)
             hub.Memory.Total.Charge(-reserved);
             if (result is FailedResult { Error: StoreError.Compacted })
             {
-                hub.Ask(new(new StatisticsOperation(), RequestKind.SerializableRead), statistics => OnCompacted(watches, statistics));
+                hub.Query(new(new StatisticsOperation(), RequestKind.SerializableRead), statistics => OnCompacted(watches, statistics));
                 return;
             }
 
@@ -158,7 +171,7 @@ internal sealed class CatchUp(WatchHub hub)
         });
     }
 
-    // The watches that the result has not brought further are still in the list.
+    // Watches that made no progress are still in the list.
     private void EndRead(LinkedList<Watch> watches)
     {
         reads--;
@@ -180,7 +193,7 @@ internal sealed class CatchUp(WatchHub hub)
             }
             else if (result.Next >= hub.Feed.JoinsFrom && (hub.Feed.JoinsFrom > 0 || result.Next > result.Revision))
             {
-                // A watch that is far behind does not begin the feed, or all that join it would have to wait.
+                // A watch that is far behind must not start the feed, or all watches that join it would have to wait.
                 watch.Position = result.Next;
                 hub.Feed.Join(watch);
             }
@@ -206,7 +219,7 @@ internal sealed class CatchUp(WatchHub hub)
         watch.Session.Replies.Add(new WatchReply(WatchReplyKind.LargeRevision, watch.Id, revision) { Watch = watch });
     }
 
-    // The answer may come from another learner, which has not compacted yet. And a watch loses nothing by a compaction before its start.
+    // The response may come from another learner, which has not compacted yet. And a watch loses nothing by a compaction before its start.
     private void OnCompacted(LinkedList<Watch> watches, OperationResult? statistics)
     {
         var compactRevision = (statistics as StatisticsResult)?.CompactRevision ?? 0;

@@ -11,12 +11,12 @@ internal sealed class EventAccount(EventAccount? parent)
 
     public long Bytes { get; private set; }
 
-    /// <summary>The lagging watches that go on when it is no longer full.</summary>
+    /// <summary>The lagging watches that resume when this account is no longer full.</summary>
     public LinkedList<Watch> Waiting { get; } = [];
 
     public bool Holds(EventBatch batch) => holds.ContainsKey(batch);
 
-    /// <param name="bytes">Negative to give them back.</param>
+    /// <param name="bytes">Negative to release memory.</param>
     public void Charge(long bytes)
     {
         Bytes += bytes;

@@ -2,10 +2,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>The events of whole revisions, as all watches with equal options get them. They are held and counted once for all.</summary>
+/// <summary>The events of one or more complete revisions. Watches with equal options share a batch, so its memory counts once.</summary>
 public sealed class EventBatch
 {
-    /// <summary>A host may keep encoded copies of keys and values up to this size. Longer ones it must send from where they are.</summary>
+    /// <summary>The host may cache encoded copies of keys and values up to this size. It must send longer ones without copying.</summary>
     public const int CopiedBytesMax = 1 << 10;
 
     private readonly List<Change> changes;
@@ -21,10 +21,10 @@ public sealed class EventBatch
         HeldBytes = (needsCopy ? Bytes : resultBytes) + changes.Sum(change => Math.Min(change.Bytes, 2 * CopiedBytesMax));
     }
 
-    /// <summary>At least one.</summary>
+    /// <summary>The events; at least one.</summary>
     public IReadOnlyList<Change> Changes => changes;
 
-    /// <summary>For the host, which encodes them once for all streams.</summary>
+    /// <summary>The host's cached encoding, shared by all streams.</summary>
     public object? Encoded { get; set; }
 
     /// <summary>The memory that they take, with their encoded form.</summary>
@@ -49,7 +49,9 @@ public sealed class EventBatch
         return selected.Count > 0 ? new(selected, resultBytes) : null;
     }
 
-    /// <summary>Called before a stream gets them, so that they keep no more alive than <see cref="HeldBytes"/>.</summary>
+    /// <summary>
+    /// Copies the events if needed, so that they retain at most <see cref="HeldBytes"/>. Called before a stream receives them.
+    /// </summary>
     internal void Detach()
     {
         for (var index = 0; needsCopy && index < changes.Count; index++)

@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Decides who may hold more events (rule X4). A stream, its connection and the node each have a limit, and one batch may pass it. A watch
-/// that is refused loses nothing: it lags, and reads its events again later.
+/// Limits the memory of buffered watch events (rule X4). A stream, its connection and the node each have a limit, which one batch may
+/// exceed. A refused watch loses no events: it lags, and reads them again later.
 /// </summary>
 internal sealed class EventMemory(WatchLimits limits)
 {
@@ -12,10 +12,24 @@ internal sealed class EventMemory(WatchLimits limits)
 
     public bool IsShort => Total.Bytes >= limits.CapacityBytes;
 
-    // Backlogs get less as the memory fills, which keeps its last quarter for callers that have taken everything.
-    private long StreamBytesMax => 2 * Total.Bytes < limits.CapacityBytes ? limits.StreamBytes
-        : 4 * Total.Bytes < 3 * limits.CapacityBytes ? limits.StreamBytes / 4
-        : limits.GuaranteedBytes;
+    // The limit per stream shrinks as memory fills, which reserves the last quarter for callers without a backlog.
+    private long StreamBytesMax
+    {
+        get
+        {
+            if (2 * Total.Bytes < limits.CapacityBytes)
+            {
+                return limits.StreamBytes;
+            }
+
+            if (4 * Total.Bytes < 3 * limits.CapacityBytes)
+            {
+                return limits.StreamBytes / 4;
+            }
+
+            return limits.GuaranteedBytes;
+        }
+    }
 
     public EventAccount OpenStream(ulong connection)
     {
@@ -33,8 +47,16 @@ internal sealed class EventMemory(WatchLimits limits)
         }
     }
 
-    public bool IsFull(EventAccount account) =>
-        account.Bytes >= (account == Total ? limits.CapacityBytes : account.Parent == Total ? limits.CapacityBytes / 2 : StreamBytesMax);
+    public bool IsFull(EventAccount account)
+    {
+        if (account == Total)
+        {
+            return IsShort;
+        }
+
+        var isConnection = account.Parent == Total;
+        return account.Bytes >= (isConnection ? limits.CapacityBytes / 2 : StreamBytesMax);
+    }
 
     /// <param name="isReserved">Whether the node's memory for the events was reserved before they were read.</param>
     public bool Admits(EventAccount stream, EventBatch batch, bool isReserved)
@@ -44,7 +66,8 @@ internal sealed class EventMemory(WatchLimits limits)
             return true;
         }
 
-        // What an account holds already costs it no more. But it may hold a small batch only for the guarantee to another stream.
+        // A batch that an account already holds is free. Small batches are excluded: they may be held only under another stream's
+        // guarantee.
         var isLarge = batch.HeldBytes > limits.GuaranteedBytes;
         return Takes(stream) && Takes(stream.Parent!) && (isReserved || Takes(Total));
 

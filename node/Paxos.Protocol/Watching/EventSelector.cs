@@ -2,8 +2,8 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>Gives the watches of one range their events from one result. Nearly all get the same, and share a batch.</summary>
-/// <param name="changes">Those of the range.</param>
+/// <summary>Selects the events of one result for each watch on a range. Most watches get the same events, and share a batch.</summary>
+/// <param name="changes">The changes within the range.</param>
 /// <param name="resultBytes">The size of the whole result.</param>
 internal sealed class EventSelector(IReadOnlyList<Change> changes, long resultBytes)
 {

@@ -3,32 +3,34 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>What a <see cref="WatchHub"/> needs of its node. No member may call the hub.</summary>
+/// <summary>The services that a <see cref="WatchHub"/> needs from its node. Implementations must not call back into the hub.</summary>
 public interface IWatchHost
 {
-    /// <summary>Whether authentication is enabled, as far as the node has seen. If it errs, the next changes tell.</summary>
+    /// <summary>
+    /// Whether authentication is enabled, as far as the node knows. If this is stale, the next read of changes corrects it.
+    /// </summary>
     public bool KnowsUsers { get; }
 
     /// <summary>How long the node has known no leader.</summary>
     public long MillisecondsWithoutLeader { get; }
 
-    /// <summary>Whether others lack the memory that a large revision holds while it is streamed.</summary>
+    /// <summary>Whether other responses are waiting for the memory that a large revision holds while it is streamed.</summary>
     public bool IsStreamingMemoryShort { get; }
 
     /// <summary>Sends a query to a learner. <see cref="WatchHub.OnResult"/> must follow.</summary>
     public void Send(WatchQuery query);
 
-    /// <summary>Tells the server of a stream that something has changed.</summary>
+    /// <summary>Notifies a stream's handler of a state change.</summary>
     public void Signal(WatchSession session, SessionSignal signal);
 
-    /// <summary>A watch has begun or ceased to lag behind the others.</summary>
+    /// <summary>Called when a watch starts or stops lagging.</summary>
     public void OnLagging(CreateWatch watch, bool isLagging);
 
-    /// <summary>A watch has ended, or will never begin. Called once for each command.</summary>
+    /// <summary>Called once for each <see cref="CreateWatch"/>, when its watch is closed or rejected.</summary>
     public void OnEnded(CreateWatch watch);
 }
 
-/// <summary>What the server of a stream must know.</summary>
+/// <summary>A notification for the handler of a watch stream.</summary>
 public enum SessionSignal
 {
     /// <summary>There are replies, after <see cref="WatchHub.Take"/> has found none.</summary>
@@ -37,14 +39,14 @@ public enum SessionSignal
     /// <summary>Commands may be submitted again.</summary>
     TakesCommands,
 
-    /// <summary>Its caller takes nothing while others wait for memory. The host must reset the stream and close the session.</summary>
+    /// <summary>The caller is not reading while others wait for memory. The host must reset the stream and close the session.</summary>
     Evicted,
 }
 
 /// <summary>A read of the store for watches.</summary>
 public sealed record WatchQuery(Operation Operation, RequestKind Kind)
 {
-    /// <summary>After this time it has failed.</summary>
+    /// <summary>The query's timeout.</summary>
     public long TimeoutMilliseconds { get; init; } =
         Kind == RequestKind.Watch ? WatchLimits.PollMilliseconds : WatchLimits.QueryMilliseconds;
 

@@ -2,7 +2,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>How the ranges of watches relate.</summary>
+/// <summary>Ordering, overlap and union of the key ranges of watches.</summary>
 internal static class KeyRanges
 {
     public static KeyRange All { get; } = new(KeyRange.Unbounded, KeyRange.Unbounded);

@@ -1,12 +1,12 @@
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Tells a stream how far its watches are (rule X2). A client resumes after the revision that it is told, so a report must be neither
-/// below a watch's start or last event, nor above what any of its watches has got.
+/// Sends a stream's progress notifications (rule X2). A client resumes after the reported revision, so that must be neither below a watch's
+/// start or last event, nor above what any of the stream's watches has received.
 /// </summary>
 internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
 {
-    // The revision that the answer to a request, and the notifications, must reach; 0 while none is due.
+    // The revisions that a requested report and the periodic notifications must reach; 0 while none is due.
     private long requested;
     private long notified;
     private WatchTimer? timer;
@@ -27,7 +27,7 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
         Resume();
     }
 
-    /// <summary>Makes notifications due after the interval, with a random part so that streams do not report together.</summary>
+    /// <summary>Schedules the next notifications, with jitter so that streams do not report at the same time.</summary>
     public void Schedule()
     {
         var interval = hub.Limits.NotifyMilliseconds;
@@ -38,7 +38,9 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
         });
     }
 
-    /// <summary>Sends the reports that are true now. A request waits for lagging watches, but later commands do not.</summary>
+    /// <summary>
+    /// Sends the reports whose revision is reached. A progress request waits for lagging watches, but later commands do not.
+    /// </summary>
     public void Resume()
     {
         if (IsWaiting || session.IsClosed)
@@ -48,7 +50,7 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
 
         if (requested > 0 && session.LaggingCount == 0)
         {
-            AnswerRequest();
+            RespondToRequest();
         }
 
         if (notified > 0 && !IsWaiting)
@@ -73,7 +75,7 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
         }
     }
 
-    private void AnswerRequest()
+    private void RespondToRequest()
     {
         var watches = session.Watches.Values;
         var revision = Math.Max(requested, watches.Select(hub.Feed.PositionOf).DefaultIfEmpty().Max() - 1);
@@ -84,7 +86,7 @@ internal sealed class ProgressReporter(WatchHub hub, WatchSession session)
 
         requested = 0;
 
-        // As in etcd, there is no answer while a watch waits for a future revision.
+        // As in etcd, there is no response while a watch waits for a future revision.
         if (watches.Count > 0 && watches.All(watch => watch.Request.StartRevision <= revision))
         {
             session.Replies.Add(new WatchReply(WatchReplyKind.Progress, WatchReply.NoWatch, revision));

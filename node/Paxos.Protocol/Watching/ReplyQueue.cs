@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Watching;
 
-/// <summary>The replies of one stream, from their making until its caller has taken them.</summary>
+/// <summary>Buffers the replies of one watch stream until its caller has read them.</summary>
 internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
 {
     // The memory of a reply, and of each reference to events.
@@ -15,7 +15,7 @@ internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
     // Later events must not overtake a reply of another kind, which may report progress.
     private long lastBarrier;
 
-    /// <summary>For how long the caller has taken nothing of what is being sent to it.</summary>
+    /// <summary>How long the caller has read nothing of the replies being sent.</summary>
     public int StalledSeconds { get; set; }
 
     public bool IsSending => taken.Count > 0;
@@ -36,8 +36,8 @@ internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
     }
 
     /// <summary>
-    /// Adds events to the watch's reply that waits, or else in a new one. So a caller that is slower than the store gets fewer and larger
-    /// responses, which cost it less.
+    /// Appends events to the watch's queued reply, or queues a new one. So a slow caller gets fewer and larger responses, which are cheaper
+    /// to process.
     /// </summary>
     /// <returns>False if there is no memory for them.</returns>
     public bool TryAdd(Watch watch, EventBatch batch, long completeTo, bool isReserved)
@@ -64,7 +64,7 @@ internal sealed class ReplyQueue(WatchHub hub, WatchSession session)
         return true;
     }
 
-    /// <summary>The next replies, which leave together. A large revision comes alone.</summary>
+    /// <summary>The next replies to send together. A large revision is returned alone.</summary>
     public IReadOnlyList<WatchReply> Take()
     {
         var bytes = 0L;

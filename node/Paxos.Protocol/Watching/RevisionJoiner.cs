@@ -4,10 +4,10 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// One read of the feed, in whole revisions. A learner splits a revision that is too long for one result; this joins the parts. Of one
-/// that is too large to be held it keeps no changes, but a range that has all its keys.
+/// Reassembles a revision that a learner split over several results, for one read of the <see cref="SharedFeed"/>. If the revision is too
+/// large to buffer, it keeps only a range that covers its keys.
 /// </summary>
-/// <param name="done">Gets the result, and the range of what was omitted.</param>
+/// <param name="done">Receives the result, and the range of what was omitted.</param>
 internal sealed class RevisionJoiner(WatchHub hub, ChangesOperation read, Action<OperationResult?, KeyRange?> done)
 {
     private readonly List<Change> changes = [];

@@ -4,19 +4,19 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Reads the store's revision for the commands of a stream, until there is an answer. If no leader confirms it for longer than an election
-/// takes, it is that of a learner: as in etcd, a watch at a node that is cut off begins with the state of that node.
+/// Reads the store's revision for a stream's commands, retrying until it succeeds. If no leader confirms it within an election's duration,
+/// it falls back to a serializable read: as in etcd, a watch on a partitioned node starts from that node's state.
 /// </summary>
-/// <param name="done">Gets the answer, and whether a leader has confirmed it.</param>
+/// <param name="done">Receives the response, and whether a leader has confirmed it.</param>
 internal sealed class RevisionLookup(WatchHub hub, WatchSession session, Action<StatisticsResult, bool> done)
 {
-    // Longer than an election: a watch that begins during one shall not get changes that were answered before it.
+    // Longer than an election, so that a watch created during one does not receive writes that were acknowledged before it.
     private const int LeaderMilliseconds = 2_000;
 
     private readonly Instant began = hub.Timers.Now;
     private bool hasWaitedLong;
 
-    public void Ask()
+    public void Query()
     {
         if (session.IsClosed)
         {
@@ -26,16 +26,16 @@ internal sealed class RevisionLookup(WatchHub hub, WatchSession session, Action<
         var withoutLeader = hub.Host.MillisecondsWithoutLeader;
         var expectsLeader = Math.Max(hub.Timers.Now.Since(began), withoutLeader) < LeaderMilliseconds;
 
-        // A leader that is known and has not confirmed yet may only be far away, so it gets the time of any other read, once.
+        // A known leader that has not confirmed yet may just be far away, so try once with the normal read timeout.
         var waitsLong = !expectsLeader && !hasWaitedLong && withoutLeader == 0;
         hasWaitedLong |= waitsLong;
         var kind = expectsLeader || waitsLong ? RequestKind.LinearizableRead : RequestKind.SerializableRead;
         var timeout = expectsLeader ? LeaderMilliseconds : WatchLimits.QueryMilliseconds;
-        hub.Ask(new(new StatisticsOperation(), kind) { TimeoutMilliseconds = timeout }, result =>
+        hub.Query(new(new StatisticsOperation(), kind) { TimeoutMilliseconds = timeout }, result =>
         {
             if (result is not StatisticsResult statistics)
             {
-                hub.Timers.After(WatchLimits.RetryMilliseconds, Ask);
+                hub.Timers.After(WatchLimits.RetryMilliseconds, Query);
             }
             else if (!session.IsClosed)
             {

@@ -3,8 +3,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Runs the commands of one stream in their order. The store's revision is read after they have arrived, so a watch begins after every
-/// write that was answered before it was requested.
+/// Runs the commands of one stream in their order. The store's revision is read after they have arrived, so a watch starts after every
+/// write that was acknowledged before it was requested.
 /// </summary>
 internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 {
@@ -13,12 +13,12 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 
     // How many commands at the front of the queue the last lookup was for.
     private int prepared;
-    private int questions;
+    private int pendingQueries;
     private bool isHostWaiting;
     private bool hasFailed;
     private long nextId;
 
-    // A caller that does not take its replies gets no more of them.
+    // Backpressure: run no commands for a caller that is not reading its replies.
     private bool IsBlocked => hasFailed || hub.Memory.IsFull(session.Account);
 
     private bool TakesMore => queue.Count == 0 || (queue.Count < WatchLimits.CommandsMax && !IsBlocked);
@@ -39,13 +39,13 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 
     public void Advance()
     {
-        while (queue.Count > 0 && questions == 0 && !session.Progress.IsWaiting)
+        while (queue.Count > 0 && pendingQueries == 0 && !session.Progress.IsWaiting)
         {
             if (prepared == 0)
             {
                 prepared = queue.Count;
-                questions = 1;
-                new RevisionLookup(hub, session, OnRevision).Ask();
+                pendingQueries = 1;
+                new RevisionLookup(hub, session, OnRevision).Query();
             }
             else if (IsBlocked)
             {
@@ -79,29 +79,29 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
     private void OnRevision(StatisticsResult statistics, bool isConfirmed)
     {
         store = (statistics, isConfirmed);
-        questions = 0;
+        pendingQueries = 0;
         foreach (var pending in queue.Take(hub.Host.KnowsUsers ? prepared : 0))
         {
             if (pending.Command is CreateWatch create)
             {
-                questions++;
-                hub.Rights.Ask(create, answer => OnRight(pending, answer));
+                pendingQueries++;
+                hub.Rights.Query(create, result => OnRight(pending, result));
             }
         }
 
         Advance();
     }
 
-    private void OnRight(Pending pending, OperationResult? answer)
+    private void OnRight(Pending pending, OperationResult? result)
     {
-        pending.Right = answer;
-        if (answer is null && !hasFailed && !session.IsClosed)
+        pending.Right = result;
+        if (result is null && !hasFailed && !session.IsClosed)
         {
             hasFailed = true;
             session.Replies.Add(new WatchReply(WatchReplyKind.Unavailable, WatchReply.NoWatch, revision: 0));
         }
 
-        questions--;
+        pendingQueries--;
         Advance();
     }
 
@@ -135,9 +135,7 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
     private void Create(CreateWatch request, OperationResult? right)
     {
         var refusal = WatchRights.FindRefusal(right);
-        var reason = !request.Keys.Contains(request.Keys.From.Span) ? "mvcc: watcher range is empty"
-            : request.Id != 0 && session.Watches.ContainsKey(request.Id) ? "mvcc: duplicate watch ID provided on the WatchStream"
-            : string.Empty;
+        var reason = Validate(request);
         if (refusal is not null || reason.Length > 0)
         {
             Reject(reason, refusal);
@@ -145,7 +143,7 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
             return;
         }
 
-        // The feed may have gone further since the lookup. Beginning there spares the watch a read of its own.
+        // The feed may have advanced since the lookup. Starting at its position saves a catch-up read.
         var revision = Math.Max(store.Statistics.Revision, hub.Feed.JoinsFrom - 1);
         var watch = new Watch(request.Id != 0 ? request.Id : TakeFreeId(), request, session)
         {
@@ -157,9 +155,21 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
         Start(watch, isPast: watch.Position <= revision);
     }
 
+    // Returns etcd's error text, or an empty string for a valid request.
+    private string Validate(CreateWatch request)
+    {
+        if (!request.Keys.Contains(request.Keys.From.Span))
+        {
+            return "mvcc: watcher range is empty";
+        }
+
+        var isDuplicate = request.Id != 0 && session.Watches.ContainsKey(request.Id);
+        return isDuplicate ? "mvcc: duplicate watch ID provided on the WatchStream" : string.Empty;
+    }
+
     private void Start(Watch watch, bool isPast)
     {
-        // A learner may still have such history, but only for watches that had begun (rule M2).
+        // A learner may retain compacted history, but only for watches that existed before the compaction (rule M2).
         if (watch.Position < store.Statistics.CompactRevision)
         {
             hub.End(watch, new WatchReply(WatchReplyKind.Compacted, watch.Id, store.Statistics.CompactRevision));

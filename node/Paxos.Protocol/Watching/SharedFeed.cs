@@ -4,13 +4,13 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Reads the store's changes once for all synced watches, so that thousands cost a learner no more than one. A poll waits there for the
-/// smallest range that covers them. A watch outside that range causes a further poll, and the earlier one still serves those that it
-/// covers: so new watches cannot hold the others back.
+/// Reads the store's changes once for all synced watches, so that thousands cost a learner no more than one. It long-polls the smallest
+/// range that covers them. A new watch outside that range starts another poll, while the earlier poll keeps serving the watches that it
+/// covers. So new watches cannot delay existing ones.
 /// </summary>
 internal sealed class SharedFeed(WatchHub hub)
 {
-    // A response costs node and caller much more than one more event in it. So after many, the feed lets changes gather.
+    // A response costs far more than an extra event in it. So after a large fan-out the feed pauses, to batch more changes.
     private const int UnpacedRepliesMax = 50;
     private const int PauseMicrosecondsPerReply = 60;
     private const int PauseMillisecondsMax = 25;
@@ -24,7 +24,7 @@ internal sealed class SharedFeed(WatchHub hub)
     // Every synced watch has its events below this revision.
     private long position;
 
-    // The position from which a learner has no history any more; 0 for none.
+    // The position that a learner reported as compacted; 0 for none.
     private long compacted;
 
     /// <summary>The lowest position with which a watch can join.</summary>
@@ -50,17 +50,19 @@ internal sealed class SharedFeed(WatchHub hub)
         watches.Remove(watch);
     }
 
-    /// <summary>Hurries to a revision of the store, and resumes the reporter when it is there or has no watches.</summary>
+    /// <summary>
+    /// Reads up to a revision without waiting for changes. Resumes the reporter when the feed reaches it or has no watches.
+    /// </summary>
     public void Await(long revision, ProgressReporter reporter) => awaited.Add((revision, reporter));
 
     public void Forget(ProgressReporter reporter) => awaited.RemoveAll(each => each.Reporter == reporter);
 
-    /// <summary>Does what has become due.</summary>
+    /// <summary>Resumes progress reporters, and starts the reads that are needed.</summary>
     public void Advance()
     {
         if (compacted == position && polls.Count == 0 && watches.Count > 0)
         {
-            // The feed's position is the lowest of all, so each watch must find out for its own.
+            // The feed's position is the lowest of all, so each watch must check whether its own position is compacted.
             Drop([.. watches.All]);
         }
 

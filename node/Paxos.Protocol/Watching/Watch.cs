@@ -21,10 +21,10 @@ internal sealed class Watch
 
     public WatchSession Session { get; }
 
-    /// <summary>The first revision whose events it has not got. While it is synced, the feed's position counts if that is higher.</summary>
+    /// <summary>The first revision that it has not received. While it is synced, the feed's position applies if that is higher.</summary>
     public long Position { get; set; }
 
-    /// <summary>The newest version of users and roles in which its caller is known to have the right to it.</summary>
+    /// <summary>The newest auth version at which its caller's read permission was verified.</summary>
     public long ConfirmedAt { get; set; }
 
     public bool IsSynced { get; set; }
@@ -36,13 +36,13 @@ internal sealed class Watch
     /// <summary>Whether it has got events since progress notifications were last due.</summary>
     public bool HasEvents { get; set; }
 
-    /// <summary>The memory of the last events for it, which is the best guess for its next ones.</summary>
+    /// <summary>The size of its last event batch, used as an estimate for the next.</summary>
     public long LastBytes { get; set; }
 
-    /// <summary>Whether its last events were refused, so that reading them again is of use only with memory.</summary>
+    /// <summary>Whether its last events did not fit into memory, so that a retry must wait for free memory.</summary>
     public bool NeedsMemory { get; set; }
 
-    /// <summary>Its last reply with events, while that waits.</summary>
+    /// <summary>Its last reply with events, while that is still queued and can be appended to.</summary>
     public WatchReply? OpenReply { get; set; }
 
     /// <summary>Puts it at the end of a list, or into none. It is in at most one, which says what it waits for.</summary>

@@ -2,13 +2,13 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>A request on a stream of watches. A stream's commands are answered in their order.</summary>
+/// <summary>A request on a watch stream. A stream's commands run in order.</summary>
 public abstract record WatchCommand;
 
-/// <summary>Begins a watch.</summary>
-/// <param name="Keys">Its first key is not empty.</param>
+/// <summary>Creates a watch.</summary>
+/// <param name="Keys">The watched range. Its first key must not be empty.</param>
 /// <param name="StartRevision">The first revision, which may lie in the future; 0 for the one after the creation.</param>
-/// <param name="Caller">The host's object for the one in whose name the right to read is checked.</param>
+/// <param name="Caller">The host's object for the caller whose read permission is checked.</param>
 public sealed record CreateWatch(KeyRange Keys, long StartRevision, object Caller) : WatchCommand
 {
     /// <summary>The id that the caller has chosen; 0 for the next free one.</summary>
@@ -24,13 +24,13 @@ public sealed record CreateWatch(KeyRange Keys, long StartRevision, object Calle
     public bool NotifiesProgress { get; init; }
 }
 
-/// <summary>Takes the place of a <see cref="CreateWatch"/> that the host has refused.</summary>
+/// <summary>Replaces a <see cref="CreateWatch"/> that the host has refused, so that the rejection is sent in order.</summary>
 public sealed record RejectWatch(string Reason) : WatchCommand;
 
-/// <summary>Ends a watch. An unknown id gets no reply.</summary>
+/// <summary>Cancels a watch. An unknown id gets no reply.</summary>
 public sealed record CancelWatch(long Id) : WatchCommand;
 
-/// <summary>Asks for a revision up to which all watches of the stream have their events, at least the store's present one.</summary>
+/// <summary>Requests a revision up to which all watches of the stream have their events, at least the store's current one.</summary>
 public sealed record RequestProgress : WatchCommand;
 
 /// <summary>The progress notifications of a stream are due.</summary>

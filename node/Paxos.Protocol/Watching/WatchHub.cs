@@ -48,10 +48,10 @@ public sealed class WatchHub
 
     internal IEnumerable<Watch> Watches => sessions.SelectMany(session => session.Watches.Values);
 
-    /// <summary>The caller has taken a part of the replies that are being sent to it.</summary>
+    /// <summary>Records that the caller has read part of the replies being sent, so it is not stalled.</summary>
     public static void OnBytesTaken(WatchSession session) => session.Replies.StalledSeconds = 0;
 
-    /// <summary>Begins a stream.</summary>
+    /// <summary>Opens a stream.</summary>
     /// <param name="owner">See <see cref="WatchSession.Owner"/>.</param>
     /// <param name="connection">Streams with the same number share the limits of one caller.</param>
     public WatchSession Open(object owner, ulong connection)
@@ -61,7 +61,7 @@ public sealed class WatchHub
         return session;
     }
 
-    /// <summary>Takes a command of a stream that is open.</summary>
+    /// <summary>Handles a command of a stream that is open.</summary>
     /// <returns>Whether another one may follow before <see cref="SessionSignal.TakesCommands"/>.</returns>
     public bool Submit(WatchSession session, WatchCommand command, Instant now)
     {
@@ -71,7 +71,7 @@ public sealed class WatchHub
         return takesMore;
     }
 
-    /// <summary>Notes that the caller has taken the replies of the last call, and gives the next ones.</summary>
+    /// <summary>Releases the replies of the previous call, which the caller has read, and returns the next ones.</summary>
     /// <returns>They are valid until the next call. If there are none, <see cref="SessionSignal.HasReplies"/> follows.</returns>
     public IReadOnlyList<WatchReply> Take(WatchSession session, Instant now)
     {
@@ -90,7 +90,7 @@ public sealed class WatchHub
         return session.Replies.Take();
     }
 
-    /// <summary>Ends a stream whose replies the host no longer uses.</summary>
+    /// <summary>Closes a stream. The host must no longer use its replies.</summary>
     public void Close(WatchSession session, Instant now)
     {
         Timers.Now = now;
@@ -104,8 +104,8 @@ public sealed class WatchHub
         Advance();
     }
 
-    /// <summary>Takes the end of a query.</summary>
-    /// <param name="result">Null if no learner has answered in time.</param>
+    /// <summary>Handles the result of a query.</summary>
+    /// <param name="result">Null if no learner responded in time.</param>
     public void OnResult(WatchQuery query, OperationResult? result, Instant now)
     {
         Timers.Now = now;
@@ -113,7 +113,7 @@ public sealed class WatchHub
         Advance();
     }
 
-    /// <summary>Lets time pass.</summary>
+    /// <summary>Advances time, and runs the timers that are due.</summary>
     public void Tick(Instant now)
     {
         Timers.Now = now;
@@ -121,12 +121,14 @@ public sealed class WatchHub
         Advance();
     }
 
-    internal void Ask(WatchQuery query, Action<OperationResult?> then) => Host.Send(query with { OnResult = then });
+    internal void Query(WatchQuery query, Action<OperationResult?> then) => Host.Send(query with { OnResult = then });
 
-    /// <summary>Reads changes, from a learner's retained history if they are compacted, and holds them until all may see them.</summary>
+    /// <summary>
+    /// Reads changes, from a learner's retained history if they are compacted. Delivery waits until all watches are authorized.
+    /// </summary>
     internal void ReadChanges(ChangesOperation read, RequestKind kind, Action<OperationResult?> then)
     {
-        Ask(new(read, kind), result =>
+        Query(new(read, kind), result =>
         {
             if (result is not FailedResult { Error: StoreError.Compacted })
             {
@@ -136,7 +138,7 @@ public sealed class WatchHub
 
             // A learner before 0.6.0 does not know the operation.
             var retained = new WatchQuery(new RetainedChangesOperation(read), RequestKind.SerializableRead);
-            Ask(retained, second => Pass(second is FailedResult { Error: StoreError.Malformed } ? result : second));
+            Query(retained, second => Pass(second is FailedResult { Error: StoreError.Malformed } ? result : second));
         });
 
         void Pass(OperationResult? result)
@@ -152,7 +154,7 @@ public sealed class WatchHub
         }
     }
 
-    /// <summary>Ends a watch with its last reply.</summary>
+    /// <summary>Cancels a watch with a final reply.</summary>
     internal void End(Watch watch, WatchReply last)
     {
         watch.Session.Replies.Add(last);
@@ -195,7 +197,7 @@ public sealed class WatchHub
 
     private void Advance()
     {
-        // The feed resumes commands, which may begin and end watches whose rights are open.
+        // The feed resumes commands, which may create or cancel watches whose permission check is pending.
         do
         {
             Rights.Advance();
@@ -210,8 +212,8 @@ public sealed class WatchHub
         }
     }
 
-    // A caller that does not read loses nothing and may stay, unless others lack the memory that it holds. The checks are counted, and
-    // not the time, so that a pause of this node is held against no caller.
+    // A caller that does not read is evicted only if others need its memory. Checks are counted instead of elapsed time, so that a pause of
+    // this node does not count against callers.
     private void EvictStalled()
     {
         isCheckingStalls = false;

@@ -2,16 +2,16 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Watching;
 
-/// <summary>What a <see cref="WatchReply"/> says.</summary>
+/// <summary>The kinds of <see cref="WatchReply"/>.</summary>
 public enum WatchReplyKind
 {
     /// <summary>The watch was created at the revision.</summary>
     Created,
 
-    /// <summary>No watch was created, for the reason or by the refusal.</summary>
+    /// <summary>No watch was created; see <see cref="WatchReply.Reason"/> or <see cref="WatchReply.Refusal"/>.</summary>
     Rejected,
 
-    /// <summary>With these events, the watch has all up to the revision.</summary>
+    /// <summary>Events. The watch is complete up to the revision.</summary>
     Events,
 
     /// <summary>The events of the revision are too large to be held. The host streams them from a learner's view.</summary>
@@ -20,16 +20,16 @@ public enum WatchReplyKind
     /// <summary>The watch, or each one of the stream, has all events up to the revision.</summary>
     Progress,
 
-    /// <summary>The watch has ended as requested.</summary>
+    /// <summary>The watch was cancelled on request.</summary>
     Cancelled,
 
-    /// <summary>The watch has ended, because it needs history from before the revision.</summary>
+    /// <summary>The watch was cancelled, because it needs history from before the compacted revision.</summary>
     Compacted,
 
-    /// <summary>The watch has ended by the refusal of its caller.</summary>
+    /// <summary>The watch was cancelled, because its caller is no longer authorized.</summary>
     Denied,
 
-    /// <summary>The stream must end, because no learner says whether its caller may create a watch.</summary>
+    /// <summary>The stream must be closed, because no learner responded to the permission check for a new watch.</summary>
     Unavailable,
 }
 
@@ -41,7 +41,7 @@ public sealed class WatchReply(WatchReplyKind kind, long watchId, long revision)
 
     private List<EventBatch>? batches;
 
-    /// <summary>What it says.</summary>
+    /// <summary>The kind of reply.</summary>
     public WatchReplyKind Kind => kind;
 
     /// <summary>Its watch, or <see cref="NoWatch"/>.</summary>
@@ -56,7 +56,7 @@ public sealed class WatchReply(WatchReplyKind kind, long watchId, long revision)
     /// <summary>Why a watch was rejected, unless there is a <see cref="Refusal"/>.</summary>
     public string Reason { get; init; } = string.Empty;
 
-    /// <summary>The store's answer to a caller without the right.</summary>
+    /// <summary>The store's error for an unauthorized caller.</summary>
     public FailedResult? Refusal { get; init; }
 
     /// <summary>For events and a large revision: what their watch asks for.</summary>
@@ -65,7 +65,7 @@ public sealed class WatchReply(WatchReplyKind kind, long watchId, long revision)
     /// <summary>For a large revision: the read of its events.</summary>
     public ChangesOperation Source => Watch!.ReadFrom(Revision);
 
-    /// <summary>Set by the host if it could not begin to stream a large revision, which is then tried again.</summary>
+    /// <summary>Set by the host if it could not start to stream a large revision, which is then tried again.</summary>
     public bool HasFailed { get; set; }
 
     internal Watch? Watch { get; init; }

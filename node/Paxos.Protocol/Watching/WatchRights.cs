@@ -4,39 +4,39 @@ using Paxos.Protocol.Store;
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
-/// Changes are read in the node's name. So they wait until every watch's caller is confirmed in the users and roles of the state that they
-/// were read from (rule U1).
+/// Rechecks the permissions of watches after users or roles change. The node reads changes with its own identity, so it delays delivery
+/// until every watch's caller is authorized at the auth version of the result (rule U1).
 /// </summary>
 internal sealed class WatchRights(WatchHub hub)
 {
-    // They share a read index, and leave places for other requests.
-    private const int QuestionsMax = 500;
+    // Concurrent checks share a read index. The limit leaves capacity for other requests.
+    private const int PendingQueriesMax = 500;
 
     private readonly HashSet<Watch> unconfirmed = [];
-    private readonly Queue<Watch> unasked = new();
+    private readonly Queue<Watch> queued = new();
     private readonly Queue<Action> held = new();
-    private int questions;
+    private int pendingQueries;
 
     /// <summary>The newest version of users and roles that a result has had; 0 while authentication is disabled.</summary>
     public long Version { get; private set; }
 
-    public bool HasWork => (unasked.Count > 0 && questions < QuestionsMax) || (held.Count > 0 && unconfirmed.Count == 0);
+    public bool HasWork => (queued.Count > 0 && pendingQueries < PendingQueriesMax) || (held.Count > 0 && unconfirmed.Count == 0);
 
-    /// <summary>Null for a result that is no refusal of the caller.</summary>
-    public static FailedResult? FindRefusal(OperationResult? answer) =>
-        answer is FailedResult { Error: StoreError.NoCaller or StoreError.InvalidToken or StoreError.PermissionDenied } refusal
+    /// <summary>The result if it is an authentication or permission error; otherwise null.</summary>
+    public static FailedResult? FindRefusal(OperationResult? result) =>
+        result is FailedResult { Error: StoreError.NoCaller or StoreError.InvalidToken or StoreError.PermissionDenied } refusal
             ? refusal
             : null;
 
-    public void Ask(CreateWatch watch, Action<OperationResult?> then) =>
-        hub.Ask(new(new AuthorizeOperation(Right.Read, watch.Keys), RequestKind.LinearizableRead) { Caller = watch.Caller }, then);
+    public void Query(CreateWatch watch, Action<OperationResult?> then) =>
+        hub.Query(new(new AuthorizeOperation(Right.Read, watch.Keys), RequestKind.LinearizableRead) { Caller = watch.Caller }, then);
 
-    /// <summary>Has a watch confirmed, unless it is.</summary>
+    /// <summary>Schedules a permission check, unless the watch is verified at the current version.</summary>
     public void Check(Watch watch)
     {
         if (watch.ConfirmedAt < Version && unconfirmed.Add(watch))
         {
-            unasked.Enqueue(watch);
+            queued.Enqueue(watch);
         }
     }
 
@@ -64,10 +64,10 @@ internal sealed class WatchRights(WatchHub hub)
         deliver();
     }
 
-    /// <summary>Asks the questions that are due, and delivers what has waited for the last answer.</summary>
+    /// <summary>Sends the pending checks, and delivers the delayed results once all have completed.</summary>
     public void Advance()
     {
-        while (questions < QuestionsMax && unasked.TryDequeue(out var watch))
+        while (pendingQueries < PendingQueriesMax && queued.TryDequeue(out var watch))
         {
             if (!watch.IsClosed)
             {
@@ -83,24 +83,24 @@ internal sealed class WatchRights(WatchHub hub)
 
     private void Confirm(Watch watch)
     {
-        questions++;
-        Ask(watch.Request, answer =>
+        pendingQueries++;
+        Query(watch.Request, result =>
         {
-            questions--;
+            pendingQueries--;
             if (!watch.IsClosed)
             {
-                OnAnswer(watch, answer);
+                OnResult(watch, result);
             }
         });
     }
 
-    private void OnAnswer(Watch watch, OperationResult? answer)
+    private void OnResult(Watch watch, OperationResult? result)
     {
-        if (FindRefusal(answer) is { } refusal)
+        if (FindRefusal(result) is { } refusal)
         {
             hub.End(watch, new WatchReply(WatchReplyKind.Denied, watch.Id, revision: 0) { Refusal = refusal });
         }
-        else if (answer is AccessResult allowed)
+        else if (result is AccessResult allowed)
         {
             watch.ConfirmedAt = allowed.State.Version;
             unconfirmed.Remove(watch);
@@ -108,7 +108,7 @@ internal sealed class WatchRights(WatchHub hub)
         }
         else
         {
-            hub.Timers.After(WatchLimits.RetryMilliseconds, () => unasked.Enqueue(watch));
+            hub.Timers.After(WatchLimits.RetryMilliseconds, () => queued.Enqueue(watch));
         }
     }
 }

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Watching;
 
-/// <summary>What a <see cref="WatchHub"/> will do later, by the time that its host tells it.</summary>
+/// <summary>The timers of a <see cref="WatchHub"/>, driven by the time that its host passes in.</summary>
 internal sealed class WatchTimers
 {
     private readonly SortedSet<WatchTimer> timers = new(Comparer<WatchTimer>.Create(

@@ -36,7 +36,8 @@ public sealed class AnnotationTests
     public void A_dated_batch_keeps_its_bound_and_takes_a_command_of_any_size()
     {
         var options = new ProtocolOptions();
-        var (queue, client) = (new CommandQueue(options), new NodeId("client1", Role.Client));
+        var queue = new CommandQueue(options);
+        var client = new NodeId("client1", Role.Client);
         queue.TryAdd(client, new Execute(SessionId.Of(Slot.First, 0), 1, 1, new byte[options.BatchBytesMax + 1]));
         Assert.Equal(2, queue.TakeBatch(Date).Count);
 

@@ -42,7 +42,8 @@ public sealed class BatchTests
     [Fact]
     public void Chain_hash_depends_on_the_order_and_can_be_split()
     {
-        var (x, y) = (BatchOf("x"), BatchOf("y"));
+        var x = BatchOf("x");
+        var y = BatchOf("y");
         var xy = ChainHash.Empty.With(At(1), x).With(At(2), y);
 
         Assert.NotEqual(xy, ChainHash.Empty.With(At(1), y).With(At(2), x));

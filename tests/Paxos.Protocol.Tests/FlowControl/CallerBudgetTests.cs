@@ -15,7 +15,7 @@ public sealed class CallerBudgetTests
         Fill(budget.TryOpen("a", Cost, this)!);
 
         Assert.Equal(Capacity / 4 * 3, budget.UsedBytes);
-        Assert.True(budget.TryCharge(budget.TryOpen("a", Cost, this)!, CallerBudget.ModestBytes));
+        Assert.True(budget.TryCharge(budget.TryOpen("a", Cost, this)!, CallerBudget.GuaranteedBytes));
     }
 
     [Fact]
@@ -24,7 +24,7 @@ public sealed class CallerBudgetTests
         OpenAll("a").ForEach(Fill);
 
         Assert.InRange(budget.UsedBytes, Capacity / 16 * 15, Capacity);
-        Assert.True(budget.TryCharge(budget.TryOpen("b", Cost, this)!, CallerBudget.ModestBytes));
+        Assert.True(budget.TryCharge(budget.TryOpen("b", Cost, this)!, CallerBudget.GuaranteedBytes));
     }
 
     [Fact]

@@ -22,7 +22,8 @@ public sealed class AcceptorJournalTests
     {
         var options = new ProtocolOptions { VoteTailBytesMax = 1 << 20 };
         var batch = BatchOf(new string('x', valueBytes));
-        var (running, starting) = (ActiveAcceptor(options), ActiveAcceptor(options));
+        var running = ActiveAcceptor(options);
+        var starting = ActiveAcceptor(options);
 
         for (var slot = Slot.First; slot <= At((ulong)slots); slot = slot.Next)
         {

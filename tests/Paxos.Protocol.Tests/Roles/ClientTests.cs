@@ -180,7 +180,8 @@ public sealed class ClientTests
     [Fact]
     public void Urgent_writes_get_a_session_that_no_other_write_fills()
     {
-        var (client, own) = (Ready(), SessionId.Of(Slot.First, 1));
+        var client = Ready();
+        var own = SessionId.Of(Slot.First, 1);
         client.ReceiveFromHost(Write(1, "renew") with { IsUrgent = true });
         Assert.Equal(Session, Assert.IsType<Execute>(Assert.Single(client.Sent<Submit>()[0].Commands)).Session);
         client.Receive(LearnerNode, new SessionOpened(Assert.IsType<OpenSession>(PassUntil<Submit>(client).Commands[0]).Nonce, own));

@@ -9,10 +9,12 @@ public sealed class SlotSetTests
     public void It_holds_what_a_plain_set_holds_in_the_fewest_ranges()
     {
         var random = new Prng(1);
-        var (set, plain) = (new SlotSet(), new SortedSet<ulong>());
+        var set = new SlotSet();
+        var plain = new SortedSet<ulong>();
         for (var step = 0; step < 5_000; step++)
         {
-            var (first, count) = ((ulong)random.Next(1, 60), (int)random.Next(1, 5));
+            var first = (ulong)random.Next(1, 60);
+            var count = (int)random.Next(1, 5);
             var last = first + (ulong)count - 1;
             if (random.Chance(0.05))
             {

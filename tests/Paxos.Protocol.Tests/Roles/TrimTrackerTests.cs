@@ -37,7 +37,8 @@ public sealed class TrimTrackerTests
     public void Late_answer_of_a_lost_disk_does_not_count_beside_that_of_its_successor(ulong successorHolds)
     {
         var late = new TrimTracker(new ProtocolOptions());
-        var (first, second) = (late.BeginRequest(new Instant(0)), late.BeginRequest(new Instant(1)));
+        var first = late.BeginRequest(new Instant(0));
+        var second = late.BeginRequest(new Instant(1));
         late.OnSnapshotStatus(LearnerNode, new(Round(1), second, Disks[1], At(successorHolds), default, false));
         late.OnSnapshotStatus(LearnerNode, new(Round(1), first, Disks[0], At(42), default, false));
         late.OnSnapshotStatus(new("learner2", Role.Learner), new(Round(1), second, Disks[2], At(42 - successorHolds), default, false));

@@ -86,8 +86,11 @@ public sealed class FairQueueTests
     [Fact]
     public void Every_item_leaves_once_and_in_the_order_of_its_flow()
     {
-        var (numbered, random) = (new FairQueue<(FlowId Flow, int Number)>(), new Random(1));
-        var (places, left, last) = (new List<FairQueue<(FlowId, int)>.Place>(), new HashSet<int>(), new Dictionary<FlowId, int>());
+        var numbered = new FairQueue<(FlowId Flow, int Number)>();
+        var random = new Random(1);
+        var places = new List<FairQueue<(FlowId, int)>.Place>();
+        var left = new HashSet<int>();
+        var last = new Dictionary<FlowId, int>();
         while (places.Count < 5_000 || numbered.Count > 0)
         {
             var step = places.Count < 5_000 ? random.Next(5) : 0;

@@ -66,7 +66,8 @@ public sealed class InFlightWindowTests
     // A latency above the idle one means that the cluster has a queue, and so works at its full rate.
     private List<double> Flood(int idleMilliseconds, int megabytesPerSecond, TimeSpan duration)
     {
-        var (latencies, end) = (new List<double>(), now + duration);
+        var latencies = new List<double>();
+        var end = now + duration;
         while (now < end)
         {
             latencies.Add(Math.Max(idleMilliseconds, window.Limit / (megabytesPerSecond * 1e3)));

@@ -19,7 +19,9 @@ public sealed class AccessSnapshotTests
     public void Rights_and_tokens_hold_after_a_snapshot_as_they_were_when_it_began()
     {
         var token = machine.Store.With(AddUsers).With(Enable, Grant(KeyAccess.Read, "a", "c")).LogIn("ann");
-        var (source, digest, bytes) = (Source(machine), DigestOf(machine), machine.Store.Access.Bytes);
+        var source = Source(machine);
+        var digest = DigestOf(machine);
+        var bytes = machine.Store.Access.Bytes;
         machine.Store.With(new DeleteUserOperation("ann"));
 
         var (manifest, chunks) = Encode(source, chunkBytes: 16, itemsMax: 1);
@@ -64,7 +66,9 @@ public sealed class AccessSnapshotTests
     [Fact]
     public void Users_that_no_store_can_have_had_are_refused()
     {
-        var (state, role, user) = (new AccessState(5, 5, Enable.TokenKey), new UserRole("app", []), new User("ann", default, 3, ["app"]));
+        var state = new AccessState(5, 5, Enable.TokenKey);
+        var role = new UserRole("app", []);
+        var user = new User("ann", default, 3, ["app"]);
         var importer = new StoreImporter(new StoreMetadata(1, 0));
 
         Assert.Throws<EncodingException>(() => importer.Add(role));

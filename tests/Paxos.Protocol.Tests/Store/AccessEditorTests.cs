@@ -57,7 +57,8 @@ public sealed class AccessEditorTests
     [Fact]
     public void Every_change_raises_the_version_and_takes_no_revision_of_the_store()
     {
-        var (disable, again) = (new DisableAuthOperation(), new GrantRoleOperation("ann", "app"));
+        var disable = new DisableAuthOperation();
+        var again = new GrantRoleOperation("ann", "app");
         Operation[] changes = [disable, Enable, Enable, again, Grant(KeyAccess.Read, "a"), disable, Enable];
 
         var states = changes.Select(change => Run(change).State).Select(state => $"{state.Revision}/{state.Version}");

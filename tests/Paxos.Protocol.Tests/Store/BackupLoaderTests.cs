@@ -26,7 +26,8 @@ public class BackupLoaderTests
         foreach (var part in order)
         {
             store.Apply(OperationCodec.Decode(OperationCodec.Encode(Parts[part - '0'])));
-            var (view, digest) = (store.Snapshot(), store.Digest());
+            var view = store.Snapshot();
+            var digest = store.Digest();
             store = Imports.ToStore(view.Metadata, view.Leases, view.ExportAll());
             Assert.Equal(digest, store.Digest());
         }
@@ -125,7 +126,8 @@ public class BackupLoaderTests
     {
         Load(wasLoaded ? Parts : []);
         store.Apply(wasLoaded ? new StatisticsOperation() : new AddUserOperation("root", default));
-        var (digest, table) = (store.Digest(), store.Access);
+        var digest = store.Digest();
+        var table = store.Access;
 
         Load([Users(key: 1, [], [new User("alice", default, Stamp: 0, [])]), .. Parts]);
 

@@ -16,7 +16,9 @@ public class CompactionTests
     {
         var store = Full();
         store.Apply(new CompactOperation(store.Revision));
-        var (digest, hash, bytes) = (store.Digest(), Line(store.Read(new HashOperation(0))), store.Bytes);
+        var digest = store.Digest();
+        var hash = Line(store.Read(new HashOperation(0)));
+        var bytes = store.Bytes;
         Assert.Equal(Keys, store.Snapshot().Export().Count());
         Assert.Equal(2 * Keys, store.Snapshot().ExportAll().Count());
 

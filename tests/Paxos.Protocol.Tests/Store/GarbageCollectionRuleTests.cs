@@ -45,7 +45,8 @@ public sealed class GarbageCollectionRuleTests
         var random = new Prng((ulong)TestRun.Seed);
         for (var round = 0; round < 2_000; round++)
         {
-            var (files, snapshot) = (DrawFiles(random), random.Next(0, 150));
+            var files = DrawFiles(random);
+            var snapshot = random.Next(0, 150);
             var space = new DiskSpace(FileBytes + snapshot + random.Next(0, 400), CopiedBytes: 0, snapshot, FileBytes);
 
             while (GarbageCollectionRule.Plan(files, space, space.IsLow).Files is { Count: > 0 } chosen)

@@ -17,7 +17,9 @@ public class KeyTreeTests
     [InlineData(300)]
     public void Keys_with_common_prefixes_equal_heads_and_zero_bytes_stay_apart(int commonBytes)
     {
-        var (prng, editor, model) = (new Prng(3), new KeyTreeEditor(arena), new SortedDictionary<string, KeyHistory>(ByBytes));
+        var prng = new Prng(3);
+        var editor = new KeyTreeEditor(arena);
+        var model = new SortedDictionary<string, KeyHistory>(ByBytes);
         string[] parts = ["", "\0", "a", "aaaaaaaaa", "b"];
         for (var step = 0; step < 4_000; step++)
         {

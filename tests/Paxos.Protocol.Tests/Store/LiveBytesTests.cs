@@ -22,7 +22,8 @@ public class LiveBytesTests
     [InlineData(2)]
     public void The_size_without_history_is_what_remains_when_all_is_compacted(int seed)
     {
-        var (store, random) = (new KeyValueStore(), new Random(seed));
+        var store = new KeyValueStore();
+        var random = new Random(seed);
         store.Apply(new GrantLeaseOperation(1, 5));
         for (var round = 0; round < 20; round++)
         {

@@ -142,7 +142,9 @@ public class OperationCodecTests
         var nested = new byte[300_000];
         for (var at = 0; at < nested.Length; at += 3)
         {
-            (nested[at], nested[at + 1], nested[at + 2]) = (10, 0, 1);
+            nested[at] = 10;
+            nested[at + 1] = 0;
+            nested[at + 2] = 1;
         }
 
         Assert.Throws<EncodingException>(() => OperationCodec.Decode(nested));
@@ -158,7 +160,13 @@ public class OperationCodecTests
             var garbage = new byte[prng.Next(0, 12)];
             for (var at = 0; at < garbage.Length; at++)
             {
-                garbage[at] = (byte)prng.Next(0, at == 0 ? 25 : at < 4 ? 2 : 255);
+                var highest = at switch
+                {
+                    0 => 25,
+                    < 4 => 2,
+                    _ => 255,
+                };
+                garbage[at] = (byte)prng.Next(0, highest);
             }
 
             try

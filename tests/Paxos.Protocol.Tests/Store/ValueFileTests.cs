@@ -51,7 +51,7 @@ public sealed class ValueFileTests
         for (var count = 0; count < 2_000; count++)
         {
             var operation = Draw();
-            while (cold.FindNeeds([operation], long.MaxValue) is [_, ..] needs)
+            while (cold.FindUncached([operation], long.MaxValue) is [_, ..] needs)
             {
                 needs.ForEach(value => cold.Values.Cache(value.Name, value.Place.ReadFrom(files)!));
             }
@@ -67,8 +67,8 @@ public sealed class ValueFileTests
     {
         var revision = cold.Current().ListNewest().First().ReadWithoutValue().ModRevision;
 
-        Assert.Empty(cold.FindNeeds([Update(revision)], long.MaxValue));
-        Assert.Single(cold.FindNeeds([Update(revision - 1)], long.MaxValue));
+        Assert.Empty(cold.FindUncached([Update(revision)], long.MaxValue));
+        Assert.Single(cold.FindUncached([Update(revision - 1)], long.MaxValue));
 
         TransactionOperation Update(long expected) => new(
             [new(Key(0), default, KeyField.ModRevision, Relation.Equal, expected, default)], [new PutOperation(Key(0), Value())], [Get(0)]);
@@ -101,7 +101,8 @@ public sealed class ValueFileTests
     [Fact]
     public void A_damaged_value_closes_all_views_of_its_state_so_that_a_compacted_list_ends()
     {
-        var (views, client) = (new ViewTable(ViewLimits.Default, random), new NodeId("client1", Role.Client));
+        var views = new ViewTable(ViewLimits.Default, random);
+        var client = new NodeId("client1", Role.Client);
         var all = Get(0) with { RangeEnd = Key(Keys), Revision = cold.Revision };
         var open = new OpenViewOperation([new Scan(all, Scan.KeysField)], SliceBytes: 1_000);
         var first = (ViewResult)OperationResultCodec.Decode(Work(open).Result);
@@ -186,7 +187,8 @@ public sealed class ValueFileTests
     private static (SnapshotManifest, List<SnapshotChunk>, List<long>) Encode(KeyValueStore store, int chunkBytes, bool leavesApart)
     {
         var source = new SnapshotSource(Cluster, Slot.First, ChainHash.Empty, 0, store.Snapshot(), []) { LeavesValuesApart = leavesApart };
-        var (encoder, chunks) = (new SnapshotEncoder(source, chunkBytes), new List<SnapshotChunk>());
+        var encoder = new SnapshotEncoder(source, chunkBytes);
+        var chunks = new List<SnapshotChunk>();
         while (encoder.NextChunk(int.MaxValue) is { } chunk)
         {
             chunks.Add(new SnapshotChunk(chunk));
@@ -201,7 +203,8 @@ public sealed class ValueFileTests
 
     private Operation Draw()
     {
-        var (key, other) = (random.Next(0, Keys), random.Next(0, Keys));
+        var key = random.Next(0, Keys);
+        var other = random.Next(0, Keys);
         var range = Get(key) with { RangeEnd = Key(key + 4), Limit = random.Next(0, 3) };
         return random.Next(1, 12) switch
         {

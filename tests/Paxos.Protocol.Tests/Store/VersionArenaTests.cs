@@ -19,7 +19,8 @@ public class VersionArenaTests
     [InlineData(16, 200_000, 2)]
     public void Versions_outlive_their_neighbours_and_hold_little_more_than_themselves(int keyBytes, int valueBytes, int perBatch)
     {
-        var (live, views) = (new List<Added>(), new List<(VersionPages Pages, Added[] Versions)>());
+        var live = new List<Added>();
+        var views = new List<(VersionPages Pages, Added[] Versions)>();
         for (var round = 0; round < 4; round++)
         {
             for (var bytes = 0; bytes < 4 << 20; bytes += perBatch * (keyBytes + valueBytes + 200))

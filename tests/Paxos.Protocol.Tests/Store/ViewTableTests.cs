@@ -68,7 +68,8 @@ public sealed class ViewTableTests
     public void A_large_store_is_hashed_by_the_host_as_it_was_and_one_hash_at_a_time()
     {
         Fill(keys: 2_000, valueBytes: 1_000);
-        var (hash, second) = (new HashOperation(0), new ViewQuery(Client, 2));
+        var hash = new HashOperation(0);
+        var second = new ViewQuery(Client, 2);
         var expected = store.Read(hash);
 
         var work = views.Serve(store, default, null, hash).Work!;
@@ -88,7 +89,8 @@ public sealed class ViewTableTests
     public void A_view_outlasts_a_compaction_and_lets_no_new_call_through()
     {
         Fill(keys: 100, valueBytes: 1_000);
-        var (view, revision) = (Open(All), store.Revision);
+        var view = Open(All);
+        var revision = store.Revision;
         var before = ReadSlice(view, 50);
 
         DeleteAndCompact();
@@ -120,7 +122,8 @@ public sealed class ViewTableTests
     public void A_view_that_nobody_reads_is_closed_and_one_that_is_read_stays()
     {
         Fill(keys: 3, valueBytes: 1_000);
-        var (idle, used) = (Open(All), Open(All));
+        var idle = Open(All);
+        var used = Open(All);
 
         Pass(ViewLimits.IdleMilliseconds - 1_000);
         ReadSlice(used, 0);

@@ -126,7 +126,8 @@ public sealed class ChangeGuardScenarios
         cluster.Lose(envelope => envelope.Message is Learn);
         cluster.Write("second");
         cluster.Run(1_500);
-        var (learner, acceptor) = (cluster.Node<Learner>("learner1"), cluster.Node<Acceptor>("acceptor1"));
+        var learner = cluster.Node<Learner>("learner1");
+        var acceptor = cluster.Node<Acceptor>("acceptor1");
         var state = learner.Salvage()!;
 
         var pages = new List<IReadOnlyList<Vote>>();

@@ -18,7 +18,7 @@ public sealed class FullDiskScenarios : IDisposable
 
     public FullDiskScenarios()
     {
-        Learner.SetSurroundings(mayKeepValuesApart: true, isDiskShort: false);
+        Learner.MayProposeValueSeparation = true;
         for (var number = 0; number < Keys; number++)
         {
             cluster.Do(new PutOperation(Key(number), Enumerable.Repeat((byte)number, ValueBytes).ToArray()));

@@ -132,7 +132,8 @@ public sealed class OriginScenarios
     // A host that has one state, and so cannot give any other.
     private static Func<LoadOrigin, Message> Source(string value) => request =>
     {
-        var (store, origin) = (new KeyValueStore(), new Origin(7, new Slot(90), 2, (ulong)value[^1], NextRevision: 1_000));
+        var store = new KeyValueStore();
+        var origin = new Origin(7, new Slot(90), 2, (ulong)value[^1], NextRevision: 1_000);
         store.Apply(new AppendOperation(System.Text.Encoding.UTF8.GetBytes(value)));
         OriginStep.Prepare(store, origin.NextRevision, keepsTimeLeft: false);
         return (request.Decided ?? origin) == origin

@@ -20,7 +20,8 @@ public sealed class ReconfigurationScenarios : IDisposable
         cluster.Hold(envelope => envelope.Message is Promise);
         cluster.Ask(Spares);
         cluster.RunUntil(() => cluster.Held.Count == 6, "phase 1 is under way");
-        var (write, read) = (cluster.Write("second"), cluster.ReadAll());
+        var write = cluster.Write("second");
+        var read = cluster.ReadAll();
         cluster.Run(10);
 
         cluster.Release(_ => true);
@@ -35,7 +36,8 @@ public sealed class ReconfigurationScenarios : IDisposable
     public void Of_two_chosen_changes_from_one_epoch_the_first_wins()
     {
         // The first leader's change stands behind two slots without votes, and only acceptor3 has it.
-        var (first, slot) = (cluster.Leader()!.Id.Name, cluster.Leader()!.NextSlot.Plus(2));
+        var first = cluster.Leader()!.Id.Name;
+        var slot = cluster.Leader()!.NextSlot.Plus(2);
         cluster.Lose(envelope => envelope.Message is Accept accept && (accept.First != slot || envelope.To.Name != "acceptor3"));
         foreach (var nonce in new ulong[] { 1, 2 })
         {

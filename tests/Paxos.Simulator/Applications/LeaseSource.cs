@@ -25,9 +25,17 @@ internal sealed class LeaseSource(Prng random)
             7 => new TimeToLiveOperation(lease, HasKeys: true),
             _ => null,
         };
-        return lease == 0 ? new GrantLeaseOperation(number, random.Next(1, 4))
-            : next is null or GrantLeaseOperation || made.Add((next.GetType(), lease)) ? next
-            : null;
+        if (lease == 0)
+        {
+            return new GrantLeaseOperation(number, random.Next(1, 4));
+        }
+
+        if (next is null or GrantLeaseOperation || made.Add((next.GetType(), lease)))
+        {
+            return next;
+        }
+
+        return null;
     }
 
     /// <summary>Takes note of what was granted.</summary>

@@ -117,7 +117,8 @@ internal sealed class OperationSource(Prng random, WorkloadRates rates)
     // It writes one key, and then in a transaction of its own another one, by a comparison with the first: that must be judged as it was.
     private TransactionOperation NextTransaction(int number, byte[] value)
     {
-        var (one, other) = (DrawKey(), DrawKey());
+        var one = DrawKey();
+        var other = DrawKey();
         var put = new PutOperation(Bytes(one), value) { ReturnsPrevious = random.Chance(0.5) };
         if (one == other)
         {

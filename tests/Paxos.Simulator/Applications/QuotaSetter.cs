@@ -43,7 +43,8 @@ internal sealed class QuotaSetter(World world, WorkloadRates rates, RequestBook 
         }
 
         // Without users the caller means nothing. It makes the bytes of this request unlike those of any other.
-        var (random, caller) = (world.Random, new Caller(CallerKind.Name, AccessTable.Root) { Stamp = book.Entries.Count });
+        var random = world.Random;
+        var caller = new Caller(CallerKind.Name, AccessTable.Root) { Stamp = book.Entries.Count };
         var prefix = Encoding.Latin1.GetBytes(Prefixes[random.Next(0, Prefixes.Length - 1)]);
         var change = new SetQuotaOperation(new(prefix, random.Chance(0.3) ? 0 : random.Next(200, prefix[0] == 'v' ? 20_000 : 1_100)));
         book.Send(client, caller, change, RequestKind.Write, deadlineMilliseconds: 2_000, _ => PlanNext(client));

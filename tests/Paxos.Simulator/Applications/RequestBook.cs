@@ -99,7 +99,8 @@ internal sealed class RequestBook
             throw new ViolationException("replies", $"{client} answers request {reply.RequestId}, which waits for nothing");
         }
 
-        var (kind, result) = (reply.Kind, reply.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(reply.Result) : null);
+        var kind = reply.Kind;
+        var result = reply.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(reply.Result) : null;
         if (result is not null && waiting.Call is { } call)
         {
             if (call.Continue(result) is { } step)
@@ -111,7 +112,8 @@ internal sealed class RequestBook
                 return;
             }
 
-            (kind, result) = (call.Result is null ? ClientResponseKind.Unavailable : kind, call.Result);
+            kind = call.Result is null ? ClientResponseKind.Unavailable : kind;
+            result = call.Result;
         }
 
         waiting.Entry.Complete(++lastPlace, kind, result);

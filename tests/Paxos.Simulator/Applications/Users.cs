@@ -95,9 +95,12 @@ internal sealed class Users(World world, WorkloadRates rates, RequestBook book)
     {
         if (!table.State.IsEnabled)
         {
-            yield return !table.Users.TryGetValue(Root, out var root) ? new AddUserOperation(Root, DrawSecret())
-                : root.IsRoot ? new EnableAuthOperation(DrawSecret())
-                : new GrantRoleOperation(Root, Root);
+            yield return table.Users.GetValueOrDefault(Root) switch
+            {
+                null => new AddUserOperation(Root, DrawSecret()),
+                { IsRoot: true } => new EnableAuthOperation(DrawSecret()),
+                _ => new GrantRoleOperation(Root, Root),
+            };
         }
 
         foreach (var (name, role) in Names.Zip(Roles))
@@ -116,7 +119,8 @@ internal sealed class Users(World world, WorkloadRates rates, RequestBook book)
 
     private AccessOperation DrawOperation(AccessTable table)
     {
-        var (name, role) = (DrawName(), DrawRole());
+        var name = DrawName();
+        var role = DrawRole();
         var grants = table.Roles.GetValueOrDefault(role)?.Grants ?? [];
         return Random.Next(1, 30) switch
         {

@@ -234,7 +234,8 @@ internal sealed class ArchiveEpisodes(ArchiveWorld world, ArchiveRun run)
     // Without a restore it is the blank cluster that GitOps makes, or the result of a rescue.
     private void NewCluster()
     {
-        var (own, isRestored) = (Own, Random.Chance(0.6));
+        var own = Own;
+        var isRestored = Random.Chance(0.6);
         RunNoisily(1, 20);
         run.Replace(() => new ModelCluster(world, isRestored ? Restore(own) : null), isRestored);
         world.Run(Random.Next(1, 30));

@@ -178,7 +178,9 @@ internal sealed class ModelCluster
 
     private void Choose(Batch batch)
     {
-        var (slot, last, store) = (ChosenTo.Next, Log.LastOrDefault(), machine.Store);
+        var slot = ChosenTo.Next;
+        var last = Log.LastOrDefault();
+        var store = machine.Store;
         machine.Apply(slot, batch);
         var digest = store.Revision == last?.Revision ? last.Digest : store.Digest();
         Log.Add(new TrueSlot(batch, (last?.Hash ?? ChainHash.Empty).With(slot, batch), world.Now, store.Revision, digest));

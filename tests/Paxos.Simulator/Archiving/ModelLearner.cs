@@ -119,10 +119,21 @@ internal sealed class ModelLearner(ArchiveWorld world, ModelCluster cluster, int
         isWorking = false;
     }
 
-    public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax) => first <= Files.TrimmedTo && Files.TrimmedTo < Files.WrittenTo ? null
-        : first <= Files.TrimmedTo ? []
-        : [.. cluster.Log.Take((int)Files.WrittenTo.Number).Skip((int)first.Number - 1).Take(Math.Min(bytesMax, SlotsPerRead))
+    public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax)
+    {
+        if (first <= Files.TrimmedTo && Files.TrimmedTo < Files.WrittenTo)
+        {
+            return null;
+        }
+
+        if (first <= Files.TrimmedTo)
+        {
+            return [];
+        }
+
+        return [.. cluster.Log.Take((int)Files.WrittenTo.Number).Skip((int)first.Number - 1).Take(Math.Min(bytesMax, SlotsPerRead))
             .Select(slot => slot.Batch)];
+    }
 
     public long MeasureLogAfter(Slot slot) => slot.Plus(SlotsPerRead) < Files.WrittenTo ? int.MaxValue : 0;
 

@@ -109,9 +109,14 @@ internal sealed class RestoreJudge(ArchiveWorld world)
         var point = new RestorePoint { ClusterId = world.Random.Chance(0.8) ? cluster.Id : null, Timeline = Pick([.. timelines]) };
         var slot = Pick(world.Random.Chance(0.5) ? cluster.Log : [.. cluster.Log.TakeLast(100)]);
         var time = Math.Min(world.Now, slot.Time + world.Random.Next(0, world.Random.Chance(0.8) ? 1_000 : 60_000));
-        CheckPoint(world.Random.Chance(0.7) && !AreDatesWrong ? point with { At = ArchiveWorld.DateOf(time) }
-            : world.Random.Chance(0.8) ? point with { Revision = slot.Revision }
-            : point);
+        if (world.Random.Chance(0.7) && !AreDatesWrong)
+        {
+            CheckPoint(point with { At = ArchiveWorld.DateOf(time) });
+        }
+        else
+        {
+            CheckPoint(world.Random.Chance(0.8) ? point with { Revision = slot.Revision } : point);
+        }
     }
 
     // Returns whether there was a state.

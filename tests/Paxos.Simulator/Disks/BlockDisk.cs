@@ -62,7 +62,11 @@ internal sealed class BlockDisk(string path) : IDisk
     /// <summary>From now on the process dies at the call after that many more; null for never.</summary>
     /// <param name="calls">How many.</param>
     /// <param name="file">Only calls about this file count; null for all.</param>
-    public void DieAfter(int? calls, string? file = null) => (callsLeft, lastFile) = (calls, file);
+    public void DieAfter(int? calls, string? file = null)
+    {
+        callsLeft = calls;
+        lastFile = file;
+    }
 
     /// <summary>A new incarnation begins, which knows nothing of what an earlier one tried.</summary>
     public void BeginIncarnation() => hasRefused = false;

@@ -223,9 +223,17 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
     {
         var all = world.Topology.NamesOf(Role.Acceptor).Select(name => world.Find(name)!.DiskOf(Role.Acceptor)).ToArray();
         var own = world.Checkers.Configurations.Where(set => set.Contains(disk.Disk)).ToArray();
-        return !IsChanging ? all.Where(other => !Fragile.Contains(other.Role.Name))
-            : own.Any(set => set.Acceptors.Count == 1) || all.Any(other => other.HasSpare || other.IsPutBack) ? []
-            : all.Where(other => other != disk && own.Any(set => set.Contains(other.Disk)));
+        if (!IsChanging)
+        {
+            return all.Where(other => !Fragile.Contains(other.Role.Name));
+        }
+
+        if (own.Any(set => set.Acceptors.Count == 1) || all.Any(other => other.HasSpare || other.IsPutBack))
+        {
+            return [];
+        }
+
+        return all.Where(other => other != disk && own.Any(set => set.Contains(other.Disk)));
     }
 
     private void Note(SimulatedProcess process, Role role, string what) =>

@@ -113,7 +113,8 @@ internal sealed class NetworkFaults(World world, FaultRates rates)
     // It is unknown how many of the messages under way have arrived; both ends notice the break sooner or later.
     private void Reset()
     {
-        var (left, right) = (PickIndex(), PickIndex());
+        var left = PickIndex();
+        var right = PickIndex();
         if (left == right)
         {
             return;

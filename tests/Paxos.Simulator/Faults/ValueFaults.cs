@@ -68,11 +68,22 @@ internal sealed class ValueFaults(World world)
     private string? FindDisorder(SimulatedProcess process)
     {
         var slack = 4 * (world.Options.Values.FileBytes + 1_000);
-        return process.NodeOf(Role.Learner) is not Learner { Store.Values: var values } learner ? null
-            : values.MissingCount > 0 || !CanReadAll(learner) ? $"{learner.Id} lacks values: {learner.NotReadyReason}"
-            : process.Values.Bytes > (5 * values.Bytes / 2) + slack && learner.ViewCount == 0
-                ? $"{learner.Id} has {process.Values.Bytes} bytes in files for {values.Bytes} of values"
-            : null;
+        if (process.NodeOf(Role.Learner) is not Learner { Store.Values: var values } learner)
+        {
+            return null;
+        }
+
+        if (values.MissingCount > 0 || !CanReadAll(learner))
+        {
+            return $"{learner.Id} lacks values: {learner.NotReadyReason}";
+        }
+
+        if (process.Values.Bytes > (5 * values.Bytes / 2) + slack && learner.ViewCount == 0)
+        {
+            return $"{learner.Id} has {process.Values.Bytes} bytes in files for {values.Bytes} of values";
+        }
+
+        return null;
     }
 
     private SimulatedProcess Draw() => learners[world.Random.Next(0, learners.Length - 1)];

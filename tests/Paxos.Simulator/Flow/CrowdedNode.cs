@@ -52,7 +52,12 @@ internal sealed class CrowdedNode(FlowRun run)
     private void AddGreedyCaller(long count)
     {
         var caller = new ModelCaller(++callers, run.Random.Chance(0.5) ? null : run.Random.Next(1, 1_500));
-        var bytesMax = run.Random.Chance(0.6) ? 1_000 : run.Random.Chance(0.5) ? WindowBytes : 1_500_000;
+        var bytesMax = 1_000L;
+        if (!run.Random.Chance(0.6))
+        {
+            bytesMax = run.Random.Chance(0.5) ? WindowBytes : 1_500_000;
+        }
+
         for (var index = 0; index < count; index++)
         {
             var call = new ModelCall(caller, run.Random.Next(1, bytesMax), LargeResponseBytes);

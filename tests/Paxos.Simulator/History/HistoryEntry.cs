@@ -63,9 +63,12 @@ internal sealed class HistoryEntry
         Process = $"{Client}/{Number}",
         InvokedAt = InvokedAt,
         ReturnedAt = RepliedAt,
-        Outcome = IsDone ? Linearizability.Outcome.Answered
-            : IsDenied ? Linearizability.Outcome.Refused
-            : Linearizability.Outcome.Unknown,
+        Outcome = this switch
+        {
+            { IsDone: true } => Linearizability.Outcome.Answered,
+            { IsDenied: true } => Linearizability.Outcome.Refused,
+            _ => Linearizability.Outcome.Unknown,
+        },
         Operation = Operation,
         Result = Result,
         IsSerializable = Kind is RequestKind.SerializableRead or RequestKind.Watch,

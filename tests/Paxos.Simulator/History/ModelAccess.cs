@@ -28,7 +28,8 @@ internal sealed record ModelAccess
     /// <summary>A row that only the model or only a store's table has; null if there is none.</summary>
     public string? FindDifference(AccessTable table)
     {
-        var (users, roles) = (table.Users.Values, table.Roles.Values);
+        var users = table.Users.Values;
+        var roles = table.Roles.Values;
         object[] expected = [(Revision, EnabledAt, TokenKey), .. Users, .. Roles, .. Members, .. Grants];
         object[] held =
         [

@@ -28,22 +28,27 @@ internal sealed class FaultRun : Simulation
     {
         var kind = SeedRun.KindOf(seed);
         var random = new Prng(seed);
-        var (isChanging, hasUsers) = (kind == RunKind.Changing, kind == RunKind.Users);
+        var isChanging = kind == RunKind.Changing;
+        var hasUsers = kind == RunKind.Users;
         var topology = isChanging ? Topology.DrawChanging(random) : Topology.Draw(random);
-        var rates = isChanging ? FaultRates.DrawChanging(random) : random.Chance(0.05) ? FaultRates.None : FaultRates.Draw(random);
+        var rates = isChanging ? FaultRates.DrawChanging(random) : DrawFaults(random);
         rates = rates.WithoutThese(options.Without);
         safetyMilliseconds = isChanging || hasUsers ? random.Next(5_000, 9_000) : random.Next(6_000, 14_000);
-        var (hasValues, drawn) = (kind == RunKind.Values, LimitMemory(DrawOptions(random, topology), seed));
+        var hasValues = kind == RunKind.Values;
+        var drawn = LimitMemory(DrawOptions(random, topology), seed);
         drawn = hasValues ? drawn with { Values = ValueFaults.DrawLimits(random), SweepMilliseconds = 200 } : drawn;
         World = new World(random, topology, drawn, trace) { Faults = rates, HasValueFiles = hasValues };
         values = hasValues ? new ValueFaults(World) : null;
         var hasViews = kind == RunKind.Views || (hasValues && random.Chance(0.5));
         Book = new RequestBook(World) { ReadsViews = hasViews, HasUrgentWrites = hasViews, SliceTimes = hasValues ? 4 : 1 };
         var hasQuotas = kind == RunKind.Quotas;
-        var workloadRates = isChanging ? WorkloadRates.DrawLight(random)
-            : hasUsers || hasQuotas ? WorkloadRates.DrawForUsers(random)
-            : hasValues ? WorkloadRates.DrawForValues(random)
-            : WorkloadRates.Draw(random);
+        var workloadRates = (isChanging, hasUsers || hasQuotas, hasValues) switch
+        {
+            (true, _, _) => WorkloadRates.DrawLight(random),
+            (_, true, _) => WorkloadRates.DrawForUsers(random),
+            (_, _, true) => WorkloadRates.DrawForValues(random),
+            _ => WorkloadRates.Draw(random),
+        };
         workloadRates = workloadRates with { OperationsMax = options.OperationsMax };
         users = hasUsers ? new Users(World, workloadRates, Book) : null;
         quotas = hasQuotas ? new QuotaSetter(World, workloadRates, Book) : null;
@@ -154,13 +159,18 @@ internal sealed class FaultRun : Simulation
     private void CheckHistory()
     {
         var replay = new LogReplay(World.Checkers.Log, World.Options.SessionTimeToLiveMilliseconds);
-        var entries = users is not null ? CheckUsers(replay)
-            : quotas is not null ? new QuotaChecker(World.Counters).Check(Book.Entries, replay, World.Learners())
-            : Book.Entries;
+        var entries = (users, quotas) switch
+        {
+            (not null, _) => CheckUsers(replay),
+            (_, not null) => new QuotaChecker(World.Counters).Check(Book.Entries, replay, World.Learners()),
+            _ => Book.Entries,
+        };
         HistoryChecker.Check(entries, replay);
         StoreChecker.Check(World, replay.Store());
         World.Counters.LeasesEnded += replay.LeasesEnded;
     }
+
+    private static FaultRates DrawFaults(Prng random) => random.Chance(0.05) ? FaultRates.None : FaultRates.Draw(random);
 
     private IReadOnlyList<HistoryEntry> CheckUsers(LogReplay replay)
     {

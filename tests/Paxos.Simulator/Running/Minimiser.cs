@@ -65,7 +65,9 @@ internal sealed class Minimiser(TextWriter output)
                     break;
                 }
 
-                (options, failing, most) = (kept, result, most - step);
+                options = kept;
+                failing = result;
+                most -= step;
             }
         }
 

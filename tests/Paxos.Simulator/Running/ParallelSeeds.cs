@@ -15,7 +15,8 @@ internal static class ParallelSeeds
     {
         var gate = new Lock();
         var waiting = new SortedDictionary<int, T>();
-        var (given, taken) = (0, 0);
+        var given = 0;
+        var taken = 0;
         void Work()
         {
             while (true)

@@ -80,6 +80,7 @@ internal sealed record SimulatorArguments
     {
         var values = ReadOptions(arguments);
         var isOne = values.ContainsKey("--seed") || values.ContainsKey("--minimise");
+        var seedOption = isOne ? "--seed" : "--first-seed";
         if (isOne && (values.ContainsKey("--seeds") || values.ContainsKey("--first-seed")))
         {
             throw new FormatException("--seed and --minimise are about one seed; they do not go with --seeds or --first-seed.");
@@ -87,13 +88,10 @@ internal sealed record SimulatorArguments
 
         return new SimulatorArguments
         {
-            Mode = values.ContainsKey("--help") ? SimulatorMode.Help
-                : values.ContainsKey("--mutations") ? SimulatorMode.Mutations
-                : values.ContainsKey("--minimise") ? SimulatorMode.Minimise
-                : SimulatorMode.Seeds,
+            Mode = ModeOf(values.ContainsKey),
             FirstSeed = Number(
                 values,
-                values.ContainsKey("--minimise") ? "--minimise" : isOne ? "--seed" : "--first-seed",
+                values.ContainsKey("--minimise") ? "--minimise" : seedOption,
                 least: 0,
                 most: ulong.MaxValue,
                 otherwise: 1),
@@ -107,6 +105,21 @@ internal sealed record SimulatorArguments
                 (int)Number(values, "--operations", 0, int.MaxValue, int.MaxValue),
                 Mutation(values.GetValueOrDefault("--mutation", string.Empty))),
         };
+    }
+
+    private static SimulatorMode ModeOf(Func<string, bool> isGiven)
+    {
+        if (isGiven("--help"))
+        {
+            return SimulatorMode.Help;
+        }
+
+        if (isGiven("--mutations"))
+        {
+            return SimulatorMode.Mutations;
+        }
+
+        return isGiven("--minimise") ? SimulatorMode.Minimise : SimulatorMode.Seeds;
     }
 
     private static SortedDictionary<string, string> ReadOptions(IReadOnlyList<string> arguments)

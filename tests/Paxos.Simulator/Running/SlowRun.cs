@@ -102,7 +102,8 @@ internal sealed class SlowRun : Simulation
         Phase("steady");
         World.Agenda.Run(rates.StallMilliseconds > 0 ? StallLearningMilliseconds : step);
         AwaitNearLeader();
-        var (first, changes) = (Book.Entries.Count, World.Counters.LeaderChanges);
+        var first = Book.Entries.Count;
+        var changes = World.Counters.LeaderChanges;
         RunAndWatchGossip(3_000 + RequestMilliseconds);
         if (placement.TakeTransfer())
         {

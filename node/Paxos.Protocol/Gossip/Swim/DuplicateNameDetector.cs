@@ -53,7 +53,8 @@ public sealed class DuplicateNameDetector
     {
         returns = 0;
         quietUntil = now.Plus(QuietMilliseconds);
-        var (first, second) = (holders[0], holders[1]);
+        var first = holders[0];
+        var second = holders[1];
 
         // Starts are compared, because ages reported at different times cannot be. For equal starts the ids decide, so that both
         // processes and all members report the same one.

@@ -27,7 +27,7 @@ internal sealed class MemberTable(Peer self, SortedSet<string> seeds)
     public long RoundTripTo(string name) => Find(name)?.RoundTrip.Milliseconds ?? 0;
 
     /// <summary>Adds a new member. In a full table it replaces the one that was dead or gone for longest.</summary>
-    /// <returns>Whether there was room.</returns>
+    /// <returns>False if the table is full.</returns>
     public bool TryAdd(Peer peer)
     {
         if (peers.Count >= GossipLimits.MembersMax)

@@ -143,7 +143,7 @@ internal sealed class MemberUpdates
 
     private void AddMember(Member claim, string accuser)
     {
-        // A member that all others are about to remove must not be added again, or it would circulate for ever.
+        // A member that all others are about to remove must not be added again, or it would circulate forever.
         var isGone = claim.State is MemberState.Dead or MemberState.Left;
         var peer = new Peer(claim, accuser, now);
         if ((isGone && claim.StateMilliseconds >= options.ForgetMilliseconds) || !table.TryAdd(peer))

@@ -34,8 +34,7 @@ public sealed class Membership
     private readonly MemberUpdates updates;
     private Instant? lastTick;
 
-    // A clock that stands still while this process does: see Tick. It starts at zero, so that messages before the
-    // first tick count.
+    // A clock that stops while this process is paused: see Tick. It starts at zero, so that messages before the first tick count.
     private Instant now;
 
     /// <summary>A process that knows no other member yet.</summary>
@@ -87,7 +86,7 @@ public sealed class Membership
     public string? AddressOf(string name) => table.Find(name)?.Address;
 
     /// <summary>
-    /// Milliseconds to a member and back, rounded down to whole ticks and at most 3,000; 0 while that is not known. Time-outs follow it.
+    /// Milliseconds to a member and back, rounded down to whole ticks and at most 3,000; 0 while that is not known. Timeouts follow it.
     /// </summary>
     public long RoundTripTo(string name) => table.RoundTripTo(name);
 
@@ -138,10 +137,10 @@ public sealed class Membership
             outbox.Exchange(from);
         }
 
-        var isAnswered = Handle(from, message);
+        var hasResponded = Handle(from, message);
 
         // A member that believed this process to be dead or an earlier incarnation gets the refutation at once, not with the next probe.
-        if (table.Self.IncarnationNumber != incarnation && !isAnswered)
+        if (table.Self.IncarnationNumber != incarnation && !hasResponded)
         {
             outbox.Ping(from, prober.NextSequence());
         }

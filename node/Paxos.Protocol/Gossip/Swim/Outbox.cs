@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>Adds rumours to messages, and keeps the messages until they are taken.</summary>
-/// <param name="table">What is believed.</param>
-/// <param name="rumours">What there is news of.</param>
+/// <param name="table">The known members.</param>
+/// <param name="rumours">The members whose changes are still being spread.</param>
 /// <param name="options">The retransmit multiplier.</param>
 internal sealed class Outbox(MemberTable table, RumourQueue rumours, GossipOptions options)
 {

@@ -64,7 +64,7 @@ internal sealed class Peer
     public bool NeedsCorrection =>
         State != MemberState.Alive || (lastIncarnationId != 0 && lastIncarnationId != Details.IncarnationId);
 
-    /// <summary>Adopts a claim that overrides the present state.</summary>
+    /// <summary>Adopts a claim that overrides the current state.</summary>
     public void Adopt(Member claim, string accuser, Instant now)
     {
         if (claim.IncarnationId != Details.IncarnationId)

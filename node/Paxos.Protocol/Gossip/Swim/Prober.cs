@@ -37,7 +37,7 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
         }
     }
 
-    /// <summary>Lets time pass.</summary>
+    /// <summary>Advances time.</summary>
     /// <returns>The member whose probe failed just now; null when none did.</returns>
     public string? Tick(Instant now)
     {

@@ -3,8 +3,8 @@ using Paxos.Protocol.Timing;
 namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
-/// Times the pings of this process, also those that are acknowledged after their probe has failed. A member is pinged out of turn when it
-/// is new, and when it seems to have become slower, because its next probe may be many seconds away.
+/// Measures round-trip times from pings, including those acknowledged after their probe failed. A member gets an extra ping when it is new
+/// or seems to have become slower, because its next probe may be many seconds away.
 /// </summary>
 internal sealed class RoundTripMeter(MemberTable table)
 {
@@ -15,10 +15,10 @@ internal sealed class RoundTripMeter(MemberTable table)
     private readonly HashSet<ulong> unanswered = [];
     private readonly SortedSet<string> due = new(StringComparer.Ordinal);
 
-    /// <summary>Asks for a ping out of turn.</summary>
+    /// <summary>Schedules an extra ping.</summary>
     public void Request(string name) => due.Add(name);
 
-    /// <summary>The members to ping out of turn now.</summary>
+    /// <summary>The members that are due for an extra ping.</summary>
     public IReadOnlyList<string> TakeDue()
     {
         IReadOnlyList<string> taken = due.Count == 0 ? [] : [.. due];

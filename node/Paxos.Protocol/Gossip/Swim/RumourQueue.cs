@@ -2,7 +2,7 @@ namespace Paxos.Protocol.Gossip.Swim;
 
 /// <summary>
 /// The members whose state changed, and how often each change was sent (SWIM, section 4.1). Only names are queued, one entry each. A
-/// message contains the present state, so an older rumour never overtakes a newer one from the same process.
+/// message contains the current state, so an older rumour never overtakes a newer one from the same process.
 /// </summary>
 public sealed class RumourQueue
 {

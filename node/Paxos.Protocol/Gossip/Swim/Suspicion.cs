@@ -13,7 +13,7 @@ public sealed class Suspicion
     private readonly long shortest;
     private readonly long longest;
 
-    /// <summary>A suspicion that begins now.</summary>
+    /// <summary>A suspicion that starts now.</summary>
     /// <param name="accuser">The first accuser.</param>
     /// <param name="start">The time of the first accusation.</param>
     /// <param name="members">Living members, this process and the suspect included.</param>

@@ -6,63 +6,80 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Holds a batch back until the values that it reads are cached, and the disk has room for those that it writes.</summary>
-internal sealed class BatchGate(BaseNode node, AppliedState state, ValueKeeper values)
+/// <summary>Delays a batch until the values that it reads are cached and the value write queue has capacity.</summary>
+internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage values)
 {
-    private ValueWait? wait;
+    private PrefetchRequest? prefetch;
     private Slot loaded;
 
-    /// <summary>Applies what is decided. It is called when a batch that waited has its values.</summary>
+    /// <summary>Resumes applying batches. Called when the values of a delayed batch are loaded.</summary>
     public Action? Advance { get; set; }
 
     /// <summary>
-    /// Whether only a newer snapshot helps: the next batch has long lacked a value, which the others have probably compacted by now.
+    /// Whether only a newer snapshot can unblock the log: the next batch has waited too long for a missing value, which the other learners
+    /// have probably compacted.
     /// </summary>
     public bool IsStuck =>
-        state.IsTorn || (wait?.LacksSince is { } since && node.Now.Since(since) >= node.Options.ChunkTimeoutMilliseconds);
+        state.IsPartlyApplied || (prefetch?.MissingSince is { } since && node.Now.Since(since) >= node.Options.ChunkTimeoutMilliseconds);
 
     /// <summary>Why the learner should not serve now; empty if it may.</summary>
-    public string WaitingReason =>
-        IsStuck ? $"slot {state.AppliedTo.Next} needs a value that is damaged or missing, and it waits for that or for a newer snapshot"
-        : state.Machine.Store.Values.MissingCount is > 0 and var missing && !values.Mender.IsHopeless
-            ? $"fetches {missing} of {state.Machine.Store.Values.Count} large values from other learners"
-        : !values.Writer.HasRoom && values.Writer.Failure.Length > 0 ? $"cannot write values: {values.Writer.Failure}"
-        : string.Empty;
+    public string WaitingReason
+    {
+        get
+        {
+            if (IsStuck)
+            {
+                return $"slot {state.AppliedTo.Next} needs a value that is damaged or missing; waits for its repair or a newer snapshot";
+            }
+
+            if (state.Machine.Store.Values.MissingCount is > 0 and var missing && !values.Repair.IsUnrecoverable)
+            {
+                return $"fetches {missing} of {state.Machine.Store.Values.Count} large values from other learners";
+            }
+
+            if (!values.Writer.HasCapacity && values.Writer.Failure.Length > 0)
+            {
+                return $"cannot write values: {values.Writer.Failure}";
+            }
+
+            return string.Empty;
+        }
+    }
 
     /// <summary>Whether the next batch may be applied now.</summary>
     public bool TryPass(Slot slot, Batch batch)
     {
-        if (state.IsTorn || wait is not null || !values.Writer.HasRoom)
+        if (state.IsPartlyApplied || prefetch is not null || !values.Writer.HasCapacity)
         {
             return false;
         }
 
-        if (slot == loaded || FindNeeds(slot, batch) is not { Count: > 0 } needs)
+        if (slot == loaded || FindUncached(slot, batch) is not { Count: > 0 } needs)
         {
             return true;
         }
 
-        wait = new ValueWait(() => FindNeeds(slot, batch) ?? [], () => Run(slot), Fail: null);
-        values.Waits.Add(wait, needs);
+        prefetch = new PrefetchRequest(() => FindUncached(slot, batch) ?? [], () => Run(slot), Fail: null);
+        values.Prefetcher.Add(prefetch, needs);
         return false;
     }
 
-    /// <summary>The same during a start, which may wait for the disk. What is not applied then is fetched again.</summary>
+    /// <summary>Like <see cref="TryPass"/>, but at startup, where blocking reads are allowed. Skipped batches are fetched again.</summary>
     public bool TryPassAtStart(Slot slot, Batch batch)
     {
         var store = state.Machine.Store.Values;
-        if (state.IsTorn || (values.Log.WaitingBytes >= node.Options.Values.QueueBytes / 16 && values.Log.Flush().Length > 0))
+        if (state.IsPartlyApplied || (values.Log.WaitingBytes >= node.Options.Values.QueueBytes / 16 && values.Log.Flush().Length > 0))
         {
             return false;
         }
 
         store.Evict(values.CacheBytes);
-        var room = (long)ValueLimits.LoadedBytesMax;
-        foreach (var value in FindNeeds(slot, batch)?.TakeWhile(value => (room -= value.Place.Length) >= 0) ?? [])
+        var bytesLeft = (long)ValueLimits.LoadedBytesMax;
+        foreach (var value in FindUncached(slot, batch)?.TakeWhile(value => (bytesLeft -= value.Place.Length) >= 0) ?? [])
         {
             if (value.IsMissing || value.Place.ReadFrom(values.Log.Files) is not { } bytes)
             {
-                values.Reads.Lose(value.Name, value.Place);
+                values.Reads.MarkDamaged(value.Name, value.Place);
                 return false;
             }
 
@@ -72,34 +89,35 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueKeeper v
         return true;
     }
 
-    /// <summary>Applies a batch that has passed.</summary>
-    /// <returns>Null if it has read a value that nobody foresaw, and that was damaged. Then the state is torn.</returns>
+    /// <summary>Applies a batch for which <see cref="TryPass"/> returned true.</summary>
+    /// <returns>Null if the batch read a damaged value that was not prefetched. The state is then only partly applied.</returns>
     public IReadOnlyList<ApplyResult>? Apply(Slot slot, Batch batch)
     {
-        values.Follow();
+        values.AttachStore();
         try
         {
             var results = state.Apply(slot, batch);
-            values.Follow();
+            values.AttachStore();
             return results;
         }
         catch (ValueUnreadableException failure)
         {
-            state.IsTorn = true;
-            values.Reads.Lose(failure.Value.Name, failure.Value.Place);
+            state.IsPartlyApplied = true;
+            values.Reads.MarkDamaged(failure.Value.Name, failure.Value.Place);
             return null;
         }
     }
 
-    private List<ColdValue>? FindNeeds(Slot slot, Batch batch) => !state.Machine.Store.Values.HasCold || slot <= state.AppliedTo
+    private List<ColdValue>? FindUncached(Slot slot, Batch batch) => !state.Machine.Store.Values.HasCold || slot <= state.AppliedTo
         ? null
-        : state.Machine.Store.FindNeeds(
+        : state.Machine.Store.FindUncached(
             batch.Commands.OfType<Execute>().Select(command => StateMachine.Decode(command.Payload).Operation).OfType<Operation>(),
             changesUntil: long.MaxValue);
 
     private void Run(Slot slot)
     {
-        (wait, loaded) = (null, slot);
+        prefetch = null;
+        loaded = slot;
         Advance!();
         loaded = Slot.None;
     }

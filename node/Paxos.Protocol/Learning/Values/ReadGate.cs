@@ -3,23 +3,23 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Holds a read or a watch back until the values of its answer are cached.</summary>
-/// <param name="mayAnswer">Whether the learner still answers, when the values have come.</param>
-internal sealed class ReadGate(AppliedState state, ValueKeeper values, Func<bool> mayAnswer)
+/// <summary>Delays a read or a watch until the values for its response are cached.</summary>
+/// <param name="mayServe">Whether the learner still serves reads; checked again after the values are loaded.</param>
+internal sealed class ReadGate(AppliedState state, ValueStorage values, Func<bool> mayServe)
 {
-    /// <summary>Whether every read may be answered at once, because all values are in memory.</summary>
+    /// <summary>Whether every read can be served at once, because all values are in memory.</summary>
     public bool IsOpen => !state.Machine.Store.Values.HasCold;
 
     /// <summary>Whether a read needs values that are not cached.</summary>
-    public bool MustWait(Operation read) => !IsOpen && state.Machine.Store.FindNeeds([read], long.MaxValue).Count > 0;
+    public bool MustWait(Operation read) => !IsOpen && state.Machine.Store.FindUncached([read], long.MaxValue).Count > 0;
 
-    /// <summary>Answers a read, at once or when its values are cached. Exactly one of the two actions is completed.</summary>
-    /// <param name="answer">Gets the revision at which the read arrived. It must have changed nothing when it needs a value.</param>
-    /// <param name="fail">Gets the answer for a lost value, or null if the read is dropped.</param>
-    public void Answer(Operation read, Action<long> answer, Action<FailedResult?> fail)
+    /// <summary>Serves a read, at once or when its values are cached. Exactly one of the two callbacks runs to completion.</summary>
+    /// <param name="respond">Receives the revision at which the read arrived. It must read all values before it has side effects.</param>
+    /// <param name="fail">Receives the error for a lost value, or null if the read is dropped.</param>
+    public void Execute(Operation read, Action<long> respond, Action<FailedResult?> fail)
     {
         var until = state.Machine.Store.Revision;
-        if (FindNeeds() is { Count: > 0 } needs)
+        if (FindUncached() is { Count: > 0 } needs)
         {
             Wait(needs);
         }
@@ -28,13 +28,13 @@ internal sealed class ReadGate(AppliedState state, ValueKeeper values, Func<bool
             Run();
         }
 
-        List<ColdValue> FindNeeds() => mayAnswer() ? state.Machine.Store.FindNeeds([read], until) : [];
+        List<ColdValue> FindUncached() => mayServe() ? state.Machine.Store.FindUncached([read], until) : [];
 
         void Wait(List<ColdValue> wanted)
         {
-            if (values.Waits.HasRoom)
+            if (values.Prefetcher.HasCapacity)
             {
-                values.Waits.Add(new ValueWait(FindNeeds, Run, name => fail(values.DescribeLoss(name))), wanted);
+                values.Prefetcher.Add(new PrefetchRequest(FindUncached, Run, name => fail(values.DescribeLoss(name))), wanted);
             }
             else
             {
@@ -46,12 +46,19 @@ internal sealed class ReadGate(AppliedState state, ValueKeeper values, Func<bool
         {
             try
             {
-                (mayAnswer() ? answer : _ => fail(null))(until);
+                if (mayServe())
+                {
+                    respond(until);
+                }
+                else
+                {
+                    fail(null);
+                }
             }
             catch (ValueUnreadableException failure)
             {
-                values.Reads.Lose(failure.Value.Name, failure.Value.Place);
-                fail(values.Suspect(failure.Value.Name) ? values.DescribeLoss(failure.Value.Name) : null);
+                values.Reads.MarkDamaged(failure.Value.Name, failure.Value.Place);
+                fail(values.Recheck(failure.Value.Name) ? values.DescribeLoss(failure.Value.Name) : null);
             }
         }
     }

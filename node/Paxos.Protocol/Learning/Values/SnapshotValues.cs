@@ -3,25 +3,25 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>The values of one snapshot that is made or fetched. It keeps their files until it is disposed.</summary>
-internal sealed class SnapshotValues(AppliedState state, ValueKeeper values) : IDisposable
+/// <summary>Tracks the separated values that one snapshot references, and pins their files until it is disposed.</summary>
+internal sealed class SnapshotValues(AppliedState state, ValueStorage values) : IDisposable
 {
     private readonly ValuePin pin = values.Log.Pin();
-    private readonly long losses = values.Reads.Losses;
+    private readonly long damagedCount = values.Reads.DamagedCount;
     private List<long> located = [];
     private bool lacksValues;
     private long until;
 
-    /// <summary>Null until <see cref="Finish"/>, and for a snapshot that has its values.</summary>
+    /// <summary>Null until <see cref="Finish"/>, and for a snapshot that stores its values inline.</summary>
     public SnapshotAddresses? Addresses { get; private set; }
 
-    /// <summary>Whether this learner has every value of the snapshot, for all that it knows. Only then does it count (rule W1).</summary>
-    public bool IsWhole => Addresses is null || (!lacksValues && losses == values.Reads.Losses);
+    /// <summary>Whether no value of the snapshot is known to be missing here. Only then does it count as a copy (rule W1).</summary>
+    public bool IsIntact => Addresses is null || (!lacksValues && damagedCount == values.Reads.DamagedCount);
 
-    /// <summary>The snapshot is of this learner's present state.</summary>
+    /// <summary>Records whether the current store, from which the snapshot is taken, is missing values.</summary>
     public void Freeze() => lacksValues = state.Machine.Store.Values.MissingCount > 0;
 
-    /// <summary>For a fetched snapshot: a value that the present store has in a file need not be fetched.</summary>
+    /// <summary>Looks up a value of a fetched snapshot in the local files, so that it need not be fetched again.</summary>
     public (long Address, bool IsMissing) Locate(ValueName name, ValuePlace wanted)
     {
         var own = state.Machine.Store.Values.FindWritten(name);
@@ -30,8 +30,8 @@ internal sealed class SnapshotValues(AppliedState state, ValueKeeper values) : I
         return (located[^1], located[^1] == 0);
     }
 
-    /// <summary>All chunks are made or fetched.</summary>
-    /// <param name="addresses">Those of the encoder; null for a fetched snapshot.</param>
+    /// <summary>Records the addresses after the last chunk is encoded or fetched.</summary>
+    /// <param name="addresses">The addresses that the encoder collected; null for a fetched snapshot.</param>
     public void Finish(SnapshotManifest manifest, IReadOnlyList<long>? addresses)
     {
         until = values.Log.End;
@@ -45,10 +45,12 @@ internal sealed class SnapshotValues(AppliedState state, ValueKeeper values) : I
         Addresses = addresses;
     }
 
-    /// <summary>Whether its values are durable, so that the snapshot may become so (rule W1). If not, they are made so.</summary>
+    /// <summary>
+    /// Requests a sync of the values, and returns whether they are durable. They must be before the snapshot is (rule W1).
+    /// </summary>
     public bool MakeDurable() => Addresses is null || values.Writer.MakeDurable(until);
 
-    /// <summary>Lets the files go, and forgets the addresses, which take 8 bytes for each value.</summary>
+    /// <summary>Unpins the files and frees the addresses, which take 8 bytes per value.</summary>
     public void Dispose()
     {
         pin.Dispose();

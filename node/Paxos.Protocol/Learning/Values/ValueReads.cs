@@ -4,28 +4,30 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Has the host read values, and notes those that turn out to be damaged. Its callers bound what they ask for.</summary>
+/// <summary>
+/// Reads values from disk asynchronously through the host, and records damaged ones. Callers limit how much they request.
+/// </summary>
 internal sealed class ValueReads(BaseNode node, AppliedState state)
 {
-    // The host reads several parts at once, because a disk answers several requests in the time of one.
+    // A read is split into parallel parts, because a disk serves several requests in the time of one.
     private const int Parts = 8;
     private const int PartValuesMax = 16;
 
     private const int ReportMilliseconds = 1_000;
 
-    private readonly Dictionary<ulong, (Reading Whole, int First)> parts = [];
+    private readonly Dictionary<ulong, (Reading Reading, int First)> parts = [];
     private ulong lastNumber;
     private (long File, long Count) unreported;
     private Instant nextReport;
 
     /// <summary>How many values were found damaged so far.</summary>
-    public long Losses { get; private set; }
+    public long DamagedCount { get; private set; }
 
     /// <summary>How many values were read so far.</summary>
     public long Count { get; private set; }
 
     /// <summary>Reads some values, at least one.</summary>
-    /// <param name="then">Gets them in their order, with null for each that could not be read.</param>
+    /// <param name="then">Receives the values in order, with null for each that could not be read.</param>
     public void Read(IReadOnlyList<(ValueName Name, ValuePlace Place)> values, Action<IReadOnlyList<byte[]?>> then)
     {
         var reading = new Reading(values, new byte[values.Count][], then) { Left = values.Count };
@@ -47,7 +49,7 @@ internal sealed class ValueReads(BaseNode node, AppliedState state)
             reading.Bytes[first + index] = bytes;
             if (bytes is null)
             {
-                Lose(reading.Values[first + index].Name, reading.Values[first + index].Place);
+                MarkDamaged(reading.Values[first + index].Name, reading.Values[first + index].Place);
             }
         }
 
@@ -57,12 +59,13 @@ internal sealed class ValueReads(BaseNode node, AppliedState state)
         }
     }
 
-    /// <summary>Notes that a value could not be read at a place where it was written.</summary>
-    public void Lose(ValueName name, ValuePlace place)
+    /// <summary>Records that a value could not be read from its location, so that it is repaired.</summary>
+    public void MarkDamaged(ValueName name, ValuePlace place)
     {
-        if (state.Machine.Store.Values.Lose(name, place))
+        if (state.Machine.Store.Values.MarkDamaged(name, place))
         {
-            (Losses, unreported) = (Losses + 1, (place.File, unreported.Count + 1));
+            DamagedCount++;
+            unreported = (place.File, unreported.Count + 1);
         }
     }
 
@@ -71,7 +74,8 @@ internal sealed class ValueReads(BaseNode node, AppliedState state)
         if (unreported.Count > 0 && node.Now.HasReached(nextReport))
         {
             node.Report(new ValuesDamaged(unreported.File, unreported.Count));
-            (unreported, nextReport) = (default, node.Now.Plus(ReportMilliseconds));
+            unreported = default;
+            nextReport = node.Now.Plus(ReportMilliseconds);
         }
     }
 

@@ -11,10 +11,10 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
     // The files of each snapshot that is or may soon be on this disk, oldest first.
     private readonly List<(ulong Attempt, IReadOnlySet<long> Files)> snapshots = [];
 
-    // The generation in which each file that the store does not use was first seen to be so.
+    // For each file without live values, the generation in which that was first seen.
     private readonly Dictionary<long, long> unusedSince = [];
 
-    // The attempt of the newest durable snapshot; 0 for the one that the start has found.
+    // The attempt number of the newest durable snapshot; 0 for the one found at startup.
     private ulong written;
 
     /// <summary>The bytes of the files that only snapshots need.</summary>
@@ -23,7 +23,9 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
     /// <summary>The bytes of the files that only views need.</summary>
     public long ViewBytes { get; private set; }
 
-    /// <summary>A start has found a snapshot, whether it can use it or not. An older one can only have older files.</summary>
+    /// <summary>
+    /// Retains the files of a snapshot found at startup, usable or not, and all lower-numbered files for older snapshots.
+    /// </summary>
     public void Recover(SnapshotAddresses addresses)
     {
         log.SkipTo(addresses.NextFile);
@@ -42,8 +44,9 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
         var kept = node.Options.SnapshotsKept;
         snapshots.RemoveRange(0, Math.Max(0, snapshots.Count(snapshot => snapshot.Attempt <= attempt) - kept));
 
-        // The figure is outdated until the files are looked at again, and must not cause another snapshot.
-        (written, SnapshotBytes) = (attempt, 0);
+        // SnapshotBytes is stale until the next DeleteUnused, and must not trigger another snapshot.
+        written = attempt;
+        SnapshotBytes = 0;
     }
 
     /// <summary>The host has deleted all durable snapshots but the newest.</summary>
@@ -52,7 +55,9 @@ internal sealed class ValueRetention(BaseNode node, ValueLog log)
     /// <param name="oldestView">The least <see cref="ValueLog.Generation"/> of the open views.</param>
     public void DeleteUnused(IReadOnlyList<(long File, long Bytes, long Live)> files, long oldestView)
     {
-        (SnapshotBytes, ViewBytes, oldestView) = (0, 0, Math.Min(oldestView, log.OldestPin));
+        SnapshotBytes = 0;
+        ViewBytes = 0;
+        oldestView = Math.Min(oldestView, log.OldestPin);
         foreach (var (file, bytes, live) in files)
         {
             if (live > 0)

@@ -6,8 +6,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// Reads all values from their files, again and again and slowly, so that damage is mended while another learner still has the value.
-/// Where the cache holds all values, a first pass reads the keys' present ones at full speed instead, and they stay.
+/// Slowly and continuously verifies all values on disk, so that damage is repaired while another learner still has a copy. If all values
+/// fit into the cache, the first pass instead warms it with the keys' current values, at full speed.
 /// </summary>
 internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueReads reads)
 {
@@ -22,18 +22,24 @@ internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueRead
 
     private StoreValues Values => state.Machine.Store.Values;
 
-    /// <summary>Gives up the pass, which belongs to another store.</summary>
-    public void Restart() => (scan, isWarm) = (null, false);
+    /// <summary>Abandons the current pass after the store was replaced.</summary>
+    public void Restart()
+    {
+        scan = null;
+        isWarm = false;
+    }
 
     public void Tick(long cacheBytes)
     {
         credit += (double)Values.Bytes * node.Now.Since(creditedAt ?? node.Now) / node.Options.Values.ScrubMilliseconds;
-        (credit, creditedAt) = (Math.Min(credit, 2 * StepBytes), node.Now);
+        credit = Math.Min(credit, 2 * StepBytes);
+        creditedAt = node.Now;
         isWarm |= isWarming && scan is { IsOver: true };
         var warms = !isWarm && Values.HasCold && Values.Bytes <= cacheBytes;
         if (scan is not { IsOver: false } || warms != isWarming)
         {
-            (scan, isWarming) = (Values.Scan((address, isCached, isMissing) => address != 0 && !isMissing && !(warms && isCached)), warms);
+            scan = Values.Scan((address, isCached, isMissing) => address != 0 && !isMissing && !(warms && isCached));
+            isWarming = warms;
         }
 
         Step();

@@ -4,15 +4,15 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Has the host write the values that wait, one run at a time, and sync them when a snapshot needs that.</summary>
+/// <summary>Writes queued values through the host, one contiguous run at a time, and syncs them when a snapshot requires it.</summary>
 internal sealed class ValueWriter(BaseNode node, ValueLog log)
 {
-    // Less waits for the next tick, so that a lone put does not wake another thread.
+    // A smaller run waits for the next tick, so that a single put does not wake another thread.
     private const int RunBytesMin = 256 << 10;
 
     private bool isWriting;
     private bool isSyncing;
-    private bool hasSpareTurn;
+    private bool hasBackgroundStep;
     private Instant retryAt;
     private long wantedTo;
     private long durableTo;
@@ -23,14 +23,14 @@ internal sealed class ValueWriter(BaseNode node, ValueLog log)
     public bool HasFailed => Failure.Length > 0;
 
     /// <summary>Whether the disk keeps up, so that more batches may be applied.</summary>
-    public bool HasRoom => log.WaitingBytes < node.Options.Values.QueueBytes;
+    public bool HasCapacity => log.WaitingBytes < node.Options.Values.QueueBytes;
 
-    /// <summary>Whether work in the background may add values. While the disk is the limit, it gets one turn for each run.</summary>
-    public bool HasSpareRoom => hasSpareTurn || log.WaitingBytes <= node.Options.Values.QueueBytes / 4;
+    /// <summary>Whether repair or garbage collection may queue values. On a saturated disk they get one step per completed write.</summary>
+    public bool HasBackgroundCapacity => hasBackgroundStep || log.WaitingBytes <= node.Options.Values.QueueBytes / 4;
 
-    public void TakeSpareTurn() => hasSpareTurn = false;
+    public void UseBackgroundStep() => hasBackgroundStep = false;
 
-    /// <summary>Whether the values below an address are durable. If not, they are made so.</summary>
+    /// <summary>Requests a sync of the values below an address, and returns whether they are durable already.</summary>
     public bool MakeDurable(long until)
     {
         wantedTo = Math.Max(wantedTo, until);
@@ -60,10 +60,16 @@ internal sealed class ValueWriter(BaseNode node, ValueLog log)
             node.Report(new ValueDiskChanged(written.Failure));
         }
 
-        (isWriting, Failure, hasSpareTurn) = (false, written.Failure, written.Failure.Length == 0);
+        isWriting = false;
+        Failure = written.Failure;
+        hasBackgroundStep = !HasFailed;
         retryAt = node.Now.Plus(5L * node.Options.ResendMilliseconds);
         log.OnWritten(Failure.Length == 0 ? written.Count : 0);
     }
 
-    public void OnSynced(ValuesSynced synced) => (isSyncing, durableTo) = (false, synced.Until);
+    public void OnSynced(ValuesSynced synced)
+    {
+        isSyncing = false;
+        durableTo = synced.Until;
+    }
 }

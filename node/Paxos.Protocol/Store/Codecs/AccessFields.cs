@@ -4,7 +4,9 @@ using static Paxos.Protocol.Encoding.ByteReader;
 
 namespace Paxos.Protocol.Store.Codecs;
 
-/// <summary>How callers, users, roles and the operations on them are encoded. What a table would keep is copied when it is read.</summary>
+/// <summary>
+/// Encodes callers, users, roles and auth operations. Decoding copies the bytes that an <see cref="AccessTable"/> would retain.
+/// </summary>
 internal static class AccessFields
 {
     public static ByteWriter Caller(this ByteWriter writer, Caller caller) => writer.Byte((byte)caller.Kind).Text(caller.Name)

@@ -6,9 +6,9 @@ using static Paxos.Protocol.Encoding.ByteReader;
 namespace Paxos.Protocol.Store.Codecs;
 
 /// <summary>
-/// The bytes of an <see cref="Operation"/> in the log and in frames: one byte for the kind, then the fields in their
-/// order. A put, a deletion or a range without options has a shorter form. Only the form is checked here;
-/// <see cref="OperationRules"/> holds the rules on sizes.
+/// The binary encoding of an <see cref="Operation"/> in the log and in frames: one byte for the kind, then the fields in their order. A
+/// put, a deletion or a range without options has a shorter form. Only the form is checked here; <see cref="OperationRules"/> holds the
+/// rules on sizes.
 /// </summary>
 public static class OperationCodec
 {
@@ -204,7 +204,7 @@ public static class OperationCodec
             : throw new EncodingException(
                 $"Transactions are nested at most {StoreLimits.TransactionDepthMax} deep. These are deeper.");
 
-    // Three options share a byte; others are rejected, because a newer version must have meant something by them.
+    // Three flags share a byte. Unknown bits are rejected, because they would be options of a newer version.
     private static ByteWriter Options(this ByteWriter writer, bool first, bool second, bool third) =>
         writer.Byte((byte)((first ? 1 : 0) | (second ? 2 : 0) | (third ? 4 : 0)));
 

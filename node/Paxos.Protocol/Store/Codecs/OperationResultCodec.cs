@@ -5,8 +5,8 @@ using static Paxos.Protocol.Encoding.ByteReader;
 namespace Paxos.Protocol.Store.Codecs;
 
 /// <summary>
-/// The bytes of an <see cref="OperationResult"/> in frames and in the responses that sessions keep: one byte for the
-/// kind, then the fields in their order.
+/// The binary encoding of an <see cref="OperationResult"/> in frames and in the responses that sessions keep: one byte for the kind, then
+/// the fields in their order.
 /// </summary>
 public static class OperationResultCodec
 {
@@ -115,7 +115,9 @@ public static class OperationResultCodec
 
     private static RangeResult DecodeRange(ref ByteReader reader)
     {
-        var (revision, more, count) = (reader.SignedVarint(), reader.Boolean(), reader.SignedVarint());
+        var revision = reader.SignedVarint();
+        var more = reader.Boolean();
+        var count = reader.SignedVarint();
         return new RangeResult(revision, reader.KeyValues(), more, count);
     }
 
@@ -127,7 +129,9 @@ public static class OperationResultCodec
             throw new EncodingException($"Transactions are nested at most {StoreLimits.TransactionDepthMax} deep. These are deeper.");
         }
 
-        var (succeeded, revision, isTruncated) = (reader.Boolean(), reader.SignedVarint(), reader.Boolean());
+        var succeeded = reader.Boolean();
+        var revision = reader.SignedVarint();
+        var isTruncated = reader.Boolean();
         var results = reader.List((ref reader) => Decode(ref reader, depth + 1));
         return new TransactionResult(succeeded, revision, results) { IsTruncated = isTruncated };
     }
@@ -144,7 +148,9 @@ public static class OperationResultCodec
 
     private static ChangesResult DecodeChanges(ref ByteReader reader)
     {
-        var (revision, next, nextOrder) = (reader.SignedVarint(), reader.SignedVarint(), reader.Varint());
+        var revision = reader.SignedVarint();
+        var next = reader.SignedVarint();
+        var nextOrder = reader.Varint();
         var changes = reader.List(static (ref reader) => new Change(reader.KeyValue(), reader.OptionalKeyValue()));
         return nextOrder <= int.MaxValue
             ? new ChangesResult(revision, next, changes) { NextOrder = (int)nextOrder }

@@ -2,7 +2,7 @@ using Paxos.Protocol.Encoding;
 
 namespace Paxos.Protocol.Store.Codecs;
 
-/// <summary>How keys with their values, alarms and the store's own statistics are encoded, in results and in snapshots.</summary>
+/// <summary>Encodes and decodes keys with their values, alarms and the store's own statistics, in results and in snapshots.</summary>
 internal static class StoreFields
 {
     /// <summary>
@@ -20,8 +20,11 @@ internal static class StoreFields
     /// <summary>Reads a key; key and value are slices of the source, not copies.</summary>
     public static KeyValue KeyValue(this ref ByteReader reader)
     {
-        var (key, value) = (reader.Bytes(), reader.Bytes());
-        var (created, modified, version) = (reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint());
+        var key = reader.Bytes();
+        var value = reader.Bytes();
+        var created = reader.SignedVarint();
+        var modified = reader.SignedVarint();
+        var version = reader.SignedVarint();
         return version >= 0
             ? new KeyValue(key, value, created, modified, version)
             : new KeyValue(key, value, created, modified, -version) { Lease = reader.SignedVarint() };

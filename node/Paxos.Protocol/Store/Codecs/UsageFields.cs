@@ -2,7 +2,7 @@ using Paxos.Protocol.Encoding;
 
 namespace Paxos.Protocol.Store.Codecs;
 
-/// <summary>How quotas and the results of surveys are encoded.</summary>
+/// <summary>Encodes and decodes quotas and the results of surveys.</summary>
 internal static class UsageFields
 {
     public static ByteWriter Quota(this ByteWriter writer, PrefixQuota quota) =>

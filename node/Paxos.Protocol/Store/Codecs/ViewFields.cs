@@ -4,7 +4,7 @@ using Paxos.Protocol.Encoding;
 
 namespace Paxos.Protocol.Store.Codecs;
 
-/// <summary>How the operations of views and their results are encoded.</summary>
+/// <summary>Encodes and decodes the operations of views and their results.</summary>
 internal static class ViewFields
 {
     /// <summary>The kind of a <see cref="SliceResult"/>.</summary>
@@ -34,13 +34,14 @@ internal static class ViewFields
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
 
-    /// <param name="readInner">Reads an operation that is no view's.</param>
+    /// <param name="readInner">Reads a nested operation, which must not be a view operation.</param>
     public static ViewOperation ViewOperation(this ref ByteReader reader, ItemReader<Operation> readInner)
     {
         switch (reader.Byte())
         {
             case 1:
-                var (bytesMax, sliceBytes) = (reader.Number(), reader.Number());
+                var bytesMax = reader.Number();
+                var sliceBytes = reader.Number();
                 return new BoundedReadOperation(readInner(ref reader), bytesMax, sliceBytes);
             case 2:
                 return ReadOpen(ref reader, readInner);

@@ -12,7 +12,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
     private static readonly KeyRange AppendedKeys = new("values/"u8.ToArray(), "values0"u8.ToArray());
     private static readonly byte[] FirstKey = [0];
 
-    // Merged when a user first calls. A change of the table brings another check.
+    // Each user's ranges are merged on first use. A changed table gets a new AccessCheck, so this cache is never stale.
     private readonly Dictionary<string, Rights> rights = new(StringComparer.Ordinal);
     private int mergedRanges;
 
@@ -45,7 +45,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
         return own is not null && (own.IsRoot ? operation is not SecretsOperation : Allows(own, operation)) ? null : AccessFailures.Denied;
     }
 
-    /// <summary>The keys that a caller who was not refused may read.</summary>
+    /// <summary>The keys that an authorized caller may read.</summary>
     public RangeSet ReadableBy(Caller? caller) =>
         table.State.IsEnabled && FindRights(caller!.Name) is var own && own?.IsRoot != true ? own!.Readable : RangeSet.All;
 
@@ -63,7 +63,7 @@ internal sealed class AccessCheck(AccessTable table, LeaseTable leases)
     {
         RangeOperation it => own.Readable.Contains(it.Key, it.RangeEnd),
 
-        // Who can attach a key to a lease must be able to revoke it.
+        // Attaching a key to a lease requires the right to revoke that lease.
         PutOperation it => own.Writable.Contains(it.Key) && (!it.ReturnsPrevious || own.Readable.Contains(it.Key))
             && (it.Lease == 0 || own.Writable.Contains(leases.KeysOf(it.Lease))),
         DeleteRangeOperation it =>

@@ -3,7 +3,9 @@ using static Paxos.Protocol.Store.AccessTable;
 
 namespace Paxos.Protocol.Store.Engine;
 
-/// <summary>Executes one <see cref="AccessOperation"/> with etcd's rules. Bytes are copied, because those of a batch are dropped.</summary>
+/// <summary>
+/// Executes one <see cref="AccessOperation"/> with etcd's rules. It copies bytes, so that the table does not retain their batch.
+/// </summary>
 internal sealed class AccessEditor(AccessTable table, long revision, long clusterTime)
 {
     /// <summary>The table afterwards; the same object if nothing has changed.</summary>
@@ -13,7 +15,7 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
 
     private long NextRevision => Table.State.Revision + 1;
 
-    /// <summary>The rule on its form that an operation breaks, or null.</summary>
+    /// <summary>Validates an operation's arguments; returns the error, or null.</summary>
     public static FailedResult? CheckForm(AccessOperation operation) => operation switch
     {
         EnableAuthOperation { TokenKey.Length: not TokenKeyBytes and var length } =>
@@ -115,10 +117,10 @@ internal sealed class AccessEditor(AccessTable table, long revision, long cluste
 
     private AccessResult Export(int skip)
     {
-        long room = RoleBytesMax;
+        long budget = RoleBytesMax;
         return skip < Table.Roles.Count
-            ? Done with { Roles = [.. Table.Roles.Values.Skip(skip).TakeWhile(role => (room -= role.Bytes) >= 0)] }
-            : Done with { Users = [.. Table.Users.Values.Skip(skip - Table.Roles.Count).TakeWhile(user => (room -= user.Bytes) >= 0)] };
+            ? Done with { Roles = [.. Table.Roles.Values.Skip(skip).TakeWhile(role => (budget -= role.Bytes) >= 0)] }
+            : Done with { Users = [.. Table.Users.Values.Skip(skip - Table.Roles.Count).TakeWhile(user => (budget -= user.Bytes) >= 0)] };
     }
 
     private OperationResult Commit(User user) =>

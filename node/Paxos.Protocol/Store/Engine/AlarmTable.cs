@@ -6,7 +6,7 @@ internal sealed class AlarmTable
     /// <summary>The maximum number of alarms, far above two for each member. Further ones are not raised.</summary>
     public const int CountMax = 1_024;
 
-    /// <summary>The active alarms by member and kind, in a list that never changes.</summary>
+    /// <summary>The active alarms by member and kind, as an immutable list.</summary>
     public IReadOnlyList<Alarm> Active { get; private set; } = [];
 
     /// <summary>
@@ -59,9 +59,17 @@ internal sealed class AlarmTable
             return null;
         }
 
-        return IsActive(AlarmKind.Corrupt) ? StoreFailures.Corrupt
-            : IsActive(AlarmKind.StoreFull) && Grows(operation) ? StoreFailures.StoreFull
-            : null;
+        if (IsActive(AlarmKind.Corrupt))
+        {
+            return StoreFailures.Corrupt;
+        }
+
+        if (IsActive(AlarmKind.StoreFull) && Grows(operation))
+        {
+            return StoreFailures.StoreFull;
+        }
+
+        return null;
     }
 
     private static bool Grows(Operation operation) => operation switch

@@ -3,15 +3,15 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Executes <see cref="LoadBackupOperation"/>. An alarm <see cref="AlarmKind.Corrupt"/> marks the unfinished store: it rejects reads and
-/// writes, keeps leases from ending, and is part of every snapshot.
+/// Executes <see cref="LoadBackupOperation"/>. Until the last part, the alarm <see cref="AlarmKind.Corrupt"/> marks the store as
+/// incomplete: it blocks reads, writes and lease expiry, and is saved in snapshots.
 /// </summary>
 internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable alarms)
 {
     /// <summary>Low enough that <see cref="AccessState.Version"/> never overflows.</summary>
     private const long AuthRevisionMax = 1L << 60;
 
-    /// <summary>Whether a store can have had these keys and leases.</summary>
+    /// <summary>Whether the part's keys and leases are valid.</summary>
     public static bool IsWellFormed(LoadBackupOperation part) =>
         part.Leases.All(lease => lease is { Lease: not 0, TimeToLiveSeconds: <= StoreLimits.LeaseSecondsMax })
         && part.SecondsLeft.All(seconds => seconds is >= 0 and <= StoreLimits.LeaseSecondsMax)
@@ -20,7 +20,7 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
             && (entry.Version == 1 ? entry.CreateRevision == entry.ModRevision
                 : entry.Version > 1 && entry.CreateRevision < entry.ModRevision));
 
-    /// <summary>Why no store can have these roles and users; null if one can.</summary>
+    /// <summary>Validates a backup's roles and users; returns the error, or null.</summary>
     public static FailedResult? Check(BackupAccess? access)
     {
         if (access is not var (state, roles, users))
@@ -64,7 +64,7 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
             return table;
         }
 
-        // Until the last part a lease's end is the time that it has left.
+        // Until the last part, EndsAt holds the lease's remaining time.
         foreach (var (index, lease) in part.Leases.Index())
         {
             var seconds = Math.Max(lease.TimeToLiveSeconds, StoreLimits.LeaseSecondsMin);
@@ -78,7 +78,7 @@ internal sealed class BackupLoader(KeySpace keys, LeaseTable leases, AlarmTable 
 
         if (part.IsLast)
         {
-            // Nobody could renew a lease until now.
+            // Leases could not be renewed during the load, so their time starts now.
             foreach (var lease in leases.Leases.Values.ToList())
             {
                 leases.Set(lease with { EndsAt = clusterTime + (lease.EndsAt > 0 ? lease.EndsAt : lease.TimeToLiveSeconds * 1_000) });

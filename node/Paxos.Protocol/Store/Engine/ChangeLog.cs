@@ -44,7 +44,8 @@ internal sealed class ChangeLog(VersionPages pages)
     /// <summary>The index of the first change at or above <paramref name="revision"/>; <see cref="Count"/> if there is none.</summary>
     public int IndexOf(long revision)
     {
-        var (low, high) = (0, Count);
+        var low = 0;
+        var high = Count;
         while (low < high)
         {
             var middle = (low + high) >>> 1;
@@ -54,7 +55,7 @@ internal sealed class ChangeLog(VersionPages pages)
         return low;
     }
 
-    /// <summary>The present changes, in a form that never changes: a segment is only appended to.</summary>
+    /// <summary>The current changes, as an immutable copy: a segment is only appended to.</summary>
     public ChangeLog Freeze(VersionPages frozen)
     {
         var copy = new ChangeLog(frozen) { start = start, Count = Count };

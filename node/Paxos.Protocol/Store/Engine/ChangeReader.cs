@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// Reads the changes to a range from a revision on: as many whole revisions as fit into a result (rule M4). Only a revision that does not
 /// fit into one result is returned in parts.
 /// </summary>
-/// <param name="until">The last revision that is read. It keeps a watch that has waited for some values from needing newer ones.</param>
+/// <param name="until">The last revision to read, so that a watch whose values were prefetched does not need newer ones.</param>
 internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request, long until)
 {
     private readonly ChangeFilter filter = new(keys.Keys, keys.CompactRevision, request);
@@ -42,7 +42,8 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
         {
             // The changes of one revision follow each other in the order of the revision.
             var revision = log.RevisionAt(index);
-            var (countBefore, begin) = (changes.Count, index);
+            var countBefore = changes.Count;
+            var begin = index;
             var skipped = revision == request.From ? request.FromOrder : 0;
 
             // Walking over the earlier parts of a large revision would make reading all of them quadratic.
@@ -74,7 +75,7 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
         return new ChangesResult(keys.Revision, next, changes) { NextOrder = nextOrder };
     }
 
-    /// <returns>False if there is no room for the change. There always is for the first.</returns>
+    /// <returns>False if the change does not fit. The first change always fits.</returns>
     private bool TryAdd(int index)
     {
         var now = keys.Changes.Read(index, out var key);
@@ -97,18 +98,18 @@ internal sealed class ChangeReader(ChangeHistory keys, ChangesOperation request,
     }
 }
 
-/// <summary>What changes are read from: the present keys, or those of a view.</summary>
+/// <summary>The source of changes: the current store or a view.</summary>
 internal readonly record struct ChangeHistory(KeyTree Keys, ChangeLog Changes, long CompactRevision, long Revision);
 
-/// <summary>Which changes a watch gets, and with which previous keys.</summary>
+/// <summary>Selects the events that a watch receives, and finds their previous versions (etcd's <c>prev_kv</c>).</summary>
 internal readonly struct ChangeFilter(KeyTree keys, long compactRevision, ChangesOperation request)
 {
     public bool IsWanted(ReadOnlyMemory<byte> key, in KeyVersion now) =>
         new KeyRange(request.Key, request.RangeEnd).Contains(key.Span) && !(now.IsTombstone ? request.SkipsDeletions : request.SkipsPuts);
 
     /// <summary>
-    /// The key before a change; a deletion if there is none to tell. The version before the compacted revision is compacted, even if the
-    /// sweep has not freed it yet.
+    /// The version before a change; a tombstone if there is none to report. The version before the compacted revision counts as compacted,
+    /// even if the sweep has not freed it yet.
     /// </summary>
     public KeyVersion FindPrevious(ReadOnlyMemory<byte> key, in KeyVersion now) =>
         request.ReturnsPrevious && now.ModRevision > compactRevision

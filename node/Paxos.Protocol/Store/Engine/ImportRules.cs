@@ -14,7 +14,7 @@ internal sealed class ImportRules
     private KeyValue? last;
 
     /// <summary>Checks the metadata.</summary>
-    /// <exception cref="EncodingException">No store has such metadata.</exception>
+    /// <exception cref="EncodingException">The metadata is invalid.</exception>
     public ImportRules(StoreMetadata metadata)
     {
         var compactRevision = metadata.CompactRevision;
@@ -39,7 +39,7 @@ internal sealed class ImportRules
         {
             var (at, order, _) = changes[index];
             var expected = index > 0 && changes[index - 1].Revision == at ? changes[index - 1].Order + 1 : 0;
-            Require(order == expected, $"Change {expected} of revision {at} is missing or there twice: the next one is {order}.");
+            Require(order == expected, $"Change {expected} of revision {at} is missing or duplicated: the next one is {order}.");
         }
     }
 
@@ -47,17 +47,17 @@ internal sealed class ImportRules
     /// <exception cref="EncodingException">It is invalid or repeated.</exception>
     public void Check(Lease lease)
     {
-        Require(lease.Id != 0 && leases.Add(lease.Id), $"Lease {lease.Id} of an export is none, or is there twice.");
+        Require(lease.Id != 0 && leases.Add(lease.Id), $"Lease {lease.Id} in a snapshot has id 0 or is a duplicate.");
         Require(
             lease.TimeToLiveSeconds is >= StoreLimits.LeaseSecondsMin and <= StoreLimits.LeaseSecondsMax,
-            $"A lease lives {StoreLimits.LeaseSecondsMin} to {StoreLimits.LeaseSecondsMax} s. One lives {lease.TimeToLiveSeconds}.");
+            $"A lease's TTL must be {StoreLimits.LeaseSecondsMin} to {StoreLimits.LeaseSecondsMax} s. It is {lease.TimeToLiveSeconds}.");
     }
 
     /// <summary>Checks a key's newest version.</summary>
     /// <exception cref="EncodingException">The key is attached to a lease that does not exist.</exception>
     public void CheckNewest(KeyVersion newest) => Require(
         newest.Lease == 0 || leases.Contains(newest.Lease),
-        $"A key that was written at revision {newest.ModRevision} lives with lease {newest.Lease}, which does not exist.");
+        $"A key that was written at revision {newest.ModRevision} is attached to lease {newest.Lease}, which does not exist.");
 
     /// <summary>Checks the next entry.</summary>
     /// <returns>Whether it is another version of the previous entry's key.</returns>

@@ -3,8 +3,8 @@ using Paxos.Protocol.Store.Tree;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Counts the keys of a range at a revision. The index knows the present count, and the changes since say what to add and take off. So
-/// the pages of a list do not each walk to the end of its range.
+/// Counts the keys of a range at a past revision, by adjusting the index's current count with the changes since. So a paginated list does
+/// not scan the whole range for each page.
 /// </summary>
 internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
 {
@@ -14,13 +14,14 @@ internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
     /// <summary>About how many keys or changes a count visits.</summary>
     public long CountVisits(KeyRange range, long at) => IsPresent(at) ? 0 : Math.Min(CountChangesAfter(at), keys.CountLive(range));
 
-    /// <summary>The most keys that the range can have had.</summary>
+    /// <summary>An upper bound on the count.</summary>
     public long CountMax(KeyRange range, long at) => keys.CountLive(range) + (IsPresent(at) ? 0 : CountChangesAfter(at));
 
     /// <summary>Numbers whose sum is the count: one for each key or change visited, so that counting can pause.</summary>
     public IEnumerable<long> ListTerms(KeyRange range, long at)
     {
-        var (present, first) = (keys.CountLive(range), changes.IndexOf(at + 1));
+        var present = keys.CountLive(range);
+        var first = changes.IndexOf(at + 1);
         if (present < changes.Count - first)
         {
             foreach (var history in keys.Within(range))
@@ -35,7 +36,8 @@ internal readonly struct KeyCounter(KeyTree keys, ChangeLog changes)
         for (var index = first; index < changes.Count; index++)
         {
             var version = changes.Read(index, out var key);
-            yield return version.Version > 1 || !range.Contains(key.Span) ? 0 : version.IsTombstone ? 1 : -1;
+            var correction = version.IsTombstone ? 1 : -1;
+            yield return version.Version > 1 || !range.Contains(key.Span) ? 0 : correction;
         }
     }
 

@@ -17,7 +17,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     private readonly List<Operation> writes = [];
     private readonly QuotaCheck quotas = new(keys);
 
-    // The room that is left for keys and values in the result.
+    // The bytes still available for keys and values in the result.
     private long bytesLeft;
 
     private bool isTruncated;
@@ -29,7 +29,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
 
     public OperationCounts Counts => new(puts, deletions, ranges, transactions);
 
-    /// <summary>Whether the last result lacks keys for want of room.</summary>
+    /// <summary>Whether the last result omits keys because of its size limit.</summary>
     public bool IsTruncated => isTruncated;
 
     /// <summary>Executes a put, a deletion, a range or a transaction.</summary>
@@ -47,7 +47,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         return rejection ?? Execute(operation);
     }
 
-    /// <summary>The refusal of a plain put for want of room in its prefix; null if there is none.</summary>
+    /// <summary>The error for a plain put that would exceed a prefix quota; null if it fits.</summary>
     public FailedResult? FindQuotaRefusal(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> value) =>
         keys.Quotas.IsEmpty ? null : quotas.FindRefusal([new PutOperation(key, value)]);
 
@@ -101,11 +101,20 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
     }
 
     // A revision above the current one is rejected even if the transaction itself would reach it.
-    private FailedResult? Validate(RangeOperation range) =>
-        range.Revision > keys.Revision ? StoreFailures.Future(range.Revision, keys.Revision)
-        : range.Revision > 0 && range.Revision < keys.CompactRevision
-            ? StoreFailures.Compacted(range.Revision, keys.CompactRevision)
-            : null;
+    private FailedResult? Validate(RangeOperation range)
+    {
+        if (range.Revision > keys.Revision)
+        {
+            return StoreFailures.Future(range.Revision, keys.Revision);
+        }
+
+        if (range.Revision > 0 && range.Revision < keys.CompactRevision)
+        {
+            return StoreFailures.Compacted(range.Revision, keys.CompactRevision);
+        }
+
+        return null;
+    }
 
     // All comparisons are evaluated here, on the state before the transaction.
     private FailedResult? Validate(TransactionOperation transaction)
@@ -171,7 +180,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
             put.KeepsValue ? before.Value.Read() : put.Value,
             put.KeepsLease ? before.Lease : put.Lease);
         var written = new WrittenResult(keys.Revision, put.Key);
-        return put.ReturnsPrevious && !before.IsTombstone && HasRoom(history!.Value)
+        return put.ReturnsPrevious && !before.IsTombstone && TryReserve(history!.Value)
             ? written with { Previous = StoreView.ToKeyValue(put.Key, before) }
             : written;
     }
@@ -187,7 +196,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         }
 
         var previous = new List<KeyValue>();
-        for (var index = 0; index < deleted.Count && HasRoom(deleted[index]); index++)
+        for (var index = 0; index < deleted.Count && TryReserve(deleted[index]); index++)
         {
             previous.Add(StoreView.ToKeyValue(deleted[index].Key, deleted[index].Newest));
         }
@@ -195,7 +204,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases)
         return result with { Previous = previous };
     }
 
-    private bool HasRoom(KeyHistory history)
+    private bool TryReserve(KeyHistory history)
     {
         var size = history.Key.Length + history.Newest.Value.Length + StoreLimits.KeyOverheadBytes;
         if (size > bytesLeft)

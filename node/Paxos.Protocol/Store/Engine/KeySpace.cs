@@ -9,11 +9,13 @@ namespace Paxos.Protocol.Store.Engine;
 /// </summary>
 internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
 {
-    /// <summary>What a key counts beside its bytes. Learners of all releases must count alike to snapshot the same slots.</summary>
-    public const int KeyOverheadBytes = 160;
+    /// <summary>
+    /// The overhead per key in the store's size. It must be equal in all releases, so that learners snapshot the same slots.
+    /// </summary>
+    public const int StoredKeyOverheadBytes = 160;
 
-    /// <summary>What a version counts beside its value, likewise.</summary>
-    private const int VersionOverheadBytes = 80;
+    /// <summary>The overhead per version in the store's size. It must be equal in all releases too.</summary>
+    public const int VersionOverheadBytes = 80;
 
     private readonly KeyTreeEditor tree = new(arena);
 
@@ -25,7 +27,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
 
     private long freezes;
 
-    /// <summary>The present keys, for the writer's own reads; invalid after the next change.</summary>
+    /// <summary>The current keys, for the writer's own reads; invalid after the next change.</summary>
     public KeyTree Keys => tree.Current;
 
     /// <summary>The changes from the compacted revision on.</summary>
@@ -40,7 +42,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>The approximate memory of all versions, in bytes.</summary>
     public long Bytes { get; private set; }
 
-    /// <summary>The part of <see cref="Bytes"/> that no compaction frees: the present keys with their newest versions.</summary>
+    /// <summary>The part of <see cref="Bytes"/> that no compaction frees: the current keys with their newest versions.</summary>
     public long LiveBytes { get; private set; }
 
     /// <summary>The quotas of prefixes, each with its part of <see cref="LiveBytes"/>.</summary>
@@ -49,8 +51,9 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>The progress of the sweep after the last compaction; null when it is complete.</summary>
     public SweepPosition? Sweep { get; private set; }
 
-    /// <summary>What a present key counts, by the lengths of the key and its value.</summary>
-    public static long LiveBytesOf(int keyBytes, int valueBytes) => (long)keyBytes + KeyOverheadBytes + valueBytes + VersionOverheadBytes;
+    /// <summary>The accounted size of a live key with one version.</summary>
+    public static long LiveBytesOf(int keyBytes, int valueBytes) =>
+        (long)keyBytes + StoredKeyOverheadBytes + valueBytes + VersionOverheadBytes;
 
     /// <summary>A key's part of <see cref="LiveBytes"/>.</summary>
     public static long LiveBytesOf(KeyHistory history) => LiveBytesOf(history.Key, history.Newest);
@@ -67,14 +70,14 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         return bytes == 0 ? 0 : bytes + BytesOf(history.Key);
     }
 
-    /// <summary>The present keys, in a form that never changes.</summary>
+    /// <summary>The current keys, as an immutable copy.</summary>
     public (KeyTree Keys, ChangeLog Changes, FreezeMark Mark) Freeze()
     {
         var frozen = tree.Freeze();
         return (frozen, Changes.Freeze(frozen.Pages), new FreezeMark(++freezes, arena.DroppedPages, tree.CopiedNodes, count));
     }
 
-    /// <summary>The approximate memory that a view has and the present keys do not: dropped pages, and nodes that were copied.</summary>
+    /// <summary>The approximate memory that only a view retains: dropped pages, and tree nodes that were copied since.</summary>
     /// <param name="counted">The pages that other views were charged with.</param>
     public long MeasureKeptAlive(StoreView view, HashSet<VersionPage> counted) =>
         (TreeNode.Bytes * Math.Min(tree.CopiedNodes - view.Mark.CopiedNodes, (view.Mark.Keys / (TreeNode.Capacity / 2)) + 1))
@@ -171,7 +174,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
             return;
         }
 
-        // Keys are collected first, because the index cannot be edited during the walk. The key after the slice begins the next one.
+        // Keys are collected first, because the index cannot be edited during the walk. The key after the slice starts the next one.
         var length = Math.Max(StoreLimits.CompactionSliceKeys, (count / StoreLimits.CompactionSlices) + 1);
         var visited = 0;
         KeyHistory? next = null;
@@ -191,17 +194,17 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         }
 
         spent.ForEach(Free);
-        if (next is null)
+        if (next is { Key: var from })
         {
-            arena.BeginRepacking();
+            Sweep = sweep with { From = from.ToArray() };
+            return;
         }
 
-        Sweep = next is { Key: var from } ? sweep with { From = from.ToArray() }
-            : sweep.IsRepeated ? new SweepPosition(ReadOnlyMemory<byte>.Empty, IsRepeated: false)
-            : null;
+        arena.BeginRepacking();
+        Sweep = sweep.IsRepeated ? new SweepPosition(ReadOnlyMemory<byte>.Empty, IsRepeated: false) : null;
     }
 
-    private static long BytesOf(ReadOnlyMemory<byte> key) => key.Length + KeyOverheadBytes;
+    private static long BytesOf(ReadOnlyMemory<byte> key) => key.Length + StoredKeyOverheadBytes;
 
     private static long BytesOf(KeyVersion version) => version.Value.Length + VersionOverheadBytes;
 
@@ -245,7 +248,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     }
 }
 
-/// <summary>The counters of a <see cref="KeySpace"/> when it was frozen, by which it later tells what the view keeps alive.</summary>
+/// <summary>The counters of a <see cref="KeySpace"/> when a view was taken, used to estimate the memory that the view retains.</summary>
 /// <param name="Number">Grows with each view.</param>
 /// <param name="Keys">The keys with a version, including deleted ones.</param>
 internal readonly record struct FreezeMark(long Number, long DroppedPages, long CopiedNodes, int Keys);

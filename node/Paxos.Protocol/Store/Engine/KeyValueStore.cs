@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Unicode;
+using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
@@ -10,7 +11,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// learner.
 /// </summary>
 /// <remarks>One thread writes. Others read <see cref="Snapshot"/>.</remarks>
-public sealed partial class KeyValueStore
+public sealed class KeyValueStore
 {
     /// <summary>The revision of an empty store, as in etcd; the first write gets 2.</summary>
     public const long FirstRevision = 1;
@@ -55,13 +56,13 @@ public sealed partial class KeyValueStore
     /// <summary>As <see cref="ChangesResult.AccessVersion"/>.</summary>
     internal long AccessVersion => Access.State.IsEnabled ? Access.State.Version : 0;
 
-    /// <summary>The keys, for whoever builds the store from an export.</summary>
+    /// <summary>The key space, for importing a snapshot.</summary>
     internal KeySpace KeySpace => keys;
 
-    /// <summary>Takes the state after a write whose answer was cut. The rest can be read from it, whatever is compacted next.</summary>
-    internal Action<StoreView>? OnAnswerCut { get; set; }
+    /// <summary>Receives a view after a write whose response was truncated, so that the rest stays readable despite compactions.</summary>
+    internal Action<StoreView>? OnResponseTruncated { get; set; }
 
-    /// <summary>Takes the state before a compaction, for the watches that have yet to read it.</summary>
+    /// <summary>Receives a view before each compaction, for watches that have not read that history yet.</summary>
     internal Action<StoreView>? OnCompacting { get; set; }
 
     /// <summary>Whether memory of compacted revisions is still to be freed.</summary>
@@ -82,12 +83,24 @@ public sealed partial class KeyValueStore
     /// </summary>
     public long Bytes => keys.Bytes + ((long)leases.Leases.Count * LeaseBytes);
 
+    /// <summary>The locations and cache of its large values.</summary>
+    public StoreValues Values { get; }
+
+    /// <summary>
+    /// Whether key-value separation is enabled: large values are in value files, not in snapshots, and need not be in memory. A command in
+    /// the log enables it.
+    /// </summary>
+    public bool KeepsValuesApart { get; internal set; }
+
+    /// <summary>The part of <see cref="Bytes"/> that must be in memory.</summary>
+    public long IndexBytes => Bytes - (KeepsValuesApart ? Values.Bytes : 0);
+
     /// <summary>
     /// The maximum number of batches until the memory of compacted revisions is freed in a store of <paramref name="bytes"/>: twice that
     /// of a sweep, because a compaction during a sweep causes another one.
     /// </summary>
     public static int SweepBatchesMax(long bytes) =>
-        2 * (1 + (int)Math.Min(StoreLimits.CompactionSlices, bytes / KeySpace.KeyOverheadBytes / StoreLimits.CompactionSliceKeys));
+        2 * (1 + (int)Math.Min(StoreLimits.CompactionSlices, bytes / KeySpace.StoredKeyOverheadBytes / StoreLimits.CompactionSliceKeys));
 
     /// <summary>
     /// Moves cluster time forward, never back. Leases that are due expire, each at a revision of its own (rule M3).
@@ -147,12 +160,21 @@ public sealed partial class KeyValueStore
     }
 
     /// <summary>Executes an operation that changes nothing, and rejects any other.</summary>
-    public OperationResult Read(Operation operation) =>
-        OperationRules.IsReadOnly(operation) ? Apply(operation)
-        : Caller.Unwrap(operation) is (var caller, AdvanceOperation advance)
-            ? OperationRules.Check(advance) ?? access.FindRefusal(caller, advance, ClusterTime)
-                ?? (OperationResult)new CompactedResult(Revision)
-        : new FailedResult(StoreError.Malformed, $"A read must change nothing. It is a {operation.GetType().Name}.");
+    public OperationResult Read(Operation operation)
+    {
+        if (OperationRules.IsReadOnly(operation))
+        {
+            return Apply(operation);
+        }
+
+        if (Caller.Unwrap(operation) is (var caller, AdvanceOperation advance))
+        {
+            return OperationRules.Check(advance) ?? access.FindRefusal(caller, advance, ClusterTime)
+                ?? (OperationResult)new CompactedResult(Revision);
+        }
+
+        return new FailedResult(StoreError.Malformed, $"A read must change nothing. It is a {operation.GetType().Name}.");
+    }
 
     /// <summary>
     /// Frees a part of the memory of compacted revisions. It is part of applying a batch, so that all learners hold the same versions.
@@ -163,7 +185,9 @@ public sealed partial class KeyValueStore
         Repack();
     }
 
-    /// <summary>Frees a part of the gaps that a sweep has left in memory. It changes no state, and may be called at any time.</summary>
+    /// <summary>
+    /// Defragments some of the memory pages that a sweep left sparse. It changes no state, and may be called at any time.
+    /// </summary>
     public void Repack() => arena.RepackSlice();
 
     /// <summary>
@@ -178,29 +202,46 @@ public sealed partial class KeyValueStore
         }
     }
 
-    /// <summary>
-    /// The present state, for readers on other threads. Taken seldom, because the next write must copy what it changes.
-    /// </summary>
+    /// <summary>The current state, for readers on other threads. Taken seldom, because the next write must copy what it changes.</summary>
     public StoreView Snapshot()
     {
         var (tree, changes, mark) = keys.Freeze();
         return new StoreView(tree, changes, ToMetadata(), leases.Leases) { Mark = mark, Generation = Values.Log?.Generation ?? 0 };
     }
 
-    /// <summary>The present state, for the writer's own reads; invalid after the next change.</summary>
+    /// <summary>The current state, for the writer's own reads; invalid after the next change.</summary>
     internal StoreView Current() => new(keys.Keys, keys.Changes, ToMetadata(), leases.Leases);
+
+    /// <summary>Like <see cref="Read(Operation)"/>, but returns no changes after <paramref name="changesUntil"/>.</summary>
+    internal OperationResult Read(Operation operation, long changesUntil) =>
+        changesUntil < Revision && Caller.Unwrap(operation) is (var caller, ChangesOperation changes)
+            ? OperationRules.Check(changes) ?? FindRefusal(caller, changes) ?? ReadChanges(changes, changesUntil)
+            : Read(operation);
+
+    /// <summary>The values that are not cached, and that operations would probably read; see <see cref="PrefetchPlanner"/>.</summary>
+    internal List<ColdValue> FindUncached(IEnumerable<Operation> upcoming, long changesUntil) => Values.FindUncached(wanted =>
+    {
+        var needs = new PrefetchPlanner(keys, wanted);
+        foreach (var (caller, operation) in upcoming.Select(Caller.Unwrap))
+        {
+            if ((OperationRules.Check(operation) ?? FindRefusal(caller, (operation as BoundedReadOperation)?.Read ?? operation)) is null)
+            {
+                needs.Add(operation, changesUntil);
+            }
+        }
+    });
 
     /// <summary>Why a caller may not run a well-formed read now; null if it may.</summary>
     internal FailedResult? FindRefusal(Caller? caller, Operation read) =>
         access.FindRefusal(caller, read, ClusterTime) ?? alarms.FindRejection(read);
 
-    /// <summary>The keys that a caller who was not refused may read. The set never changes, so any thread may use it.</summary>
+    /// <summary>The keys that an authorized caller may read. The set is immutable, so any thread may use it.</summary>
     internal RangeSet ReadableBy(Caller? caller) => access.ReadableBy(caller);
 
     /// <summary>Whether a range, or a transaction of ranges, visits few enough keys for the event loop.</summary>
     internal bool IsQuick(Operation read) => operations.CountVisits(read) <= ViewLimits.LoopStepsMax;
 
-    /// <summary>Executes such a read, which was not refused; null if its keys and values exceed <paramref name="bytesMax"/>.</summary>
+    /// <summary>Executes an authorized read; null if its keys and values exceed <paramref name="bytesMax"/>.</summary>
     internal OperationResult? TryRead(Operation read, long bytesMax) =>
         operations.Run(read, bytesMax) is var result && !operations.IsTruncated ? result : null;
 
@@ -236,7 +277,7 @@ public sealed partial class KeyValueStore
         var result = operations.Run(operation);
         if (operations.IsTruncated && !OperationRules.IsReadOnly(operation))
         {
-            OnAnswerCut?.Invoke(Snapshot());
+            OnResponseTruncated?.Invoke(Snapshot());
         }
 
         return result;
@@ -368,11 +409,11 @@ public sealed partial class KeyValueStore
 
         var left = Math.Max(lease.EndsAt - ClusterTime, 0) / 1_000;
         var own = new List<ReadOnlyMemory<byte>>();
-        var room = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
+        var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
         foreach (var key in leases.KeysOf(lease.Id))
         {
-            room -= key.Length + StoreLimits.KeyOverheadBytes;
-            if (room < 0)
+            bytesLeft -= key.Length + StoreLimits.KeyOverheadBytes;
+            if (bytesLeft < 0)
             {
                 break;
             }

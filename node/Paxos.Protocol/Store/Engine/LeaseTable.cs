@@ -10,7 +10,7 @@ internal sealed class LeaseTable
     private readonly SortedSet<(long EndsAt, long Id)> byEnd = [];
     private readonly SortedDictionary<long, SortedSet<byte[]>> keys = [];
 
-    /// <summary>The present leases by id, in a collection that never changes.</summary>
+    /// <summary>The current leases by id, as an immutable collection.</summary>
     public ImmutableSortedDictionary<long, Lease> Leases { get; private set; } = ImmutableSortedDictionary<long, Lease>.Empty;
 
     /// <summary>The cluster time at which the first lease expires, in milliseconds; null without leases.</summary>
@@ -42,7 +42,7 @@ internal sealed class LeaseTable
     /// <summary>Removes a lease, whose keys must be deleted first.</summary>
     public void Remove(Lease lease)
     {
-        Invariant.Check(!keys.ContainsKey(lease.Id), $"lease {lease.Id} would end before its keys");
+        Invariant.Check(!keys.ContainsKey(lease.Id), $"lease {lease.Id} would be removed before its keys");
         byEnd.Remove((lease.EndsAt, lease.Id));
         Leases = Leases.Remove(lease.Id);
     }

@@ -3,8 +3,8 @@ using System.Diagnostics;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// The rules on the form of an operation. The client API checks them before it sends an operation, and the store before it executes one,
-/// because the log may contain operations from a client node with fewer checks.
+/// Validates operations, independently of the store's state. The client API validates before it sends an operation. The store validates
+/// again, because the log may contain operations from a client node with fewer checks.
 /// </summary>
 public static class OperationRules
 {
@@ -40,7 +40,7 @@ public static class OperationRules
         _ => throw new UnreachableException($"An operation of an unknown type: {operation.GetType().Name}."),
     };
 
-    /// <summary>Whether <paramref name="operation"/> can never change anything, so that a learner may answer it without the log.</summary>
+    /// <summary>Whether <paramref name="operation"/> can never change anything, so that a learner may serve it without the log.</summary>
     public static bool IsReadOnly(Operation operation) => operation switch
     {
         RangeOperation or LeasesOperation or ChangesOperation or HashOperation or StatisticsOperation or QuotasOperation
@@ -60,18 +60,38 @@ public static class OperationRules
     private static bool IsPinned(Scan scan) =>
         scan is { Source: RangeOperation or ChangesOperation, Field: >= 1 and <= Scan.FieldMax } && scan.Revision > 0;
 
-    private static FailedResult? CheckView(bool hasReads, int sliceBytes) =>
-        !hasReads ? new FailedResult(StoreError.Malformed, "A view reads ranges and changes. This one has something else, or nothing.")
-        : sliceBytes is < ViewLimits.SliceBytesMin or > ViewLimits.SliceBytesMax ? new FailedResult(
-            StoreError.Malformed, $"A slice has {ViewLimits.SliceBytesMin} to {ViewLimits.SliceBytesMax} bytes. It is given {sliceBytes}.")
-        : null;
+    private static FailedResult? CheckView(bool hasReads, int sliceBytes)
+    {
+        if (!hasReads)
+        {
+            return new FailedResult(StoreError.Malformed, "A view reads ranges and changes. This one has something else, or nothing.");
+        }
 
-    private static FailedResult? CheckSurvey(SurveyOperation survey) =>
-        survey.Limit is < 1 or > SurveyOperation.RowsMax
-            ? new FailedResult(StoreError.Malformed, $"The limit must be 1 to {SurveyOperation.RowsMax}. It is {survey.Limit}.")
-        : survey.Depth < 1 ? new FailedResult(StoreError.Malformed, $"The depth must be at least 1. It is {survey.Depth}.")
-        : CheckLength("prefix", survey.Prefix, SurveyOperation.NameBytesMax)
+        if (sliceBytes is < ViewLimits.SliceBytesMin or > ViewLimits.SliceBytesMax)
+        {
+            return new FailedResult(
+                StoreError.Malformed,
+                $"A slice has {ViewLimits.SliceBytesMin} to {ViewLimits.SliceBytesMax} bytes. It is given {sliceBytes}.");
+        }
+
+        return null;
+    }
+
+    private static FailedResult? CheckSurvey(SurveyOperation survey)
+    {
+        if (survey.Limit is < 1 or > SurveyOperation.RowsMax)
+        {
+            return new FailedResult(StoreError.Malformed, $"The limit must be 1 to {SurveyOperation.RowsMax}. It is {survey.Limit}.");
+        }
+
+        if (survey.Depth < 1)
+        {
+            return new FailedResult(StoreError.Malformed, $"The depth must be at least 1. It is {survey.Depth}.");
+        }
+
+        return CheckLength("prefix", survey.Prefix, SurveyOperation.NameBytesMax)
             ?? CheckLength("text to search for", survey.Text, SurveyOperation.NameBytesMax);
+    }
 
     private static FailedResult? CheckPut(PutOperation put, OperationLimits limits)
     {
@@ -115,13 +135,22 @@ public static class OperationRules
                 $"The expected mod revision must be at least 0. It is {expected}."));
     }
 
-    private static FailedResult? CheckGrant(GrantLeaseOperation grant) =>
-        grant.Lease == 0 ? StoreFailures.LeaseNotFound(0)
-        : grant.TimeToLiveSeconds > StoreLimits.LeaseSecondsMax
-            ? new FailedResult(
+    private static FailedResult? CheckGrant(GrantLeaseOperation grant)
+    {
+        if (grant.Lease == 0)
+        {
+            return StoreFailures.LeaseNotFound(0);
+        }
+
+        if (grant.TimeToLiveSeconds > StoreLimits.LeaseSecondsMax)
+        {
+            return new FailedResult(
                 StoreError.TimeToLiveTooLarge,
-                $"A lease lives for at most {StoreLimits.LeaseSecondsMax} s. It is asked for {grant.TimeToLiveSeconds}.")
-        : null;
+                $"A lease lives for at most {StoreLimits.LeaseSecondsMax} s. It is asked for {grant.TimeToLiveSeconds}.");
+        }
+
+        return null;
+    }
 
     private static FailedResult? CheckChanges(ChangesOperation changes, OperationLimits limits) =>
         CheckBounds(changes.Key, changes.RangeEnd, limits) ?? (changes.From >= 1 && changes.FromOrder >= 0

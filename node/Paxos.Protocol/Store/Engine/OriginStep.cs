@@ -1,16 +1,17 @@
 namespace Paxos.Protocol.Store.Engine;
 
-/// <summary>Turns the state of an earlier store into the first one of a new cluster, the same on every learner.</summary>
+/// <summary>Turns a state loaded from a restore source into the initial state of a new cluster, identically on every learner.</summary>
 public static class OriginStep
 {
-    // Nobody can renew a lease until a learner's first snapshot is durable. So leases get a second more for each 10 MB.
+    // Leases cannot be renewed until a learner's first snapshot is durable, so they are extended by one second per 10 MB.
     private const long BytesPerMillisecond = 10_000;
 
     /// <summary>
-    /// The part that takes long, for any thread. Alarms end, because they name the earlier cluster's members, and cluster time starts at 0.
+    /// The slow part of a restore, which may run on any thread. It clears the alarms, because they name the old cluster's members, and
+    /// resets cluster time to 0.
     /// </summary>
-    /// <param name="nextRevision">If it is above the store's revision, the store moves there and gives up its history.</param>
-    /// <param name="keepsTimeLeft">Whether leases keep what they have left; otherwise each has its whole time again.</param>
+    /// <param name="nextRevision">If above the store's revision, the store is bumped to this revision and compacted.</param>
+    /// <param name="keepsTimeLeft">Whether leases keep their remaining time; otherwise each restarts with its full time to live.</param>
     public static void Prepare(KeyValueStore store, long nextRevision, bool keepsTimeLeft)
     {
         var before = store.Current();
@@ -21,7 +22,7 @@ public static class OriginStep
             store.Restore(lease with { EndsAt = left });
         }
 
-        // Even an empty store must not stay blank, or a repeated command would begin it again.
+        // Even an empty store must not stay blank, or a duplicate command would restore it again.
         if (nextRevision > store.Revision || store.IsBlank)
         {
             store.KeySpace.Advance(Math.Max(nextRevision, store.Revision));
@@ -32,11 +33,11 @@ public static class OriginStep
             store.Sweep();
         }
 
-        // By the content alone, because learners may have come to it from different backups.
+        // Decided from the content alone, because learners may have reached this state from different backups.
         store.KeepsValuesApart = store.Values.Bytes > ValueLimits.ApartBytesDefault;
     }
 
-    /// <summary>The part that depends on the batch which names the origin.</summary>
+    /// <summary>Completes the restore with the cluster time and token signing key of the batch that has the restore command.</summary>
     internal static void Begin(KeyValueStore store, long clusterTime, ReadOnlyMemory<byte> tokenKey)
     {
         var prepared = store.Current();

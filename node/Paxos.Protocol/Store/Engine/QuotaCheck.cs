@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Refuses an operation that would make a prefix larger, and larger than its quota (rule M5). The puts and deletions of a transaction count
-/// together, so one that frees as much as it writes always passes.
+/// Refuses an operation that would grow a prefix beyond its quota (rule M5). The puts and deletions of a transaction count together, so one
+/// that frees as much as it writes always passes.
 /// </summary>
 internal sealed class QuotaCheck(KeySpace keys)
 {
@@ -25,20 +25,21 @@ internal sealed class QuotaCheck(KeySpace keys)
             }
         }
 
-        return growth.Where(pair => pair.Value > Math.Max(0, Table.RoomOf(pair.Key))).Select(pair => Refuse(Table.Quotas[pair.Key]))
+        return growth.Where(pair => pair.Value > Math.Max(0, Table.FreeBytesOf(pair.Key))).Select(pair => Refuse(Table.Quotas[pair.Key]))
             .FirstOrDefault();
     }
 
-    // The writer may lack the right to read the prefix, so the message has no figure of its keys.
+    // The writer may lack the right to read the prefix, so the message does not reveal its usage.
     public static FailedResult Refuse(PrefixQuota quota) => new(
         StoreError.PrefixFull,
         $"The prefix \"{KeyText.Escape(quota.Prefix.Span)}\" has no room for this write within its quota of {quota.BytesMax} bytes. "
         + "Delete keys under it, or raise the quota with 'paxosctl quota set'.");
 
-    // Nearly all writes are far from their quotas, and must not pay for looking their keys up.
+    // Fast path: nearly all writes are far below their quotas, and need no key lookups.
     private bool SurelyFit(ReadOnlySpan<Operation> writes)
     {
-        var (bytes, room) = (0L, long.MaxValue);
+        var bytes = 0L;
+        var bytesLeft = long.MaxValue;
         foreach (var write in writes)
         {
             if (write is PutOperation put)
@@ -46,12 +47,12 @@ internal sealed class QuotaCheck(KeySpace keys)
                 bytes += KeySpace.LiveBytesOf(put.Key.Length, put.Value.Length);
                 for (var index = Table.FindInnermost(put.Key.Span); index >= 0; index = Table.ParentOf(index))
                 {
-                    room = Math.Min(room, Table.RoomOf(index));
+                    bytesLeft = Math.Min(bytesLeft, Table.FreeBytesOf(index));
                 }
             }
         }
 
-        return bytes <= room;
+        return bytes <= bytesLeft;
     }
 
     private IEnumerable<(ReadOnlyMemory<byte> Key, long Bytes)> ListChanges(Operation[] writes)

@@ -10,10 +10,10 @@ internal sealed class QuotaTable
     private PrefixQuota[] quotas = [];
     private long[] used = [];
 
-    // For each quota, the one with the longest shorter prefix that it lies in; -1 if there is none.
+    // For each quota, the index of the nearest enclosing quota; -1 if there is none.
     private int[] parents = [];
 
-    /// <summary>In the order of their prefixes, in a list that never changes.</summary>
+    /// <summary>In the order of their prefixes, as an immutable list.</summary>
     public IReadOnlyList<PrefixQuota> Quotas => quotas;
 
     public bool IsEmpty => quotas.Length == 0;
@@ -21,14 +21,24 @@ internal sealed class QuotaTable
     public IEnumerable<QuotaUse> Uses => quotas.Select((quota, index) => new QuotaUse(quota, used[index]));
 
     /// <summary>The rule that a quota breaks, or null.</summary>
-    public static FailedResult? Check(PrefixQuota quota) =>
-        quota.Prefix.Length is 0 or > PrefixQuota.PrefixBytesMax ? new FailedResult(
-            StoreError.QuotaLimit,
-            $"A quota's prefix must have 1 to {PrefixQuota.PrefixBytesMax} bytes. It has {quota.Prefix.Length}. "
-            + "The setting quota-mebibytes limits the whole store.")
-        : quota.BytesMax is < 0 or > PrefixQuota.LimitMax ? new FailedResult(
-            StoreError.QuotaLimit, $"A quota must be 0 to {PrefixQuota.LimitMax} bytes. It is {quota.BytesMax}.")
-        : null;
+    public static FailedResult? Check(PrefixQuota quota)
+    {
+        if (quota.Prefix.Length is 0 or > PrefixQuota.PrefixBytesMax)
+        {
+            return new FailedResult(
+                StoreError.QuotaLimit,
+                $"A quota's prefix must have 1 to {PrefixQuota.PrefixBytesMax} bytes. It has {quota.Prefix.Length}. "
+                + "The setting quota-mebibytes limits the whole store.");
+        }
+
+        if (quota.BytesMax is < 0 or > PrefixQuota.LimitMax)
+        {
+            return new FailedResult(
+                StoreError.QuotaLimit, $"A quota must be 0 to {PrefixQuota.LimitMax} bytes. It is {quota.BytesMax}.");
+        }
+
+        return null;
+    }
 
     /// <summary>The index of the innermost quota that holds for a key; -1 if none does.</summary>
     public int FindInnermost(ReadOnlySpan<byte> key)
@@ -43,13 +53,13 @@ internal sealed class QuotaTable
         return index;
     }
 
-    /// <summary>The index of the quota around another one; -1 if there is none.</summary>
+    /// <summary>The index of the enclosing quota; -1 if there is none.</summary>
     public int ParentOf(int index) => parents[index];
 
     /// <summary>The bytes that are free in a quota; negative if it was set below what is stored.</summary>
-    public long RoomOf(int index) => quotas[index].BytesMax - used[index];
+    public long FreeBytesOf(int index) => quotas[index].BytesMax - used[index];
 
-    /// <summary>Follows a change of a key's bytes.</summary>
+    /// <summary>Adds a key's change in size to all quotas that cover it.</summary>
     public void Count(ReadOnlySpan<byte> key, long growth)
     {
         for (var index = FindInnermost(key); index >= 0; index = parents[index])
@@ -73,8 +83,10 @@ internal sealed class QuotaTable
         // The prefix is copied, or it would keep its batch in memory.
         PrefixQuota[] added = quota.BytesMax == 0 ? [] : [quota with { Prefix = quota.Prefix.ToArray() }];
         long[] bytes = quota.BytesMax == 0 ? [] : [exists ? used[floor] : Measure(quota.Prefix, keys)];
-        var (before, after) = (exists ? floor : floor + 1, floor + 1);
-        (quotas, used) = ([.. quotas[..before], .. added, .. quotas[after..]], [.. used[..before], .. bytes, .. used[after..]]);
+        var before = exists ? floor : floor + 1;
+        var after = floor + 1;
+        quotas = [.. quotas[..before], .. added, .. quotas[after..]];
+        used = [.. used[..before], .. bytes, .. used[after..]];
         Link();
         return null;
     }
@@ -99,7 +111,8 @@ internal sealed class QuotaTable
 
     private int FindFloor(ReadOnlySpan<byte> key)
     {
-        var (low, high) = (0, quotas.Length);
+        var low = 0;
+        var high = quotas.Length;
         while (low < high)
         {
             var middle = (low + high) >>> 1;

@@ -19,9 +19,12 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
         var at = range.Revision <= 0 ? current : range.Revision;
         var keyRange = new KeyRange(range.Key, range.RangeEnd);
         var page = new RangePage(range, bytesMax);
-        var count = range.HasCountOnly ? counter.Count(keyRange, at)
-            : RangeSorter.IsInKeyOrder(range) ? Fill(page, range, keyRange, at)
-            : FillSorted(page, range, keyRange, at);
+        var count = range switch
+        {
+            { HasCountOnly: true } => counter.Count(keyRange, at),
+            _ when RangeSorter.IsInKeyOrder(range) => Fill(page, range, keyRange, at),
+            _ => FillSorted(page, range, keyRange, at),
+        };
         bytes = page.Bytes;
         return new RangeResult(current, page.KeyValues, page.More, count);
     }
@@ -119,7 +122,7 @@ internal sealed class RangePage(RangeOperation range, long bytesMax)
     /// <summary>Whether a key did not fit. No other may be added after that.</summary>
     public bool More { get; private set; }
 
-    /// <summary>Adds a key if there is room.</summary>
+    /// <summary>Adds a key if it fits.</summary>
     public void Add(ReadOnlyMemory<byte> key, KeyVersion version)
     {
         if (range.HasKeysOnly)

@@ -28,7 +28,7 @@ internal sealed class RangeSet
     /// <summary>The number of ranges after merging.</summary>
     public int Count => merged.Count;
 
-    /// <summary>Whether it contains all of a range. One that ends before it begins counts as its first key.</summary>
+    /// <summary>Whether it contains all of a range. One that ends before it starts counts as its first key.</summary>
     public bool Contains(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd = default) =>
         Find(key.Span) is { } own && (new KeyRange(key, rangeEnd).IsUnbounded ? own.IsUnbounded : Reaches(own, rangeEnd));
 
@@ -63,10 +63,11 @@ internal sealed class RangeSet
     private KeyRange? Find(ReadOnlySpan<byte> key) =>
         CountUpTo(key) is > 0 and var count && merged[count - 1].EndsAbove(key) ? merged[count - 1] : null;
 
-    // The ranges that begin at or before a key.
+    // The ranges that start at or before a key.
     private int CountUpTo(ReadOnlySpan<byte> key)
     {
-        var (low, high) = (0, merged.Count);
+        var low = 0;
+        var high = merged.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

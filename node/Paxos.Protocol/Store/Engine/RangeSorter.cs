@@ -57,7 +57,12 @@ internal sealed class RangeSorter(RangeOperation range, VersionPages pages, int 
         var order = range.SortBy == KeyField.Value && x.Number == y.Number
             ? pages.Read(x.Id).Value.Read().Span.SequenceCompareTo(pages.Read(y.Id).Value.Read().Span)
             : x.Number.CompareTo(y.Number);
-        return order == 0 ? y.Position.CompareTo(x.Position) : range.IsDescending ? order : -order;
+        if (order == 0)
+        {
+            return y.Position.CompareTo(x.Position);
+        }
+
+        return range.IsDescending ? order : -order;
     }
 
     // A number in the order of the first eight bytes, so that most comparisons read no value again.

@@ -17,8 +17,8 @@ public sealed class StoreImporter
     private KeyHistory? history;
 
     /// <summary>Starts with an empty store.</summary>
-    /// <param name="spill">Takes large values out of memory; null to keep all there.</param>
-    /// <exception cref="Encoding.EncodingException">No store has such metadata.</exception>
+    /// <param name="spill">Spills large values to disk; null to keep them in memory.</param>
+    /// <exception cref="Encoding.EncodingException">The metadata is invalid.</exception>
     public StoreImporter(StoreMetadata metadata, ValueSpill? spill = null)
     {
         this.spill = spill;
@@ -38,13 +38,14 @@ public sealed class StoreImporter
     /// <exception cref="Encoding.EncodingException">It is invalid, repeated, or one too many.</exception>
     public void Add(PrefixQuota quota)
     {
-        var (table, before) = (store.KeySpace.Quotas, store.KeySpace.Quotas.Quotas.Count);
+        var table = store.KeySpace.Quotas;
+        var before = table.Quotas.Count;
         ImportRules.Require(
             (QuotaTable.Check(quota) ?? table.Set(quota, store.KeySpace.Keys)) is null && table.Quotas.Count > before,
             $"Quota {before + 1} is invalid, repeated, or one too many.");
     }
 
-    /// <summary>Begins the users and roles.</summary>
+    /// <summary>Starts the users and roles.</summary>
     /// <exception cref="Encoding.EncodingException">It is invalid or repeated.</exception>
     public void Add(AccessState state)
     {

@@ -4,35 +4,39 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Where the large values of a store are: in memory, in files, or missing. None of it is replicated state. For the store's thread; what
-/// concerns a value that the store no longer has is ignored.
+/// Tracks where a store's large values are: in memory, in value files, or missing. This is local state, not replicated. Use it only on the
+/// store's thread. Calls about a value that the store no longer has are ignored.
 /// </summary>
 public sealed class StoreValues
 {
     private readonly KeySpace keys;
     private readonly VersionArena arena;
 
-    internal StoreValues(KeySpace keys, VersionArena arena) => (this.keys, this.arena) = (keys, arena);
+    internal StoreValues(KeySpace keys, VersionArena arena)
+    {
+        this.keys = keys;
+        this.arena = arena;
+    }
 
     /// <summary>The number of large values, in all versions.</summary>
     public long Count => arena.Values.Count;
 
-    /// <summary>Their bytes.</summary>
+    /// <summary>The total size of the large values.</summary>
     public long Bytes => arena.Values.Bytes;
 
-    /// <summary>The part of those that is in memory.</summary>
+    /// <summary>The part of <see cref="Bytes"/> that is in memory.</summary>
     public long CachedBytes => arena.Values.CachedBytes;
 
     /// <summary>The number of values that are damaged, or have not come from another learner yet.</summary>
     public long MissingCount => arena.Values.MissingCount;
 
-    /// <summary>The number of values that have no address yet.</summary>
+    /// <summary>The number of values that are not assigned to a value file yet.</summary>
     public long UnplacedCount => arena.Values.UnplacedCount;
 
-    /// <summary>How often the store's own thread has waited for a value that was not loaded beforehand.</summary>
+    /// <summary>How often the store's thread has blocked on reading a value that was not prefetched.</summary>
     public long BlockingReads => arena.OwnReader.Reads;
 
-    /// <summary>The files; null if the store has none.</summary>
+    /// <summary>The value log; null if the store has none.</summary>
     internal ValueLog? Log { get; private set; }
 
     internal bool HasCold => CachedBytes < Bytes;
@@ -42,20 +46,21 @@ public sealed class StoreValues
     /// <summary>The garbage in the file that values are appended to.</summary>
     internal long OpenFileGarbageBytes => ValuePlace.OffsetOf(Log!.End) - arena.Values.LiveBytesIn(ValuePlace.FileOf(Log.End));
 
-    /// <summary>From now on, these are the files that addresses point into.</summary>
+    /// <summary>Sets the value log that addresses refer to.</summary>
     internal void Attach(ValueLog log)
     {
-        (Log, arena.Values.Placing) = (log, IsPlacing ? log : null);
+        Log = log;
+        arena.Values.Placing = IsPlacing ? log : null;
         ReadFrom(log.Files);
     }
 
     /// <summary>Reads values from files that the store does not write to.</summary>
     internal void ReadFrom(IValueFiles? files) => arena.OwnReader.Files = arena.ViewReader.Files = files;
 
-    /// <summary>Every new value gets an address from now on. The others need <see cref="Place"/>.</summary>
+    /// <summary>Appends every new large value to the value log from now on. Existing values need <see cref="Place"/>.</summary>
     internal void StartPlacing() => arena.Values.Placing = Log;
 
-    /// <summary>The closed files, each with the bytes that this store has in it.</summary>
+    /// <summary>The closed files, each with its size and its live bytes.</summary>
     internal List<(long File, long Bytes, long Live)> ListFiles() =>
         [.. Log!.Closed.Select(file => (file.Key, file.Value, arena.Values.LiveBytesIn(file.Key)))];
 
@@ -74,8 +79,11 @@ public sealed class StoreValues
             ? slot.Place
             : null;
 
-    /// <summary>The values that code would read from files. It gets zeroes for them, so it must change nothing.</summary>
-    internal List<ColdValue> FindNeeds(Action<List<ColdValue>> read)
+    /// <summary>
+    /// Dry-runs <paramref name="read"/> and returns the uncached values that it touches. It sees zeroes for them, so it must change
+    /// nothing.
+    /// </summary>
+    internal List<ColdValue> FindUncached(Action<List<ColdValue>> read)
     {
         var wanted = arena.OwnReader.Wanted = [];
         read(wanted);
@@ -92,7 +100,7 @@ public sealed class StoreValues
         }
     }
 
-    /// <summary>Gives a value a new address, at the end of the files.</summary>
+    /// <summary>Appends a value to the value log, and updates its address.</summary>
     /// <param name="bytes">The value, unless it is cached.</param>
     internal void Place(ValueName name, byte[]? bytes)
     {
@@ -103,9 +111,9 @@ public sealed class StoreValues
         }
     }
 
-    /// <summary>Notes that a value is not at a place where it was written.</summary>
-    /// <returns>False if that is known, or the store does not expect it there any more.</returns>
-    internal bool Lose(ValueName name, ValuePlace place)
+    /// <summary>Handles a value that is unreadable on disk: rewrites it from the cache, or marks it as missing.</summary>
+    /// <returns>False if it is already marked, or has moved or been compacted.</returns>
+    internal bool MarkDamaged(ValueName name, ValuePlace place)
     {
         if (FindWritten(name) != place)
         {
@@ -118,14 +126,14 @@ public sealed class StoreValues
         }
         else
         {
-            // It keeps its address, so that the file stays: the error may pass, and no other learner may have the value.
+            // Keep the address so that the file is retained: the error may be transient, and this may be the only copy.
             arena.Set(FindId(name)!.Value, array: null, place.Address, isMissing: true);
         }
 
         return true;
     }
 
-    /// <summary>Drops cached values that are in their files, until no more than these bytes are left or a step's work is done.</summary>
+    /// <summary>Evicts values that are on disk until the cache is within the limit. The work per call is bounded.</summary>
     internal void Evict(long cachedBytesMax)
     {
         if (IsPlacing)

@@ -46,12 +46,13 @@ public sealed class StoreView
     /// <summary>The <see cref="ValueLog.Generation"/> in which it was frozen.</summary>
     internal long Generation { get; init; }
 
-    /// <summary>A view of what another store has answered at one revision: the keys of a range, or the changes of the revision.</summary>
-    /// <param name="changes">In the order of the answer, each key once.</param>
+    /// <summary>Builds a view from another store's response at one revision: the keys of a range, or the revision's changes.</summary>
+    /// <param name="changes">In the order of the response, each key once.</param>
     public static StoreView Of(long revision, IEnumerable<Change> changes)
     {
         var arena = new VersionArena();
-        var (tree, log) = (new KeyTreeEditor(arena), new ChangeLog(arena.Pages));
+        var tree = new KeyTreeEditor(arena);
+        var log = new ChangeLog(arena.Pages);
         foreach (var (now, before) in changes)
         {
             var history = Append(before is null ? null : Append(null, before), now);
@@ -130,10 +131,20 @@ public sealed class StoreView
             Order = order,
         };
 
-    internal FailedResult? CheckRevision(long revision) =>
-        revision > Revision ? StoreFailures.Future(revision, Revision)
-        : revision > 0 && revision < CompactRevision ? StoreFailures.Compacted(revision, CompactRevision)
-        : null;
+    internal FailedResult? CheckRevision(long revision)
+    {
+        if (revision > Revision)
+        {
+            return StoreFailures.Future(revision, Revision);
+        }
+
+        if (revision > 0 && revision < CompactRevision)
+        {
+            return StoreFailures.Compacted(revision, CompactRevision);
+        }
+
+        return null;
+    }
 
     internal IEnumerable<ViewedVersion> ListVersions(bool withCompacted)
     {

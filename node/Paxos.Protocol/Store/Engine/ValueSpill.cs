@@ -3,16 +3,16 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Keeps the memory of a store that is being loaded within a bound, on a thread that may wait for the disk. No view of the store may be
-/// open meanwhile. A store that stays within the bound touches no file.
+/// Spills large values to value files while a store is being loaded, to bound its memory. It blocks on the disk, and no view of the store
+/// may be open. A store that fits into the cache touches no file.
 /// </summary>
-/// <param name="log">Belongs to this store alone.</param>
+/// <param name="log">A value log that only this store uses.</param>
 /// <param name="cacheBytes">The memory for large values.</param>
 public sealed class ValueSpill(ValueLog log, long cacheBytes)
 {
     private const int StepBytes = 1 << 20;
 
-    // Files are looked at after so many bytes, and as much garbage is not worth collecting.
+    // Garbage collection runs after this many appended bytes, and tolerates the same amount of garbage.
     private const int CollectionBytes = 256 << 20;
 
     private long collectedAt;
@@ -20,8 +20,8 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
     /// <summary>The files that it writes.</summary>
     public ValueLog Log => log;
 
-    /// <summary>To be called after each small part of the load.</summary>
-    /// <exception cref="ValueWriteException">The disk takes no more.</exception>
+    /// <summary>Writes and evicts values as needed. Call it after each small step of the load.</summary>
+    /// <exception cref="ValueWriteException">The values cannot be written, as on a full disk.</exception>
     internal void Settle(KeyValueStore store)
     {
         var values = store.Values;
@@ -52,8 +52,8 @@ public sealed class ValueSpill(ValueLog log, long cacheBytes)
         }
     }
 
-    /// <summary>Ends the load: every value that has an address is in its file.</summary>
-    /// <exception cref="ValueWriteException">The disk takes no more.</exception>
+    /// <summary>Writes all queued values at the end of the load.</summary>
+    /// <exception cref="ValueWriteException">The values cannot be written, as on a full disk.</exception>
     public void Finish()
     {
         if (log.Flush() is { Length: > 0 } failure)

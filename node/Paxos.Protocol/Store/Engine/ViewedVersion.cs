@@ -3,21 +3,27 @@ using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Engine;
 
-/// <summary>A version in a <see cref="StoreView"/>. It holds none of its bytes, so a list of all may be kept in memory.</summary>
+/// <summary>
+/// A handle to one version in a <see cref="StoreView"/>. It holds no key or value bytes, so a list of all versions is cheap.
+/// </summary>
 public readonly record struct ViewedVersion
 {
     private readonly VersionPages pages;
     private readonly VersionId id;
 
-    internal ViewedVersion(VersionPages pages, VersionId id) => (this.pages, this.id) = (pages, id);
+    internal ViewedVersion(VersionPages pages, VersionId id)
+    {
+        this.pages = pages;
+        this.id = id;
+    }
 
     /// <summary>The length of its value.</summary>
     public int ValueLength => pages.Read(id).Value.Length;
 
-    /// <summary>Where its value is; null if that is small.</summary>
+    /// <summary>The location of its value; null for a small value, which is stored inline.</summary>
     internal ValuePlace? Place => pages.Read(id).Value.IsLarge ? pages.SlotOf(id).Place : null;
 
-    /// <summary>The version, for which the disk may be read.</summary>
+    /// <summary>Reads the version. It may block on the disk.</summary>
     /// <exception cref="ValueUnreadableException">Its value is damaged or missing.</exception>
     public KeyValue Read()
     {

@@ -36,7 +36,8 @@ internal abstract class EntryNode<TItem>(object owner) : TreeNode(owner)
         var other = (EntryNode<TItem>)source;
         Shift(index, index + count);
         other.Items[sourceIndex..(sourceIndex + count)].CopyTo(Items[index..]);
-        var (keys, bytes) = (other.LiveKeys, other.LiveBytes);
+        var keys = other.LiveKeys;
+        var bytes = other.LiveBytes;
         other.Remove(sourceIndex, count, pages);
         LiveKeys += keys - other.LiveKeys;
         LiveBytes += bytes - other.LiveBytes;

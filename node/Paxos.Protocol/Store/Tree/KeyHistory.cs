@@ -14,7 +14,7 @@ internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
     /// <summary>The number of versions, at least 1.</summary>
     public int VersionCount => Ids.Count;
 
-    /// <summary>Whether the key exists at present.</summary>
+    /// <summary>Whether the key exists currently.</summary>
     public bool IsLive => !Ids.Newest.IsTombstone;
 
     /// <summary>The version at <paramref name="index"/>, from 0, the oldest.</summary>
@@ -112,7 +112,8 @@ internal readonly record struct VersionIds
 
     private VersionIds(VersionId[] many, int count)
     {
-        (this.many, onlyOrCount) = (many, count);
+        this.many = many;
+        onlyOrCount = count;
     }
 
     public int Count => many is null ? 1 : (int)onlyOrCount;
@@ -129,7 +130,7 @@ internal readonly record struct VersionIds
             Array.Resize(ref grown, 2 * Count);
         }
 
-        Invariant.Check(grown[Count] == default, $"a key's history of {Count} versions would go on in two ways");
+        Invariant.Check(grown[Count] == default, $"a key's history of {Count} versions would fork");
         grown[Count] = next;
         return new VersionIds(grown, Count + 1);
     }

@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Store.Tree;
 /// </summary>
 internal sealed class KeyTree(TreeNode root, VersionPages pages)
 {
-    /// <summary>The number of keys that exist at present.</summary>
+    /// <summary>The number of keys that exist currently.</summary>
     public int LiveKeys => Root.LiveKeys;
 
     public TreeNode Root => root;
@@ -49,9 +49,7 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
         return Walk(range.From, range.RangeEnd);
     }
 
-    /// <summary>
-    /// The number of keys of <paramref name="range"/> that exist at present, in logarithmic time.
-    /// </summary>
+    /// <summary>The number of keys of <paramref name="range"/> that exist currently, in logarithmic time.</summary>
     public long CountLive(KeyRange range)
     {
         if (range.IsSingle)
@@ -62,7 +60,7 @@ internal sealed class KeyTree(TreeNode root, VersionPages pages)
         return Sum(range, Root.LiveKeys, static (node, index, _) => node.LiveKeysAt(index));
     }
 
-    /// <summary>The bytes of the present keys with a prefix and of their values, in logarithmic time.</summary>
+    /// <summary>The bytes of the current keys with a prefix and of their values, in logarithmic time.</summary>
     public long SumLiveBytes(ReadOnlyMemory<byte> prefix) =>
         Sum(KeyRange.OfPrefix(prefix), Root.LiveBytes, static (node, index, pages) => node.LiveBytesAt(index, pages));
 

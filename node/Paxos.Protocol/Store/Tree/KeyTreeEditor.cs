@@ -17,18 +17,19 @@ internal sealed class KeyTreeEditor
     /// <summary>An empty tree.</summary>
     public KeyTreeEditor(VersionArena arena)
     {
-        (this.arena, pages) = (arena, arena.Pages);
+        this.arena = arena;
+        pages = arena.Pages;
         root = new LeafNode(owner);
         Current = new KeyTree(root, pages);
     }
 
-    /// <summary>The present tree, for the writer's own reads; invalid after the next change.</summary>
+    /// <summary>The current tree, for the writer's own reads; invalid after the next change.</summary>
     public KeyTree Current { get; private set; }
 
     /// <summary>How many nodes were copied so far, because a frozen tree had them.</summary>
     public long CopiedNodes { get; private set; }
 
-    /// <summary>The present tree, in a form that never changes.</summary>
+    /// <summary>The current tree, as an immutable copy.</summary>
     public KeyTree Freeze()
     {
         // Existing nodes no longer have the owner of the next edit, which therefore copies them.
@@ -73,7 +74,8 @@ internal sealed class KeyTreeEditor
 
         // Otherwise ascending keys, such as those of appended values, would leave every node half empty.
         var isAppend = onRightEdge && insertAt == node.Count;
-        var (right, moved) = (node.NewSibling(), isAppend ? 0 : node.Count / 2);
+        var right = node.NewSibling();
+        var moved = isAppend ? 0 : node.Count / 2;
         right.Take(node, node.Count - moved, 0, moved, pages);
         return right;
     }

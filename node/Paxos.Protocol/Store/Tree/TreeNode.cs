@@ -25,7 +25,7 @@ internal abstract class TreeNode(object owner)
 
     public int Count;
 
-    /// <summary>The number of keys below this node that exist at present.</summary>
+    /// <summary>The number of keys below this node that exist currently.</summary>
     public int LiveKeys;
 
     /// <summary>The bytes of those keys and their newest values.</summary>
@@ -64,7 +64,8 @@ internal abstract class TreeNode(object owner)
         }
 
         var head = HeadOf(key);
-        var (low, high) = (0, Count - 1);
+        var low = 0;
+        var high = Count - 1;
         while (low <= high)
         {
             var middle = (low + high) >>> 1;
@@ -94,10 +95,10 @@ internal abstract class TreeNode(object owner)
     /// <summary>Moves <paramref name="count"/> entries of a neighbour on the same level to <paramref name="index"/>.</summary>
     public abstract void Take(TreeNode source, int sourceIndex, int index, int count, VersionPages pages);
 
-    /// <summary>Follows the entries, of which <paramref name="count"/> have moved.</summary>
+    /// <summary>Moves the heads of <paramref name="count"/> entries that have moved.</summary>
     protected void MoveHeads(int from, int to, int count) => heads[from..(from + count)].CopyTo(heads[to..]);
 
-    /// <summary>Follows the entry at <paramref name="index"/>, which has a new key.</summary>
+    /// <summary>Recomputes the head of the entry at <paramref name="index"/> after its key changed.</summary>
     protected void UpdateHead(int index, VersionPages pages)
     {
         var key = KeyAt(index, pages);

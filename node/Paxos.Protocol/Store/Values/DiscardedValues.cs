@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store.Values;
 
-/// <summary>Files that keep nothing, for a store whose large values nobody is going to read.</summary>
+/// <summary>Value files that discard all writes, for a store whose large values will never be read.</summary>
 public sealed class DiscardedValues : IValueFiles
 {
     /// <inheritdoc/>

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store.Values;
 
-/// <summary>How a learner divides the free space of its disk between writes and the reserve that freeing space needs.</summary>
+/// <summary>Divides a learner's free disk space between writes and a reserve for garbage collection and snapshots.</summary>
 /// <param name="FreeBytes">The free space, less the values that wait to be written.</param>
 /// <param name="CopiedBytes">What garbage collection has copied out of files that are not deleted yet.</param>
 /// <param name="SnapshotBytes">The size of a snapshot's file.</param>
@@ -10,7 +10,7 @@ internal readonly record struct DiskSpace(long FreeBytes, long CopiedBytes, long
     /// <summary>Stands for free space that is not known. Sums with it do not overflow.</summary>
     public const long UnlimitedBytes = 1L << 60;
 
-    // One for garbage collection, one for the next segment of each of two journals, and one for writes that are under way.
+    // One for garbage collection, one for the next segment of each of two journals, and one for writes that are in flight.
     private const int ReserveFiles = 4;
 
     public long ReserveBytes => (ReserveFiles * FileBytes) + (2 * SnapshotBytes);
@@ -21,7 +21,7 @@ internal readonly record struct DiskSpace(long FreeBytes, long CopiedBytes, long
     /// </summary>
     public long WritableBytes => FreeBytes + Math.Min(CopiedBytes, FileBytes) - ReserveBytes;
 
-    /// <summary>Whether space counts for more than work.</summary>
+    /// <summary>Whether space is low, so that reclaiming it is worth extra I/O.</summary>
     public bool IsLow => WritableBytes < ReserveBytes;
 
     /// <summary>Whether writes are refused, or soon will be.</summary>

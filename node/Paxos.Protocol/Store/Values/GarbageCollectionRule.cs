@@ -1,23 +1,28 @@
 namespace Paxos.Protocol.Store.Values;
 
 /// <summary>
-/// Chooses the files whose live values are copied, so that the files can be deleted: the emptiest, as soon as all take twice their values.
-/// Under uniform overwriting those are four fifths garbage by then, so copying adds a quarter to what is written (Rosenblum and Ousterhout,
-/// 1992). The less free space there is, the less garbage may stay.
+/// Selects value files for garbage collection: those with the least live data, once space amplification exceeds two. Under uniform
+/// overwrites these are four fifths garbage by then, so copying adds a quarter to the bytes written (Rosenblum and Ousterhout, 1992). Less
+/// garbage is tolerated when disk space is low.
 /// </summary>
 internal static class GarbageCollectionRule
 {
-    /// <summary>Whether freeing so much is worth writing the whole again, even on a full disk.</summary>
+    /// <summary>
+    /// Whether reclaiming <paramref name="garbageBytes"/> justifies rewriting <paramref name="bytes"/>. The threshold applies even on a
+    /// full disk.
+    /// </summary>
     public static bool IsWorthwhile(long garbageBytes, long bytes) => garbageBytes > bytes / 32;
 
     /// <param name="files">The closed files. Those without live values need no copying, and are left out.</param>
-    /// <param name="isDiskShort">Whether space counts for more than work.</param>
+    /// <param name="isDiskShort">Whether disk space is low, so that less garbage is tolerated.</param>
     public static GarbageCollectionPlan Plan(IEnumerable<(long File, long Bytes, long Live)> files, DiskSpace space, bool isDiskShort)
     {
         var used = files.Where(file => file.Live > 0).ToList();
-        var (live, garbage) = (used.Sum(file => file.Live), used.Sum(file => file.Bytes - file.Live));
+        var live = used.Sum(file => file.Live);
+        var garbage = used.Sum(file => file.Bytes - file.Live);
         var allowed = isDiskShort ? Math.Clamp(space.WritableBytes, 0, live / 10) : live + space.FileBytes;
-        var (chosen, lacksSpace) = (new HashSet<long>(), false);
+        var chosen = new HashSet<long>();
+        var lacksSpace = false;
         if (garbage <= allowed)
         {
             return new GarbageCollectionPlan(chosen, lacksSpace);

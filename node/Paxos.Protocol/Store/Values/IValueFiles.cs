@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Store.Values;
 
 /// <summary>
-/// Numbered files that hold values one after the other, and nothing else. Every call waits for the disk. Any thread may read, while one at
-/// a time does the rest.
+/// The value files: numbered, append-only files of raw values. Every call blocks on the disk. Reads are thread-safe; other calls must come
+/// from one thread at a time.
 /// </summary>
 public interface IValueFiles
 {
@@ -13,7 +13,7 @@ public interface IValueFiles
     public bool TryRead(long address, Span<byte> value);
 
     /// <summary>Writes values one after the other, and creates the file if it is new.</summary>
-    /// <returns>Why that is not possible now, as on a full disk; empty if it is done.</returns>
+    /// <returns>The error, such as a full disk; empty on success.</returns>
     public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values);
 
     /// <summary>Makes everything that was written durable.</summary>

@@ -22,11 +22,11 @@ internal readonly struct StoredValue
     public ReadOnlyMemory<byte> Read() => Cold is null ? bytes : Cold.Reader.Read(Cold);
 }
 
-/// <summary>What all learners call a value. A key changes at most once in a revision (rule M1), so no two have the same name.</summary>
+/// <summary>Identifies a value on all learners. It is unique, because a key changes at most once per revision (rule M1).</summary>
 public readonly record struct ValueName(ReadOnlyMemory<byte> Key, long Revision);
 
 /// <summary>A large value that is not in memory.</summary>
-/// <param name="IsMissing">Whether it is known not to be at its place: it is damaged, or has not come from another learner yet.</param>
+/// <param name="IsMissing">Whether it is known to be unreadable: it is damaged, or not yet fetched from another learner.</param>
 internal sealed record ColdValue(ValueReader Reader, ValueName Name, ValuePlace Place, bool IsMissing);
 
 /// <summary>A value is needed, and the value files do not have it.</summary>

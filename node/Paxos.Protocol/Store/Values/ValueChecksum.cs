@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace Paxos.Protocol.Store.Values;
 
 /// <summary>
-/// CRC-32C without its inversions. That is linear, so the checksum of joined bytes follows from those of the parts, and the hash of a store
-/// needs no value from the disk.
+/// CRC-32C without the initial and final inversion. It is linear, so checksums of parts can be combined, and hashing a store needs no value
+/// from disk.
 /// </summary>
 internal static class ValueChecksum
 {

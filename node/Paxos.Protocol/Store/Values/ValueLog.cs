@@ -1,12 +1,12 @@
 namespace Paxos.Protocol.Store.Values;
 
 /// <summary>
-/// The value files of one owner, and the values that wait to be written. A value gets its address at once, behind the one before. Files
-/// are only appended to, and no number is given twice. For one thread.
+/// The append-only log of separated values: its files and its write queue. A value gets its address as soon as it is queued. File numbers
+/// are never reused. Not thread-safe.
 /// </summary>
 public sealed class ValueLog
 {
-    // The numbers that a branch may use: a terabyte, with files of the usual size.
+    // The file numbers reserved for a branch: a terabyte at the default file size.
     private const int BranchFiles = 1 << 14;
 
     // One write is a few milliseconds.
@@ -17,15 +17,16 @@ public sealed class ValueLog
     private readonly SortedList<long, long> sizes = [];
     private readonly List<ValuePin> pins = [];
 
-    /// <summary>A log that knows no file yet.</summary>
-    /// <param name="fileBytes">A file ends with the value that reaches this size.</param>
+    /// <summary>Creates an empty log.</summary>
+    /// <param name="fileBytes">A file is closed when it reaches this size.</param>
     public ValueLog(IValueFiles files, int fileBytes)
     {
         Invariant.Check(fileBytes <= ValuePlace.FileBytesMax / 2, $"a value file cannot have {fileBytes} bytes");
-        (Files, this.fileBytes) = (files, fileBytes);
+        Files = files;
+        this.fileBytes = fileBytes;
     }
 
-    /// <summary>Where its values are.</summary>
+    /// <summary>The underlying files.</summary>
     public IValueFiles Files { get; }
 
     /// <summary>The bytes of all its files, with what waits to be written.</summary>
@@ -43,7 +44,7 @@ public sealed class ValueLog
     /// <summary>All values below this address can be read from their files.</summary>
     internal long WrittenTo => waiting.TryPeek(out var first) ? first.Address : End;
 
-    /// <summary>Grows whenever files fall out of use. A view needs no file that did so before its own generation.</summary>
+    /// <summary>A counter that orders views and unused files: a view needs no file that became unused in an earlier generation.</summary>
     internal long Generation { get; set; }
 
     /// <summary>The generation of the oldest pin.</summary>
@@ -72,7 +73,7 @@ public sealed class ValueLog
     /// <summary>Takes over the files of a branch that is no longer written to.</summary>
     internal void Adopt(ValueLog branch) => Adopt(branch.sizes.Select(file => (file.Key, file.Value)));
 
-    /// <summary>A log for another thread, with numbers of its own.</summary>
+    /// <summary>Creates a log for another thread, with its own range of file numbers.</summary>
     internal ValueLog Branch()
     {
         var branch = new ValueLog(Files, fileBytes);
@@ -81,31 +82,35 @@ public sealed class ValueLog
         return branch;
     }
 
-    /// <summary>Uses no number below this one any more.</summary>
+    /// <summary>Continues at this file number or a higher one.</summary>
     internal void SkipTo(long file) => End = Math.Max(End, ValuePlace.StartOf(file));
 
-    /// <summary>The next value begins a new file.</summary>
+    /// <summary>The next value starts a new file.</summary>
     internal void CloseFile() => SkipTo(ValuePlace.FileOf(End) + 1);
 
     /// <summary>Whether a value lies within a file.</summary>
     internal bool Covers(ValuePlace place) => ValuePlace.OffsetOf(place.Address) + place.Length <= sizes.GetValueOrDefault(place.File);
 
-    /// <summary>Gives a value its address. Its bytes must not change.</summary>
+    /// <summary>Queues a value and returns its address. The bytes must not change afterwards.</summary>
     internal long Append(ReadOnlyMemory<byte> value)
     {
-        var (address, file) = (End, ValuePlace.FileOf(End));
+        var address = End;
+        var file = ValuePlace.FileOf(End);
         waiting.Enqueue((address, value));
-        (End, WaitingBytes, Bytes) = (End + value.Length, WaitingBytes + value.Length, Bytes + value.Length);
+        End += value.Length;
+        WaitingBytes += value.Length;
+        Bytes += value.Length;
         AppendedBytes += value.Length;
         sizes[file] = ValuePlace.OffsetOf(End);
         SkipTo(ValuePlace.OffsetOf(End) >= fileBytes ? file + 1 : file);
         return address;
     }
 
-    /// <summary>The first values that wait, as far as they follow each other in one file. They begin at <see cref="WrittenTo"/>.</summary>
+    /// <summary>The first queued values that are contiguous in one file. They start at <see cref="WrittenTo"/>.</summary>
     internal IReadOnlyList<ReadOnlyMemory<byte>> PeekRun()
     {
-        var (run, first) = (new List<ReadOnlyMemory<byte>>(), WrittenTo);
+        var run = new List<ReadOnlyMemory<byte>>();
+        var first = WrittenTo;
         foreach (var (_, bytes) in waiting.TakeWhile(value => value.Address - first < RunBytesMax))
         {
             run.Add(bytes);
@@ -114,7 +119,7 @@ public sealed class ValueLog
         return run;
     }
 
-    /// <summary>So many of the values that waited are in their file.</summary>
+    /// <summary>Removes <paramref name="count"/> written values from the queue.</summary>
     internal void OnWritten(int count)
     {
         for (; count > 0; count--)
@@ -123,8 +128,8 @@ public sealed class ValueLog
         }
     }
 
-    /// <summary>Writes all that waits, and waits for the disk.</summary>
-    /// <returns>Why that is not possible now; empty if it is done.</returns>
+    /// <summary>Writes all queued values, blocking on the disk.</summary>
+    /// <returns>The error, such as a full disk; empty on success.</returns>
     internal string Flush()
     {
         while (PeekRun() is { Count: > 0 } run)
@@ -151,7 +156,7 @@ public sealed class ValueLog
     }
 }
 
-/// <summary>Keeps value files for a reader. Any thread may dispose it.</summary>
+/// <summary>Prevents the deletion of value files that a reader needs. Any thread may dispose it.</summary>
 internal sealed class ValuePin(long generation) : IDisposable
 {
     private volatile bool isReleased;

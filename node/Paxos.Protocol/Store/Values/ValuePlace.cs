@@ -1,14 +1,14 @@
 namespace Paxos.Protocol.Store.Values;
 
-/// <summary>Where a large value lies in one learner's value files. Only length and checksum are the same on all learners.</summary>
+/// <summary>The location of a large value in one learner's value files. Only length and checksum are the same on all learners.</summary>
 /// <param name="Address">The file's number and the offset in it; 0 if the value is in no file.</param>
 /// <param name="Checksum">See <see cref="ValueChecksum"/>.</param>
 public readonly record struct ValuePlace(long Address, int Length, uint Checksum)
 {
-    /// <summary>A value up to this length is a part of the index. Snapshots depend on it, so it can never change.</summary>
+    /// <summary>A value up to this length is stored inline. The snapshot format depends on it, so it can never change.</summary>
     public const int SmallBytesMax = 256;
 
-    /// <summary>The most that the offsets of a file can reach.</summary>
+    /// <summary>The maximum size of a value file.</summary>
     public const int FileBytesMax = 1 << OffsetBits;
 
     private const int OffsetBits = 28;

@@ -1,24 +1,24 @@
 namespace Paxos.Protocol.Store.Values;
 
-/// <summary>Gives the code that needs the bytes of a <see cref="ColdValue"/> those bytes, or notes that it needs them.</summary>
+/// <summary>Reads an uncached value from disk, or during a dry run only records that it is needed.</summary>
 internal sealed class ValueReader
 {
-    // A larger value lies in several slices of an answer, each of which asks for it; an event has two values.
+    // The last two values of this size are cached: one may span several slices of a response, and a watch event has two values.
     private const int RememberedBytesMin = 32 << 10;
 
     private Remembered? last;
     private Remembered? beforeLast;
     private byte[] zeroes = [];
 
-    /// <summary>For values that are only described, and never read.</summary>
+    /// <summary>A reader without files, for values whose bytes are never read.</summary>
     public static ValueReader None { get; } = new();
 
     public IValueFiles? Files { get; set; }
 
-    /// <summary>While this is set, a value is added to it instead of being read, and zeroes stand for its bytes.</summary>
+    /// <summary>Set during a dry run: values are added to this list instead of being read, and zeroes are returned.</summary>
     public List<ColdValue>? Wanted { get; set; }
 
-    /// <summary>How often it has waited for the disk. Exact only for a reader of one thread.</summary>
+    /// <summary>The number of disk reads. Exact only if a single thread uses the reader.</summary>
     public long Reads { get; private set; }
 
     /// <summary>Reads a value, and waits for the disk.</summary>
@@ -41,7 +41,8 @@ internal sealed class ValueReader
         var bytes = (Files is null || value.IsMissing ? null : value.Place.ReadFrom(Files)) ?? throw new ValueUnreadableException(value);
         if (bytes.Length >= RememberedBytesMin)
         {
-            (last, beforeLast) = (new Remembered(value.Place, bytes), last);
+            beforeLast = last;
+            last = new Remembered(value.Place, bytes);
         }
 
         return bytes;

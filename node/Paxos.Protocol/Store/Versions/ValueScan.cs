@@ -2,8 +2,8 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Versions;
 
-/// <summary>One pass over the large values of the present store, in steps between which the store may change.</summary>
-/// <param name="isWanted">Gets the address, whether the value is cached, and whether it is missing.</param>
+/// <summary>An incremental scan over the store's large values. The store may change between steps.</summary>
+/// <param name="isWanted">The filter. It receives the address, whether the value is cached, and whether it is missing.</param>
 internal sealed class ValueScan(VersionPages pages, Func<long, bool, bool, bool> isWanted)
 {
     // A few tenths of a millisecond.
@@ -16,11 +16,13 @@ internal sealed class ValueScan(VersionPages pages, Func<long, bool, bool, bool>
 
     public bool IsOver => page >= pages.Count;
 
-    /// <summary>The next wanted values, up to the one that reaches <paramref name="bytesMax"/> with the keys. There may be none.</summary>
+    /// <summary>
+    /// The next matching values, until they and their keys reach <paramref name="bytesMax"/>. The list may be empty before the end.
+    /// </summary>
     public List<(ValueName Name, StoredValue Value)> Next(long bytesMax)
     {
         var found = new List<(ValueName, StoredValue)>();
-        for (var visits = 0; !IsOver && visits < VisitsMax; (page, index, visits) = (page + 1, 0, visits + 1))
+        for (var visits = 0; !IsOver && visits < VisitsMax; visits++)
         {
             var slots = pages[page]?.Slots;
             for (var position = slots?.Find(index) ?? 0; position < slots?.Count; position++, visits++)
@@ -39,6 +41,9 @@ internal sealed class ValueScan(VersionPages pages, Func<long, bool, bool, bool>
                     return found;
                 }
             }
+
+            page++;
+            index = 0;
         }
 
         return found;

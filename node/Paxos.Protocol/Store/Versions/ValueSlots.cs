@@ -15,10 +15,10 @@ internal sealed class ValueSlots
 
     public int Count { get; private set; }
 
-    /// <summary>Whether a value was cached since the cache last looked at this page.</summary>
+    /// <summary>The CLOCK reference bit: whether a value was cached since eviction last visited this page.</summary>
     public bool IsRecent { get; set; }
 
-    /// <summary>The bytes of the cached values that the present store has.</summary>
+    /// <summary>The bytes of the cached values that the current store has.</summary>
     public long CachedBytes { get; set; }
 
     public ref ValueSlot this[int position] => ref slots[position];
@@ -35,13 +35,14 @@ internal sealed class ValueSlots
         return Count++;
     }
 
-    /// <summary>Frees the room for further slots.</summary>
+    /// <summary>Frees the unused capacity.</summary>
     public void Close() => Array.Resize(ref slots, Count);
 
     /// <summary>The position of the first slot of a version at or above an index.</summary>
     public int Find(int index)
     {
-        var (low, high) = (0, Count);
+        var low = 0;
+        var high = Count;
         while (low < high)
         {
             var middle = (low + high) >>> 1;
@@ -61,7 +62,7 @@ internal struct ValueSlot
     /// <summary>Its address; 0 while it has none.</summary>
     public long Address;
 
-    /// <summary>Where it begins in its batch or chunk.</summary>
+    /// <summary>Where it starts in its batch or chunk.</summary>
     public int Offset;
 
     public int Length;
@@ -78,7 +79,7 @@ internal struct ValueSlot
 
     public readonly ValuePlace Place => new(Address, Length, Checksum);
 
-    /// <summary>Whether it is only in memory, as all values are until the store keeps them apart.</summary>
+    /// <summary>Whether it is only in memory, as all values are until key-value separation is enabled.</summary>
     public readonly bool IsUnplaced => Address == 0 && !IsMissing;
 
     /// <summary>Its bytes; none if it is not cached.</summary>

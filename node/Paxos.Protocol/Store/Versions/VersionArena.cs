@@ -34,7 +34,7 @@ internal sealed class VersionArena
         Pages = new VersionPages(pages, OwnReader);
     }
 
-    /// <summary>The present versions, for the writer's own reads.</summary>
+    /// <summary>The current versions, for the writer's own reads.</summary>
     public VersionPages Pages { get; }
 
     /// <summary>Reads large values for <see cref="Pages"/>.</summary>
@@ -43,7 +43,7 @@ internal sealed class VersionArena
     /// <summary>Reads large values for views, on their threads.</summary>
     public ValueReader ViewReader { get; } = new();
 
-    public ValueTable Values { get; } = new();
+    public ValueCounters Values { get; } = new();
 
     /// <summary>How many pages were dropped or replaced so far.</summary>
     public long DroppedPages { get; private set; }
@@ -51,7 +51,7 @@ internal sealed class VersionArena
     /// <summary>The approximate memory that all pages keep alive.</summary>
     public long HeldBytes => pages.Sum(page => page?.HeldBytes ?? 0);
 
-    /// <summary>The present versions, in a form that never changes.</summary>
+    /// <summary>The current versions, as an immutable copy.</summary>
     public VersionPages Freeze() => frozen ??= new([.. pages], ViewReader);
 
     /// <summary>The approximate memory of the pages that only <paramref name="older"/> has, unless they are counted already.</summary>
@@ -81,7 +81,7 @@ internal sealed class VersionArena
             replacedBytes += place.Length;
         }
 
-        if (!pages[open]!.HasRoomFor(key, version.Value))
+        if (!pages[open]!.HasCapacityFor(key, version.Value))
         {
             OpenPage();
         }
@@ -96,7 +96,7 @@ internal sealed class VersionArena
         return new VersionId(open, page.Count - 1, version.IsTombstone);
     }
 
-    /// <summary>Gives up a version, whose id the writer must not use again.</summary>
+    /// <summary>Releases a version. The writer must not use its id again.</summary>
     public KeyVersion Release(VersionId id)
     {
         var page = pages[id.Page]!;
@@ -114,13 +114,16 @@ internal sealed class VersionArena
         return version;
     }
 
-    /// <summary>Lets <see cref="RepackSlice"/> visit every page. Before a sweep has ended it would copy what is released soon.</summary>
+    /// <summary>
+    /// Schedules all pages for <see cref="RepackSlice"/>. Call it after a sweep, or it would copy versions that are about to be freed.
+    /// </summary>
     public void BeginRepacking() => unvisitedCount = pages.Count;
 
-    /// <summary>Repacks some pages, if that was begun.</summary>
+    /// <summary>Replaces some sparse pages by dense copies, if a pass is scheduled.</summary>
     public void RepackSlice()
     {
-        for (var (visited, bytes) = (0, 0L); unvisitedCount > 0 && visited < VisitedPagesMax && bytes < RepackedBytesMax; visited++)
+        var bytes = 0L;
+        for (var visited = 0; unvisitedCount > 0 && visited < VisitedPagesMax && bytes < RepackedBytesMax; visited++)
         {
             unvisitedCount--;
             lastVisited = (lastVisited == 0 ? pages.Count : lastVisited) - 1;
@@ -128,8 +131,8 @@ internal sealed class VersionArena
         }
     }
 
-    /// <summary>Changes what is known of a large value of the present store.</summary>
-    /// <param name="array">The slot's own, or the value alone; null for none.</param>
+    /// <summary>Updates the cached bytes, address and state of a large value.</summary>
+    /// <param name="array">The slot's current array, or one with only the value; null if it is not cached.</param>
     public void Set(VersionId id, byte[]? array, long address, bool isMissing = false)
     {
         var page = pages[id.Page]!;
@@ -138,7 +141,9 @@ internal sealed class VersionArena
         Values.Set(page.Slots!, ref slot, array, address, isMissing);
     }
 
-    /// <summary>Drops cached values a page at a time, in a circle. A page that was added to since the last round stays (CLOCK).</summary>
+    /// <summary>
+    /// Evicts cached values a page at a time, with the CLOCK algorithm: a page that gained a value since the last round stays.
+    /// </summary>
     /// <param name="writtenTo">Values from this address on are not in their files yet.</param>
     public void Evict(long cachedBytesMax, long writtenTo)
     {
@@ -159,7 +164,7 @@ internal sealed class VersionArena
         }
     }
 
-    /// <summary>Drops replaced values, but for the latest, which watches may still ask for. So history takes little memory.</summary>
+    /// <summary>Evicts overwritten values, except the most recent, which watches may still read. So history takes little memory.</summary>
     /// <param name="writtenTo">Values from this address on are not in their files yet.</param>
     public void EvictReplaced(long keptBytes, long writtenTo)
     {
@@ -219,7 +224,8 @@ internal sealed class VersionArena
             unvisitedCount += unvisitedCount > 0 ? 1 : 0;
         }
 
-        (pages[open], frozen) = (new VersionPage(), null);
+        pages[open] = new VersionPage();
+        frozen = null;
         pages[full]!.Close();
         Shrink(full);
     }
@@ -232,7 +238,8 @@ internal sealed class VersionArena
             return 0;
         }
 
-        (pages[number], frozen) = (page.IsUnused ? null : page.Repack(scratch), null);
+        pages[number] = page.IsUnused ? null : page.Repack(scratch);
+        frozen = null;
         DroppedPages++;
         if (page.IsUnused)
         {

@@ -5,9 +5,9 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Versions;
 
 /// <summary>
-/// Versions that were written one after the other, as bytes, so that the garbage collector has no object to visit for any of them. Keys and
-/// values stay in the batch or snapshot chunk in which they arrived, their source, which an acceptor of the same process holds as its vote
-/// anyway. A page only grows, so other threads may read what it held when a view was taken.
+/// Stores consecutive versions in encoded form, so that the .NET garbage collector has no object per version. Keys and values are not
+/// copied: they stay in their source, the batch or snapshot chunk in which they arrived, which an acceptor in the same process retains
+/// anyway. A page is append-only, so other threads may read what it held when a view was taken.
 /// </summary>
 /// <remarks>
 /// A record is the key, the five numbers of <see cref="KeyVersion"/>, and the value. Key and value each begin with the number of their
@@ -63,7 +63,7 @@ internal sealed class VersionPage
     /// <summary>The approximate memory that it keeps alive, without long keys.</summary>
     public long HeldBytes => heldBytes + slotArrayBytes;
 
-    /// <summary>Whether a third of that is not needed. So repacking copies at most twice the bytes that it frees.</summary>
+    /// <summary>Whether a third of <see cref="HeldBytes"/> is garbage. So repacking copies at most twice the bytes that it frees.</summary>
     public bool IsSparse => 2 * HeldBytes > 3 * (usedBytes + (Slots?.CachedBytes ?? 0));
 
     public ReadOnlyMemory<byte> ReadKey(int index)
@@ -77,14 +77,20 @@ internal sealed class VersionPage
     {
         var reader = Seek(index);
         key = ReadBytes(ref reader, reader.Varint());
-        var (created, modified, version) = (reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint());
-        var (lease, order, source) = (reader.SignedVarint(), (int)reader.SignedVarint(), reader.Varint());
+        var created = reader.SignedVarint();
+        var modified = reader.SignedVarint();
+        var version = reader.SignedVarint();
+        var lease = reader.SignedVarint();
+        var order = (int)reader.SignedVarint();
+        var source = reader.Varint();
         var value = source == InSlot ? ReadSlot((int)reader.Varint(), values, new(key, modified)) : ReadBytes(ref reader, source);
         return new KeyVersion(modified - created, modified, version, value) { Lease = lease, Order = order };
     }
 
-    /// <summary>Whether a version belongs into this page. Where it can, a page ends with a source, so that no other holds that.</summary>
-    public bool HasRoomFor(ReadOnlyMemory<byte> key, in StoredValue value) =>
+    /// <summary>
+    /// Whether a version fits into this page. Pages end at a source boundary if possible, so that only one retains each source.
+    /// </summary>
+    public bool HasCapacityFor(ReadOnlyMemory<byte> key, in StoredValue value) =>
         Count < VersionId.IndexesMax && length < BytesTarget
         && (heldBytes + (slotArrayBytes / LargeTargetTimes) < BytesTarget
             || (FindSource(key, value) is { } source ? source == sources[lastShared] || source == lastSlotArray : !value.IsLarge));
@@ -109,10 +115,11 @@ internal sealed class VersionPage
         Write(key, version, source is null ? 0 : lastShared, scratch);
     }
 
-    /// <summary>Notes that the present store no longer has a version. Older views can still read it.</summary>
+    /// <summary>Records that the current store no longer has a version. Older views can still read it.</summary>
     public KeyVersion Release(int index)
     {
-        var (version, position) = (Read(index, ValueReader.None, out var key), PositionOf(index));
+        var version = Read(index, ValueReader.None, out var key);
+        var position = PositionOf(index);
         if (released is null || released.Length <= position)
         {
             Array.Resize(ref released, offsets.Length);
@@ -124,20 +131,21 @@ internal sealed class VersionPage
         return version;
     }
 
-    /// <summary>Notes that a slot has got an array of its own.</summary>
+    /// <summary>Records that a slot has got an array of its own.</summary>
     public void CountCached(int bytes) => slotArrayBytes += bytes;
 
-    /// <summary>Notes that slots have lost their arrays.</summary>
+    /// <summary>Records that slots have lost their arrays.</summary>
     public void RecountCached()
     {
-        (slotArrayBytes, lastSlotArray) = (0, null);
+        slotArrayBytes = 0;
+        lastSlotArray = null;
         for (var position = 0; position < Slots!.Count; position++)
         {
             CountArray(Slots[position].Array);
         }
     }
 
-    /// <summary>Frees the room for further versions.</summary>
+    /// <summary>Frees the unused capacity.</summary>
     public void Close()
     {
         Array.Resize(ref records, length);
@@ -246,7 +254,8 @@ internal sealed class VersionPage
     {
         if (array is not null && array != lastSlotArray && array != sources[lastShared])
         {
-            (slotArrayBytes, lastSlotArray) = (slotArrayBytes + array.Length, array);
+            slotArrayBytes += array.Length;
+            lastSlotArray = array;
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed class VersionPages(List<VersionPage?> pages, ValueReader values)
 }
 
 /// <summary>
-/// Where a version is. It stays the same when the page is repacked. It is no part of the replicated state: learners differ in it.
+/// Where a version is. It stays the same when the page is repacked. It is not a part of the replicated state: learners differ in it.
 /// </summary>
 /// <param name="Bits">The page, the index in it, and in the lowest bit <see cref="IsTombstone"/>; never 0.</param>
 internal readonly record struct VersionId(long Bits)

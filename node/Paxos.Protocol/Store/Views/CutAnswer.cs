@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// The result of a range, a deletion or a transaction that lacks keys, and the scans that find them in the store's history. A key changes
-/// at most once in a revision (rule M1), so what an operation saw of it is its state either before or after the whole.
+/// A truncated result of a range, deletion or transaction, with the scans that read the omitted keys from the store's history. A key
+/// changes at most once per revision (rule M1), so each operation saw it as it was either before or after the transaction.
 /// </summary>
 public sealed class CutAnswer
 {
@@ -17,7 +17,9 @@ public sealed class CutAnswer
     /// <param name="revision">The store's revision after the operation.</param>
     public CutAnswer(Operation operation, OperationResult result, long revision)
     {
-        (this.operation, this.result, Revision) = (operation, result, revision);
+        this.operation = operation;
+        this.result = result;
+        Revision = revision;
         writes = [.. FindWrites(operation, result)];
         Complete(operation, result, new Filler(scan => { scans.Add(scan); return default; }, null));
     }
@@ -25,13 +27,13 @@ public sealed class CutAnswer
     /// <summary>The store's revision after the operation.</summary>
     public long Revision { get; }
 
-    /// <summary>What is missing, in the order of the answer.</summary>
+    /// <summary>The scans for the omitted keys, in response order.</summary>
     public IReadOnlyList<Scan> Scans => scans;
 
     /// <summary>Whether the operation changed the store.</summary>
     public bool HasWritten => writes.Count > 0;
 
-    /// <summary>Whether a cut range stands between two writes to its keys, so that no revision has what it saw.</summary>
+    /// <summary>Whether a truncated range lies between two writes to its keys, so that no revision has the state that it read.</summary>
     public bool IsUnreadable { get; private set; }
 
     private long Before => HasWritten ? Revision - 1 : Revision;
@@ -48,7 +50,7 @@ public sealed class CutAnswer
     /// <summary>The smallest key that is greater than <paramref name="key"/>.</summary>
     public static byte[] KeyAfter(ReadOnlyMemory<byte> key) => [.. key.Span, 0];
 
-    /// <summary>The whole result, in which one marker stands for the keys of each scan that has some.</summary>
+    /// <summary>The complete result, with <paramref name="marker"/> as a placeholder for the keys of each non-empty scan.</summary>
     public OperationResult Complete(IReadOnlyList<ScanSize> sizes, KeyValue marker)
     {
         var next = 0;
@@ -95,7 +97,8 @@ public sealed class CutAnswer
         var keys = new KeyRange(range.Key, range.RangeEnd);
         var seesWrites = range.Revision <= 0 && FindEarlierWrites(keys).Any();
         IsUnreadable |= seesWrites && writes.Skip(writesDone).Any(write => Overlap(write, keys));
-        var revision = range.Revision > 0 ? range.Revision : seesWrites ? Revision : Before;
+        var current = seesWrites ? Revision : Before;
+        var revision = range.Revision > 0 ? range.Revision : current;
         var size = filler.Measure(new Scan(range with { Revision = revision }, Scan.KeysField));
         return new RangeResult(read.Revision, size.Bytes > 0 ? [filler.Marker!] : [], size.More, size.Count);
     }

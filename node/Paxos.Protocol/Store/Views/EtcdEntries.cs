@@ -5,8 +5,8 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>A key or an event of a scan. The default value stands for a step that found none.</summary>
-/// <param name="Cursor">From where the scan gives this entry again.</param>
-/// <param name="Previous">Of an event, the key before it; a deletion if it has none.</param>
+/// <param name="Cursor">The position from which the scan can resume at this entry.</param>
+/// <param name="Previous">For an event, the previous version; a tombstone if there is none.</param>
 internal readonly record struct ScanEntry(long Cursor, ReadOnlyMemory<byte> Key, KeyVersion Version, KeyVersion Previous = default)
 {
     public bool IsEmpty => Key.IsEmpty;
@@ -66,8 +66,8 @@ internal static class EtcdEntries
     private static int NumberSize(long number) => number == 0 ? 0 : 2 + (BitOperations.Log2((ulong)number) / 7);
 }
 
-/// <summary>Keeps of all bytes written those that fall into one slice.</summary>
-/// <param name="position">Where the first byte written belongs; negative if its entry began in an earlier slice.</param>
+/// <summary>A writer that keeps only the bytes that fall into one slice.</summary>
+/// <param name="position">Where the first byte written belongs; negative if its entry started in an earlier slice.</param>
 internal ref struct SliceWriter(Span<byte> slice, int position)
 {
     private const int FieldBytesMax = 11;
@@ -78,7 +78,8 @@ internal ref struct SliceWriter(Span<byte> slice, int position)
 
     public void Write(scoped ReadOnlySpan<byte> bytes)
     {
-        var (from, until) = (Math.Max(0, -Position), Math.Min(bytes.Length, slice.Length - Position));
+        var from = Math.Max(0, -Position);
+        var until = Math.Min(bytes.Length, slice.Length - Position);
         if (from < until)
         {
             bytes[from..until].CopyTo(slice[(Position + from)..]);
@@ -110,7 +111,8 @@ internal ref struct SliceWriter(Span<byte> slice, int position)
 
         Span<byte> field = stackalloc byte[FieldBytesMax];
         field[0] = (byte)tag;
-        var (length, rest) = (1, (ulong)number);
+        var length = 1;
+        var rest = (ulong)number;
         for (; rest >= 0x80; rest >>= 7)
         {
             field[length++] = (byte)(rest | 0x80);

@@ -14,8 +14,8 @@ internal sealed record HeldView(ulong Id, NodeId Client, StoreView View, ViewRea
 }
 
 /// <summary>
-/// The views that a learner holds, within bounds of number, time and memory. A view never delays the sweep, which is replicated state:
-/// it keeps what the sweep drops alive, and is closed when that is too much. Its call goes on in a new view unless it is compacted by then.
+/// A learner's open views, limited in number, age and memory. A view never delays compaction, which is replicated state. Instead it retains
+/// the freed memory, and is closed if that grows too large. Its call then continues in a new view, unless the revision is compacted.
 /// </summary>
 /// <param name="limits">The memory that views may take.</param>
 internal sealed class HeldViews(ViewLimits limits)
@@ -36,23 +36,24 @@ internal sealed class HeldViews(ViewLimits limits)
     public long OldestGeneration => views.Count == 0 ? long.MaxValue : views.Min(held => held.View.Generation);
 
     /// <summary>The memory that is left for sorting.</summary>
-    public long SortRoom => Room + SortSlack - sortBytes;
+    public long FreeSortBytes => BudgetBytes + SortSlack - sortBytes;
 
-    // What the store does not use of its share is free, as after the deletion whose keys a view still has.
-    private long Room => limits.ViewBytes + Math.Max(0, limits.StoreBytes - store!.Bytes + store.Values.Bytes - store.Values.CachedBytes);
+    // Views may also use the store's unused memory, for example after a deletion whose keys a view still retains.
+    private long BudgetBytes =>
+        limits.ViewBytes + Math.Max(0, limits.StoreBytes - store!.Bytes + store.Values.Bytes - store.Values.CachedBytes);
 
-    // The store counts much more for each key and version than they take, so one sort of everything always fits, as a backup needs it.
+    // The store's accounted size per key and version is well above the real one, so one full sort, which backups need, always fits.
     private long SortSlack => RangeSorter.KeyBytes * ((long)store!.KeyCount + store.KeySpace.Changes.Count);
 
     /// <summary>Closes all views if a snapshot has replaced the store, because each would keep all of the old one.</summary>
-    public void Follow(KeyValueStore current, Instant at)
+    public void AttachStore(KeyValueStore current, Instant at)
     {
         now = at;
         if (!ReferenceEquals(store, current))
         {
             RemoveAll(_ => true);
             store = current;
-            store.OnAnswerCut = view => Add(new HeldView(Id: 0, default, view, Reader: null) { UsedAt = now });
+            store.OnResponseTruncated = view => Add(new HeldView(Id: 0, default, view, Reader: null) { UsedAt = now });
             store.OnCompacting = limits.RetainedMilliseconds > 0 ? Retain : null;
         }
     }
@@ -88,7 +89,7 @@ internal sealed class HeldViews(ViewLimits limits)
         sortBytes -= held.Reader?.SortBytes ?? 0;
     }
 
-    /// <summary>Closes the views that nobody reads, and the oldest ones while all together keep too much alive.</summary>
+    /// <summary>Closes idle views, and then the oldest views until the retained memory is within the limit.</summary>
     public void CloseBeyondBounds()
     {
         if (views.Count == 0 || now.Since(checkedAt) < ViewLimits.CheckMilliseconds)
@@ -98,12 +99,13 @@ internal sealed class HeldViews(ViewLimits limits)
 
         checkedAt = now;
         RemoveAll(held => now.Since(held.UsedAt) >= (held.IsRetained ? limits.RetainedMilliseconds : ViewLimits.IdleMilliseconds));
-        var (bytes, counted) = (Math.Max(0, sortBytes - SortSlack), new HashSet<VersionPage>());
+        var bytes = Math.Max(0, sortBytes - SortSlack);
+        var counted = new HashSet<VersionPage>();
 
-        // Calls under way come before retained history, which perhaps nobody will read.
+        // Calls in progress take priority over retained history, which may never be read.
         var costly = views.OrderBy(held => held.IsRetained).ThenByDescending(held => held.View.Mark.Number)
             .Select(held => held.View).Distinct()
-            .SkipWhile(view => (bytes += store!.MeasureKeptAlive(view, counted)) <= Room).ToHashSet();
+            .SkipWhile(view => (bytes += store!.MeasureKeptAlive(view, counted)) <= BudgetBytes).ToHashSet();
         RemoveAll(held => costly.Contains(held.View));
     }
 
@@ -114,7 +116,7 @@ internal sealed class HeldViews(ViewLimits limits)
         RemoveAll(held => held.View.Generation == oldest);
     }
 
-    /// <summary>Closes all views of a state that cannot be read, so that no call goes on in another of them.</summary>
+    /// <summary>Closes all views of a state that cannot be read, so that no call continues in another of them.</summary>
     public void CloseAllOf(StoreView view) => RemoveAll(held => ReferenceEquals(held.View, view));
 
     private void Retain(StoreView view)

@@ -3,8 +3,10 @@ using Paxos.Protocol.Store.Tree;
 
 namespace Paxos.Protocol.Store.Views;
 
-/// <summary>Runs one step of a survey on a frozen view, on any thread.</summary>
-/// <param name="readable">All other keys do not exist for it.</param>
+/// <summary>
+/// Computes one page of a key listing, search or usage report (<see cref="SurveyOperation"/>) from a frozen view, on any thread.
+/// </summary>
+/// <param name="readable">The keys that the caller may read; all others are skipped.</param>
 internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperation survey)
 {
     private const byte Separator = (byte)'/';
@@ -18,10 +20,11 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
     private IEnumerable<KeyHistory> From(ReadOnlyMemory<byte> key) =>
         readable.Within(key.Span.SequenceCompareTo(all.From.Span) > 0 ? all with { From = key } : all).SelectMany(view.Keys.Within);
 
-    // After each row the walk begins anew behind it, so a prefix costs the same whatever it holds.
+    // After each row the scan seeks past it, so the cost of a prefix does not depend on its number of keys.
     private SurveyResult List()
     {
-        var (rows, from) = (new List<SurveyRow>(), survey.From);
+        var rows = new List<SurveyRow>();
+        var from = survey.From;
         while (FindWanted(from) is { } found)
         {
             if (visits > SurveyOperation.VisitsMax)
@@ -66,7 +69,8 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
 
     private SurveyResult Measure()
     {
-        var (rows, next) = (new List<SurveyRow>(), ReadOnlyMemory<byte>.Empty);
+        var rows = new List<SurveyRow>();
+        var next = ReadOnlyMemory<byte>.Empty;
         foreach (var history in From(survey.From))
         {
             if (visits > SurveyOperation.VisitsMax)
@@ -76,7 +80,8 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
             }
 
             visits += history.VersionCount;
-            var ((name, kind), live) = (NameOf(history.Key, survey.Depth), KeySpace.LiveBytesOf(history));
+            var (name, kind) = NameOf(history.Key, survey.Depth);
+            var live = KeySpace.LiveBytesOf(history);
             var bytes = history is { VersionCount: 1, IsLive: true } ? live : KeySpace.BytesOf(history, view.CompactRevision);
             var row = new SurveyRow(name, kind, history.IsLive ? 1 : 0, live, bytes - live);
             if (rows is [.., var last] && last.Kind == kind && last.Name.Span.SequenceEqual(name.Span))

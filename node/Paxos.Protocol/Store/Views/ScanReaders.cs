@@ -9,7 +9,7 @@ internal abstract class ScanReader
     /// <summary>As in a <see cref="RangeResult"/>, once <see cref="Walk"/> has ended.</summary>
     public bool More { get; protected set; }
 
-    /// <summary>The same.</summary>
+    /// <summary>As in a <see cref="RangeResult"/>, once <see cref="Walk"/> has ended.</summary>
     public long Count { get; protected set; }
 
     /// <summary>The most memory that it takes.</summary>
@@ -21,17 +21,17 @@ internal abstract class ScanReader
     /// <summary>The first walk, over all entries.</summary>
     public abstract IEnumerable<ScanEntry> Walk();
 
-    /// <summary>The entries from one that the first walk gave. They may go on beyond its last.</summary>
+    /// <summary>Resumes at a cursor from <see cref="Walk"/>. It may yield entries beyond the range's limit.</summary>
     public abstract IEnumerable<ScanEntry> From(long cursor);
 }
 
-/// <summary>The keys of a range. In the order of the keys it keeps nothing, and a cursor is the id of any version of the key.</summary>
+/// <summary>Scans the keys of a range. In key order it buffers nothing, and a cursor is the id of any version of the key.</summary>
 internal sealed class RangeScanReader(StoreView view, RangeOperation range) : ScanReader
 {
     private readonly KeyRange keys = new(range.Key, range.RangeEnd);
     private readonly KeyCounter counter = new(view.Keys, view.Changes);
 
-    // In any other order, a cursor is an index of this.
+    // Set for any other sort order. A cursor is then an index into this array.
     private VersionId[]? sorted;
 
     public override long Bytes => range.HasCountOnly || RangeSorter.IsInKeyOrder(range) ? 0 : (long)RangeSorter.KeyBytes * SortedMax;
@@ -46,8 +46,14 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
             yield return default;
         }
 
+        if (range.HasCountOnly)
+        {
+            yield break;
+        }
+
         var found = 0L;
-        foreach (var entry in range.HasCountOnly ? [] : RangeSorter.IsInKeyOrder(range) ? WalkKeys(keys) : Sort().Concat(WalkSorted(0)))
+        var entries = RangeSorter.IsInKeyOrder(range) ? WalkKeys(keys) : Sort().Concat(WalkSorted(0));
+        foreach (var entry in entries)
         {
             if (!entry.IsEmpty && ++found > range.Limit && range.Limit > 0)
             {
@@ -117,7 +123,8 @@ internal sealed class ChangeScanReader(StoreView view, ChangesOperation request)
 
     public override IEnumerable<ScanEntry> From(long cursor)
     {
-        for (var (index, end) = ((int)cursor, view.Changes.IndexOf(request.From + 1)); index < end; index++)
+        var end = view.Changes.IndexOf(request.From + 1);
+        for (var index = (int)cursor; index < end; index++)
         {
             var now = view.Changes.Read(index, out var key);
             yield return filter.IsWanted(key, now) ? new ScanEntry(index, key, now, filter.FindPrevious(key, now)) : default;

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store.Views;
 
-/// <summary>Adds up the steps of a survey of usage, and keeps only the largest rows.</summary>
+/// <summary>Merges the pages of a usage report (<see cref="SurveyKind.Usage"/>), and keeps only the largest rows.</summary>
 public sealed class UsageTally(ReadOnlyMemory<byte> prefix, int limit)
 {
     private List<SurveyRow> rows = [];
@@ -31,7 +31,7 @@ public sealed class UsageTally(ReadOnlyMemory<byte> prefix, int limit)
         rows = KeepLargest(rows, limit);
     }
 
-    /// <summary>The largest rows in their order, and the first and the last, of which other steps may have more.</summary>
+    /// <summary>Keeps the largest rows in order, plus the first and the last, which may continue on adjacent pages.</summary>
     internal static List<SurveyRow> KeepLargest(List<SurveyRow> rows, int limit)
     {
         var kept = Enumerable.Range(0, rows.Count).OrderByDescending(index => rows[index].AllBytes).Take(limit);

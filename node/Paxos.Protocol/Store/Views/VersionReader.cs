@@ -14,10 +14,16 @@ internal static class VersionReader
         return new(view.Revision, [.. versions.Take(VersionsOperation.CountMax)], More: versions.Count > VersionsOperation.CountMax);
     }
 
-    private static KeyHistory? Find(StoreView view, RangeSet readable, VersionsOperation request) => request.IsCut
-        ? readable.Within(KeyRange.OfPrefix(request.Key)).SelectMany(view.Keys.Within).Take(SurveyOperation.VisitsMax)
-            .Where(history => history.IsLive && history.Key.Length > request.Key.Length).Cast<KeyHistory?>().FirstOrDefault()
-        : readable.Contains(request.Key) ? view.Keys.Find(request.Key.Span) : null;
+    private static KeyHistory? Find(StoreView view, RangeSet readable, VersionsOperation request)
+    {
+        if (request.IsCut)
+        {
+            return readable.Within(KeyRange.OfPrefix(request.Key)).SelectMany(view.Keys.Within).Take(SurveyOperation.VisitsMax)
+                .Where(history => history.IsLive && history.Key.Length > request.Key.Length).Cast<KeyHistory?>().FirstOrDefault();
+        }
+
+        return readable.Contains(request.Key) ? view.Keys.Find(request.Key.Span) : null;
+    }
 
     private static IEnumerable<ShownVersion> ListNewestFirst(KeyHistory history, long compactRevision, VersionsOperation request)
     {

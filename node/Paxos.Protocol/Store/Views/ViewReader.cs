@@ -5,8 +5,8 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// Gives the entries of some scans as one string of bytes, in slices of equal size. A first walk measures it and notes where each slice
-/// begins, so slices can be read in any order and again. One thread at a time may use it, which need not be the store's.
+/// Encodes the entries of several scans as one byte stream, in slices of equal size. A first pass measures the stream and records where
+/// each slice starts, so slices can be read in any order and repeatedly. It may run on any thread, but is not thread-safe.
 /// </summary>
 public sealed class ViewReader
 {
@@ -17,7 +17,7 @@ public sealed class ViewReader
     private readonly List<ScanSize> sizes = [];
     private readonly IEnumerator<bool> measuring;
 
-    // For each scan, the cursor of its first entry and the offset behind its last.
+    // For each scan, the cursor of its first entry and the offset after its last.
     private readonly List<(long First, long End)> bounds = [];
 
     /// <param name="scans">At least one; each with a view in which its revision is readable.</param>
@@ -33,7 +33,7 @@ public sealed class ViewReader
     /// <summary>The most memory that sorting takes.</summary>
     public long SortBytes { get; }
 
-    /// <summary>Goes on measuring.</summary>
+    /// <summary>Continues measuring.</summary>
     /// <param name="steps">How many keys or changes it may visit.</param>
     /// <returns>The size of each scan; none until all are measured.</returns>
     public IReadOnlyList<ScanSize> Measure(int steps)
@@ -54,7 +54,8 @@ public sealed class ViewReader
             return OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, $"The view has no slice {index}."));
         }
 
-        var (offset, start) = ((long)index * sliceBytes, starts[index]);
+        var offset = (long)index * sliceBytes;
+        var start = starts[index];
         var length = (int)Math.Min(sliceBytes, bounds[^1].End - offset);
         var encoded = allocate?.Invoke(ViewFields.SliceHeadBytes + length) ?? new byte[ViewFields.SliceHeadBytes + length];
         var writer = new SliceWriter(encoded.Span[ViewFields.SliceHeadBytes..], (int)(start.Offset - offset));
@@ -74,7 +75,8 @@ public sealed class ViewReader
             return;
         }
 
-        var (field, isEvent) = (scans[scan].Field, scans[scan].Source is ChangesOperation);
+        var field = scans[scan].Field;
+        var isEvent = scans[scan].Source is ChangesOperation;
         foreach (var entry in readers[scan].From(cursor))
         {
             if (!entry.IsEmpty)
@@ -90,7 +92,7 @@ public sealed class ViewReader
         Invariant.Check(false, $"a view's scan ends {until - writer.Position} bytes before what was measured");
     }
 
-    // An answer that has begun can only be cut off. So a value that is known to be missing, or the first one, fail it before that.
+    // A response that is being streamed can only be aborted. So fail early if a value is known to be missing, or the first is unreadable.
     private static void CheckReadable(in ScanEntry entry, bool isFirst)
     {
         foreach (var value in (ReadOnlySpan<StoredValue>)[entry.Version.Value, entry.Previous.Value])
@@ -107,7 +109,9 @@ public sealed class ViewReader
         var offset = 0L;
         for (var scan = 0; scan < readers.Length; scan++)
         {
-            var (begin, first, isEvent) = (offset, 0L, scans[scan].Source is ChangesOperation);
+            var begin = offset;
+            var first = 0L;
+            var isEvent = scans[scan].Source is ChangesOperation;
             foreach (var entry in readers[scan].Walk())
             {
                 if (!entry.IsEmpty)

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Store.Views;
 /// Serves each <see cref="ViewOperation"/> on the store's thread. It only checks and freezes there; walking and encoding are
 /// <see cref="ViewWork"/> for another thread.
 /// </summary>
-/// <param name="random">Gives the ids of views, which no other learner and no later incarnation may give again.</param>
+/// <param name="random">Generates view ids, which must be unique across learners and restarts.</param>
 public sealed class ViewTable(ViewLimits limits, Prng random)
 {
     private static readonly FailedResult Closed = new(StoreError.ViewClosed, "The view is closed: open it again.");
@@ -21,19 +21,19 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
     internal HeldViews Held => views;
 
-    /// <summary>Closes the views that are beyond the bounds. From the first tick on, a write whose answer is cut leaves a view.</summary>
+    /// <summary>Closes the views that exceed the limits. After the first tick, a write with a truncated response opens a view.</summary>
     public void Tick(KeyValueStore store, Instant now)
     {
-        views.Follow(store, now);
+        views.AttachStore(store, now);
         views.CloseBeyondBounds();
     }
 
-    /// <summary>Takes a query, after its read index if it needs one.</summary>
-    /// <returns>Its result, or the work that makes it. Neither if the query is dropped: its work is under way, or too much is.</returns>
+    /// <summary>Handles a query, after its read index if it needs one.</summary>
+    /// <returns>The result, or the work that computes it. Neither if the query is dropped as a duplicate or because of overload.</returns>
     public (OperationResult? Result, ViewWork? Work) Serve(
         KeyValueStore store, ViewQuery query, Caller? caller, ViewOperation operation, Instant now)
     {
-        if (operation is BoundedReadOperation bounded && TryAnswer(store, caller, bounded) is { } small)
+        if (operation is BoundedReadOperation bounded && TryServeInline(store, caller, bounded) is { } small)
         {
             return (small, null);
         }
@@ -43,7 +43,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return default;
         }
 
-        views.Follow(store, now);
+        views.AttachStore(store, now);
         var (result, work) = operation switch
         {
             BoundedReadOperation read => OpenRead(store, query, read, now),
@@ -61,7 +61,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         return (result, work);
     }
 
-    /// <summary>As above for a hash, which reads all of the store. One is computed at a time, and others are dropped meanwhile.</summary>
+    /// <summary>Serves a hash of the whole store. One is computed at a time; other hash queries are dropped meanwhile.</summary>
     public (OperationResult? Result, ViewWork? Work) Serve(KeyValueStore store, ViewQuery query, Caller? caller, HashOperation hash)
     {
         if (store.FindRefusal(caller, hash) is { } refusal)
@@ -84,7 +84,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         return (null, ViewWork.Of(query, () => view.Hash(hash.Revision)));
     }
 
-    /// <summary>Notes that work has ended.</summary>
+    /// <summary>Records that work has ended.</summary>
     public void OnDone(ViewWorkDone done)
     {
         if (views.Find(done.Query.Client, done.View) is { } broken)
@@ -96,7 +96,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         hashing = hashing == done.Query ? null : hashing;
     }
 
-    private static OperationResult? TryAnswer(KeyValueStore store, Caller? caller, BoundedReadOperation bounded) =>
+    private static OperationResult? TryServeInline(KeyValueStore store, Caller? caller, BoundedReadOperation bounded) =>
         OperationRules.Check(bounded) ?? store.FindRefusal(caller, bounded.Read)
         ?? (store.IsQuick(bounded.Read) ? store.TryRead(bounded.Read, bounded.BytesMax) : null);
 
@@ -108,13 +108,14 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (refusal, null);
         }
 
-        var (view, readable) = (store.Snapshot(), store.ReadableBy(caller));
+        var view = store.Snapshot();
+        var readable = store.ReadableBy(caller);
         return (null, ViewWork.Of(query, () => operation is SurveyOperation survey
             ? new KeySurvey(view, readable, survey).Run()
             : VersionReader.Read(view, readable, (VersionsOperation)operation)));
     }
 
-    // Ranges of a single key cost nothing, and meet the same comparisons and the same checks of their revisions.
+    // Reduces each range to one key. That is cheap, and still evaluates the same comparisons and revision checks.
     private static Operation WithoutKeys(Operation read) => read is TransactionOperation all
         ? all with { Then = [.. all.Then.Select(WithoutKeys)], Else = [.. all.Else.Select(WithoutKeys)] }
         : (RangeOperation)read with { RangeEnd = default, HasCountOnly = true };
@@ -136,7 +137,8 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (StoreFailures.Compacted(changes.From, store.CompactRevision), null);
         }
 
-        var (revision, version) = (store.Revision, store.AccessVersion);
+        var revision = store.Revision;
+        var version = store.AccessVersion;
         return (null, ViewWork.Of(
             query, () => (ChangesResult)new ChangeReader(view, changes).Read() with { Revision = revision, AccessVersion = version }));
     }
@@ -178,11 +180,11 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         ViewQuery query, StoreView view, OpenViewOperation open, OperationResult? outline, Instant now)
     {
         var reader = new ViewReader([.. open.Scans.Select(scan => (view, scan))], open.SliceBytes);
-        if (reader.SortBytes > Math.Max(0, views.SortRoom))
+        if (reader.SortBytes > Math.Max(0, views.FreeSortBytes))
         {
             return (new FailedResult(
                 StoreError.NoRoomToSort,
-                $"Sorting these keys takes {reader.SortBytes} bytes, and the learner has {Math.Max(0, views.SortRoom)} left for that. "
+                $"Sorting these keys takes {reader.SortBytes} bytes, and the learner has {Math.Max(0, views.FreeSortBytes)} left for that. "
                 + "Try again later, give a limit, or raise the learner's memory."), null);
         }
 

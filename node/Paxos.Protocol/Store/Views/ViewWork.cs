@@ -4,8 +4,8 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// Work on a frozen view, from a learner to its host: a few milliseconds, unless it is a hash. The host runs one at a time, outside the
-/// event loop, and gives the learner what it returns.
+/// A job on a frozen view that a learner hands to its host. It takes a few milliseconds, except for a hash. The host runs one job at a time
+/// outside the event loop, and passes the result back to the learner.
 /// </summary>
 public sealed record ViewWork : Message
 {
@@ -13,10 +13,11 @@ public sealed record ViewWork : Message
 
     private ViewWork(ViewQuery query, Func<Func<int, Memory<byte>>?, ReadOnlyMemory<byte>> run)
     {
-        (Query, this.run) = (query, run);
+        Query = query;
+        this.run = run;
     }
 
-    /// <summary>The query that it answers.</summary>
+    /// <summary>The query that it serves.</summary>
     public ViewQuery Query { get; }
 
     /// <summary>The id of its view, if the learner holds that.</summary>
@@ -52,9 +53,9 @@ public sealed record ViewWorkDone(ViewQuery Query, ReadOnlyMemory<byte> Result) 
     /// <summary>The value that could not be read, so that there is no result; null if there is one.</summary>
     public ValueName? Unreadable { get; init; }
 
-    /// <summary>The view that is of no use after that.</summary>
+    /// <summary>The view to close because of the unreadable value.</summary>
     internal ulong View { get; init; }
 }
 
-/// <summary>A query by its client node and its id there.</summary>
+/// <summary>Identifies a query by its client node and request id.</summary>
 public readonly record struct ViewQuery(NodeId Client, ulong RequestId);

@@ -2,12 +2,12 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Store.Versions;
 
-/// <summary>The sums over the large values of one store. Every change of a slot passes through it.</summary>
-internal sealed class ValueTable
+/// <summary>Counts a store's large values, in total and per file. Every change of a <see cref="ValueSlot"/> goes through it.</summary>
+internal sealed class ValueCounters
 {
     private readonly Dictionary<long, long> liveBytes = [];
 
-    /// <summary>Gives new values their addresses; null while they stay in memory alone.</summary>
+    /// <summary>The log that new values are appended to; null while they are kept only in memory.</summary>
     public ValueLog? Placing { get; set; }
 
     public long Count { get; private set; }
@@ -20,7 +20,7 @@ internal sealed class ValueTable
 
     public long MissingCount { get; private set; }
 
-    /// <summary>The bytes of a file that the store still has.</summary>
+    /// <summary>The live bytes in a file.</summary>
     public long LiveBytesIn(long file) => liveBytes.GetValueOrDefault(file);
 
     /// <summary>Counts a slot that was added to a page.</summary>
@@ -41,13 +41,14 @@ internal sealed class ValueTable
         slot.IsReleased = true;
     }
 
-    /// <summary>Changes what is known of a value that is not released.</summary>
+    /// <summary>Updates the cached bytes, address and state of a live value.</summary>
     public void Set(ValueSlots page, ref ValueSlot slot, byte[]? array, long address, bool isMissing = false)
     {
         Sum(page, slot, -1);
-        // The bytes come first, because a view that sees the new address cannot read them there yet.
+        // Set the array first: a view that sees the new address may not be able to read from it yet.
         slot.Array = array;
-        (slot.Address, slot.IsMissing) = (address, isMissing);
+        slot.Address = address;
+        slot.IsMissing = isMissing;
         page.IsRecent |= array is not null;
         Sum(page, slot, 1);
     }
@@ -56,16 +57,20 @@ internal sealed class ValueTable
     public void Evict(ValueSlots page, ref ValueSlot slot)
     {
         var freed = slot.IsReleased ? 0 : slot.Length;
-        (CachedBytes, page.CachedBytes, slot.Array) = (CachedBytes - freed, page.CachedBytes - freed, null);
+        CachedBytes -= freed;
+        page.CachedBytes -= freed;
+        slot.Array = null;
     }
 
     private void Sum(ValueSlots page, in ValueSlot slot, int sign)
     {
         var bytes = (long)sign * slot.Length;
-        (Count, Bytes) = (Count + sign, Bytes + bytes);
+        Count += sign;
+        Bytes += bytes;
         if (slot.Array is not null)
         {
-            (CachedBytes, page.CachedBytes) = (CachedBytes + bytes, page.CachedBytes + bytes);
+            CachedBytes += bytes;
+            page.CachedBytes += bytes;
         }
 
         UnplacedCount += slot.IsUnplaced ? sign : 0;

@@ -3,13 +3,13 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
-/// Touches the values that operations would read if each of them ran next, and changes nothing. It is a forecast: what it misses is read
-/// when it is needed, so that no result depends on it (rule W4).
+/// Predicts which values operations will read, by a dry run that changes nothing. A value that it misses is read on demand, so no result
+/// depends on the prediction (rule W4).
 /// </summary>
 /// <param name="wanted">The values that were touched and are not cached.</param>
-internal sealed class ValueNeeds(KeySpace keys, List<ColdValue> wanted)
+internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> wanted)
 {
-    // A watch that must wait for the disk loads the values of its next answers too, so that many reads are under way at once.
+    // Read-ahead: a watch that needs the disk also loads the values of its next responses, so that many reads run in parallel.
     private const int AheadBytes = 16 * StoreLimits.ChangesBytesMax;
 
     private long bytesLeft;
@@ -69,8 +69,9 @@ internal sealed class ValueNeeds(KeySpace keys, List<ColdValue> wanted)
             case TransactionOperation transaction:
                 var before = wanted.Count;
                 var holds = ComparisonEvaluator.AllHold(transaction.Comparisons, keys.Keys);
-                // Which list runs is only known when the compared values are here.
-                foreach (var inner in wanted.Count > before ? [] : holds ? transaction.Then : transaction.Else)
+                // The branch that will run is unknown until the compared values are loaded.
+                var branch = holds ? transaction.Then : transaction.Else;
+                foreach (var inner in wanted.Count > before ? [] : branch)
                 {
                     Add(inner, isQuickOnly);
                 }

@@ -6,11 +6,14 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Protocol.Learning;
 
-/// <summary>What the large values need of the log and of snapshots: the command that sets them apart, and snapshots out of turn.</summary>
-internal sealed class ValueUpkeep(BaseNode node, AppliedState state, ValueKeeper values, SnapshotWriter snapshots)
+/// <summary>
+/// Decides when to propose key-value separation, and when value files need an extra snapshot: to free disk space, or to record the
+/// addresses of repaired values.
+/// </summary>
+internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, ValueStorage values, SnapshotWriter snapshots)
 {
-    // A learner that fetches values in a quiet cluster notes where they are after so many times the least distance of snapshots.
-    private const int UnsavedDistances = 16;
+    // An idle learner that fetches values takes a snapshot, to record their addresses, after this many snapshot intervals of bytes.
+    private const int UnsavedIntervals = 16;
 
     private Instant nextProposal;
     private Instant nextSnapshot;
@@ -19,15 +22,16 @@ internal sealed class ValueUpkeep(BaseNode node, AppliedState state, ValueKeeper
     private long indexBytesPeak;
     private int snapshotsOwed;
 
-    /// <summary>Whether every node that is known can read the command.</summary>
+    /// <summary>Whether all known nodes support the <see cref="KeepValuesApart"/> command.</summary>
     public bool MayPropose { get; set; }
 
-    /// <summary>Whether the store has so many large values that they should be kept apart, and they are not.</summary>
+    /// <summary>Whether key-value separation is off although the store's large values exceed the threshold.</summary>
     public bool IsWanted => state.Machine.Store is { KeepsValuesApart: false } store && store.Values.Bytes > node.Options.Values.ApartBytes;
 
     public void Tick(NodeId? leader)
     {
-        var (store, limits) = (state.Machine.Store, node.Options.Values);
+        var store = state.Machine.Store;
+        var limits = node.Options.Values;
         if (IsWanted && MayPropose && leader is { } known && node.Now.HasReached(nextProposal))
         {
             nextProposal = node.Now.Plus(5L * node.Options.ResendMilliseconds);
@@ -37,12 +41,14 @@ internal sealed class ValueUpkeep(BaseNode node, AppliedState state, ValueKeeper
         var durable = snapshots.Durable?.Slot ?? Slot.None;
         if (durable != saved)
         {
-            (saved, savedBytes, nextSnapshot) = (durable, values.Log.AppendedBytes, node.Now.Plus(limits.ReleaseMilliseconds));
+            saved = durable;
+            savedBytes = values.Log.AppendedBytes;
+            nextSnapshot = node.Now.Plus(limits.ReleaseMilliseconds);
             snapshotsOwed = Math.Max(0, snapshotsOwed - 1);
         }
 
-        var isMended = snapshots.Whole is null && durable > Slot.None && store.Values.MissingCount == 0;
-        if (store.KeepsValuesApart && (isMended || (node.Now.HasReached(nextSnapshot) && IsWorthSnapshot())))
+        var isRepaired = snapshots.Intact is null && durable > Slot.None && store.Values.MissingCount == 0;
+        if (store.KeepsValuesApart && (isRepaired || (node.Now.HasReached(nextSnapshot) && IsWorthSnapshot())))
         {
             snapshots.Request(durable.Next);
         }
@@ -54,14 +60,15 @@ internal sealed class ValueUpkeep(BaseNode node, AppliedState state, ValueKeeper
         }
     }
 
-    // Writes are what makes snapshots due, and they are refused now.
+    // Snapshots are normally triggered by writes, but writes are refused while the disk is full.
     private void FreeSpace(Slot durable)
     {
         var store = state.Machine.Store;
         if (!store.IsSweeping && GarbageCollectionRule.IsWorthwhile(indexBytesPeak - store.IndexBytes, indexBytesPeak))
         {
             // Deleted keys and small values take space in each of the kept snapshots.
-            (indexBytesPeak, snapshotsOwed) = (store.IndexBytes, node.Options.SnapshotsKept);
+            indexBytesPeak = store.IndexBytes;
+            snapshotsOwed = node.Options.SnapshotsKept;
         }
 
         var freesSpace = snapshotsOwed > 0 || values.Retention.SnapshotBytes > 0;
@@ -76,11 +83,11 @@ internal sealed class ValueUpkeep(BaseNode node, AppliedState state, ValueKeeper
         }
     }
 
-    // A quiet store makes no snapshots by itself, and the kept ones would hold compacted values for ever.
+    // An idle store takes no regular snapshots, so the retained ones would pin compacted values forever.
     private bool IsWorthSnapshot()
     {
         var heldMax = values.IsDiskShort ? 0 : Math.Max(node.Options.Values.FileBytes, state.Machine.Store.Values.Bytes / 8);
-        var unsavedMax = UnsavedDistances * Math.Max(node.Options.SnapshotBytes, snapshots.Durable?.Length / 2 ?? 0);
+        var unsavedMax = UnsavedIntervals * Math.Max(node.Options.SnapshotBytes, snapshots.Durable?.Length / 2 ?? 0);
         return values.Retention.SnapshotBytes > heldMax || values.Log.AppendedBytes - savedBytes > unsavedMax
             || snapshots.Durable is not { LeavesValuesApart: true };
     }

@@ -7,34 +7,36 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// A learner's large values, once its store keeps them apart: puts together the parts that write, read, cache, collect, scrub, repair and
-/// delete them. Until then it does nothing.
+/// A learner's storage for separated values (key-value separation, as in RocksDB's BlobDB). It owns the components that write, read, cache,
+/// garbage-collect, scrub, repair and delete value files. It is idle until separation is enabled.
 /// </summary>
-internal sealed class ValueKeeper
+internal sealed class ValueStorage
 {
     private const int ShownKeyBytesMax = 256;
 
     private readonly BaseNode node;
     private readonly AppliedState state;
-    private readonly ValueSource source;
+    private readonly ValueSender sender;
     private readonly ValueScrubber scrubber;
     private KeyValueStore store;
     private Instant nextPlan;
     private bool isMeasuring;
 
-    public ValueKeeper(BaseNode node, AppliedState state)
+    public ValueStorage(BaseNode node, AppliedState state)
     {
-        (this.node, this.state, store) = (node, state, state.Machine.Store);
+        this.node = node;
+        this.state = state;
+        store = state.Machine.Store;
         Log = new ValueLog(node.Context.ValueFiles ?? new DiscardedValues(), node.Options.Values.FileBytes);
         Log.Adopt(Log.Files.Found);
         store.Values.Attach(Log);
         Writer = new ValueWriter(node, Log);
         Reads = new ValueReads(node, state);
-        Mender = new ValueMender(node, state, Writer);
-        Waits = new ValueWaits(node, state, Reads, Mender);
-        Collector = new ValueCollector(node, state, Writer, Reads);
+        Repair = new ValueRepair(node, state, Writer);
+        Prefetcher = new ValuePrefetcher(node, state, Reads, Repair);
+        Collector = new ValueGarbageCollector(node, state, Writer, Reads);
         Retention = new ValueRetention(node, Log);
-        source = new ValueSource(node, state, Reads);
+        sender = new ValueSender(node, state, Reads);
         scrubber = new ValueScrubber(node, state, Reads);
     }
 
@@ -44,47 +46,49 @@ internal sealed class ValueKeeper
 
     public ValueReads Reads { get; }
 
-    public ValueMender Mender { get; }
+    public ValueRepair Repair { get; }
 
-    public ValueWaits Waits { get; }
+    public ValuePrefetcher Prefetcher { get; }
 
-    public ValueCollector Collector { get; }
+    public ValueGarbageCollector Collector { get; }
 
     public ValueRetention Retention { get; }
 
-    /// <summary>Whether the host asks to save space, however much is free.</summary>
-    public bool SavesSpace { get; set; }
+    /// <summary>Whether the host forces low-disk mode, regardless of the measured free space.</summary>
+    public bool ForcesLowDiskMode { get; set; }
 
-    /// <summary>The disk as it was last measured.</summary>
+    /// <summary>The last measurement of disk space.</summary>
     public DiskSpace Space { get; private set; } = new() { FreeBytes = DiskSpace.UnlimitedBytes };
 
     public DiskHeadroom? Headroom { get; private set; }
 
-    /// <summary>Whether space counts for more than work.</summary>
-    public bool IsDiskShort => SavesSpace || Space.IsLow;
+    /// <summary>Whether disk space is low, so that reclaiming it is worth extra I/O.</summary>
+    public bool IsDiskShort => ForcesLowDiskMode || Space.IsLow;
 
     /// <summary>Whether writes or garbage collection wait for free space.</summary>
     public bool NeedsSpace => Space.IsFull || Collector.IsBlocked;
 
-    /// <summary>The memory for cached values: most of what the index leaves of the store's. The rest is for views.</summary>
+    /// <summary>The value cache's size: at most three quarters of the store memory that the index leaves. The rest is for views.</summary>
     public long CacheBytes => Math.Min(
         node.Options.Values.CacheBytes,
-        node.Options.Views.StoreBytes is > 0 and var room ? Math.Max(0, room - store.IndexBytes) / 4 * 3 : long.MaxValue);
+        node.Options.Views.StoreBytes is > 0 and var storeBytes ? Math.Max(0, storeBytes - store.IndexBytes) / 4 * 3 : long.MaxValue);
 
-    /// <summary>Whether views keep so many files that the oldest of them should end.</summary>
-    public bool AreViewsCostly { get; set; }
+    /// <summary>Whether open views pin so many files that the oldest view should be closed.</summary>
+    public bool DoViewsPinTooMuch { get; set; }
 
     public ValueStatus Status =>
-        new(Log.Bytes, CacheBytes, Reads.Count, Collector.WrittenBytes, Reads.Losses, Mender.IsHopeless, Writer.Failure);
+        new(Log.Bytes, CacheBytes, Reads.Count, Collector.WrittenBytes, Reads.DamagedCount, Repair.IsUnrecoverable, Writer.Failure);
 
-    /// <summary>To be called whenever the store may have been replaced, or may have begun to keep its values apart.</summary>
-    public void Follow()
+    /// <summary>
+    /// Attaches to the current store. Call it whenever the store may have been replaced, or separation may have been enabled.
+    /// </summary>
+    public void AttachStore()
     {
         if (!ReferenceEquals(store, state.Machine.Store))
         {
             store = state.Machine.Store;
             store.Values.Attach(Log);
-            Mender.Restart();
+            Repair.Restart();
             Collector.Restart();
             scrubber.Restart();
         }
@@ -99,24 +103,24 @@ internal sealed class ValueKeeper
         }
     }
 
-    /// <summary>For a state that the host loads on another thread.</summary>
+    /// <summary>Creates the spill for a restore source that the host loads on another thread.</summary>
     public ValueSpill CreateSpill() => new(Log.Branch(), CacheBytes / 3);
 
-    /// <summary>The answer to a read that needs a value which no running learner has.</summary>
+    /// <summary>The error for a read that needs a value which no running learner has.</summary>
     public FailedResult DescribeLoss(ValueName name) => new(
         StoreError.ValueLost,
         $"The value of the key \"{KeyText.Escape(name.Key.Span[..Math.Min(name.Key.Length, ShownKeyBytesMax)])}\" at revision "
         + $"{name.Revision} is damaged on {node.Context.Name}, and no running learner has it. Start the other learners, or write the key "
         + "again and compact, or restore a backup.");
 
-    /// <summary>A view could not read a value. It is read again here, because a view may have an outdated address.</summary>
+    /// <summary>Rechecks a value that a view could not read, because the view may have had an outdated address.</summary>
     /// <returns>Whether the value is lost.</returns>
-    public bool Suspect(ValueName name)
+    public bool Recheck(ValueName name)
     {
         if (store.Values.Find(name)?.Cold is { IsMissing: true } missing)
         {
-            Mender.Hurry([missing]);
-            return Mender.IsHopeless;
+            Repair.Prioritize([missing]);
+            return Repair.IsUnrecoverable;
         }
 
         if (store.Values.FindWritten(name) is { } place)
@@ -135,20 +139,20 @@ internal sealed class ValueKeeper
             return;
         }
 
-        // No file is deleted during a measurement, so that its result fits the list of files.
+        // No file is deleted during a measurement, so that the result is consistent with the list of files.
         if (!isMeasuring && node.Now.HasReached(nextPlan))
         {
             nextPlan = node.Now.Plus(2L * node.Options.ResendMilliseconds);
             Retention.DeleteUnused(store.Values.ListFiles(), oldestView);
             var viewBytesMax = Space.IsFull ? 0 : (IsDiskShort ? 0 : store.Values.Bytes) + (4L * node.Options.Values.FileBytes);
-            AreViewsCostly = Retention.ViewBytes > viewBytesMax;
+            DoViewsPinTooMuch = Retention.ViewBytes > viewBytesMax;
             isMeasuring = true;
             node.SendToHost(new MeasureFreeSpace());
         }
 
         Reads.Tick();
-        Mender.Tick();
-        Waits.RetryLacking();
+        Repair.Tick();
+        Prefetcher.RetryMissing();
         scrubber.Tick(CacheBytes);
         Flush(isTick: true);
     }
@@ -160,11 +164,11 @@ internal sealed class ValueKeeper
             return;
         }
 
-        Waits.Flush();
+        Prefetcher.Flush();
         Collector.Step();
         Writer.Flush(isTick);
         store.Values.EvictReplaced(node.Options.Values.ReplacedBytes);
-        // Values that have no file yet cannot leave, and looking at them again after each message would cost much.
+        // Values without a file cannot be evicted, and rescanning them after each message would be expensive.
         if (isTick || store.Values.UnplacedCount == 0)
         {
             store.Values.Evict(Math.Max(CacheBytes, Log.WaitingBytes));
@@ -188,21 +192,21 @@ internal sealed class ValueKeeper
         }
     }
 
-    public void OnRequest(NodeId from, ValuesRequest request) => source.OnRequest(from, request);
+    public void OnRequest(NodeId from, ValuesRequest request) => sender.OnRequest(from, request);
 
     public void OnResponse(ValuesResponse response)
     {
-        if (Mender.OnResponse(response))
+        if (Repair.OnResponse(response))
         {
-            Waits.RetryLacking();
+            Prefetcher.RetryMissing();
         }
 
-        Mender.Request();
+        Repair.Request();
     }
 
     public void OnWritten(ValuesWritten written)
     {
         Writer.OnWritten(written);
-        Mender.Request();
+        Repair.Request();
     }
 }

@@ -6,17 +6,17 @@ using Paxos.Protocol.Store.Versions;
 namespace Paxos.Protocol.Learning.Values;
 
 /// <summary>
-/// The garbage collection of value files. It writes values at the end of the files, a step at a time: those that have no file yet, and
-/// those of the files that <see cref="GarbageCollectionRule"/> chooses. The replicated state does not change.
+/// Garbage-collects value files in small steps. It appends the live values of the files that <see cref="GarbageCollectionRule"/> selects to
+/// the value log, along with values that have no file yet. The replicated state does not change.
 /// </summary>
-internal sealed class ValueCollector(BaseNode node, AppliedState state, ValueWriter writer, ValueReads reads)
+internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, ValueWriter writer, ValueReads reads)
 {
     private const int StepBytes = 1 << 20;
 
-    // The chosen files that are not deleted yet, each with the live bytes that it had.
+    // The selected files that are not deleted yet, each with its live bytes at selection.
     private readonly SortedDictionary<long, long> sources = [];
 
-    // Files that a pass could not empty, because values in them are damaged. They must not take the turn of the others again and again.
+    // Files that a pass could not empty because of damaged values. They are skipped, or they would starve the other files.
     private readonly HashSet<long> damaged = [];
 
     private ValueScan? scan;
@@ -25,19 +25,19 @@ internal sealed class ValueCollector(BaseNode node, AppliedState state, ValueWri
     /// <summary>The bytes that it has written so far.</summary>
     public long WrittenBytes { get; private set; }
 
-    /// <summary>Whether it has work, and no free space for it.</summary>
+    /// <summary>Whether garbage collection is needed but lacks free space.</summary>
     public bool IsBlocked { get; private set; }
 
     private StoreValues Values => state.Machine.Store.Values;
 
-    /// <summary>Gives up the pass, which belongs to another store.</summary>
+    /// <summary>Abandons the current pass after the store was replaced.</summary>
     public void Restart() => scan = null;
 
     /// <summary>The bytes that are on the disk twice, because their old files are not deleted yet.</summary>
     public long CountCopiedBytes(IReadOnlyList<(long File, long Bytes, long Live)> files) =>
         files.Sum(file => Math.Max(0, sources.GetValueOrDefault(file.File) - file.Live));
 
-    /// <summary>Begins a pass if none runs and one is worth it.</summary>
+    /// <summary>Starts a pass if none is running and there is enough garbage.</summary>
     public void Plan(IReadOnlyList<(long File, long Bytes, long Live)> files, DiskSpace space, bool isDiskShort)
     {
         if (scan is { IsOver: false } || isReading)
@@ -58,14 +58,14 @@ internal sealed class ValueCollector(BaseNode node, AppliedState state, ValueWri
             : Values.Scan((address, _, isMissing) => !isMissing && (address == 0 || chosen.Contains(ValuePlace.FileOf(address))));
         if (space.IsFull && GarbageCollectionRule.IsWorthwhile(Values.OpenFileGarbageBytes, space.FileBytes))
         {
-            // Only closed files are collected, and no write comes that would fill this one.
+            // Only closed files are collected, and this one would never fill up while writes are refused.
             Values.Log!.CloseFile();
         }
     }
 
     public void Step()
     {
-        if (scan is not { IsOver: false } || isReading || !writer.HasSpareRoom)
+        if (scan is not { IsOver: false } || isReading || !writer.HasBackgroundCapacity)
         {
             return;
         }
@@ -73,7 +73,7 @@ internal sealed class ValueCollector(BaseNode node, AppliedState state, ValueWri
         var cold = new List<(ValueName Name, ValuePlace Place)>();
         foreach (var (name, value) in scan.Next(Math.Min(StepBytes, node.Options.Values.QueueBytes / 4)))
         {
-            writer.TakeSpareTurn();
+            writer.UseBackgroundStep();
             WrittenBytes += value.Length;
             if (value.Cold is null)
             {

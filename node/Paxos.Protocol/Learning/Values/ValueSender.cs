@@ -4,12 +4,12 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Learning.Values;
 
-/// <summary>Sends values to a learner that lacks them. They do not enter the cache, which serves this learner's own callers.</summary>
-internal sealed class ValueSource(BaseNode node, AppliedState state, ValueReads reads)
+/// <summary>Sends values to a learner that is missing them. They bypass the cache, which is kept for this learner's own reads.</summary>
+internal sealed class ValueSender(BaseNode node, AppliedState state, ValueReads reads)
 {
     private int running;
 
-    /// <summary>Beyond the bound a request is dropped, and the other learner repeats it.</summary>
+    /// <summary>Over the limit a request is dropped, and the other learner retries.</summary>
     public void OnRequest(NodeId from, ValuesRequest request)
     {
         if (running >= node.Options.ChunkReadsMax)
@@ -17,9 +17,9 @@ internal sealed class ValueSource(BaseNode node, AppliedState state, ValueReads 
             return;
         }
 
-        var room = (long)node.Options.ChunkBytesMax + StoreLimits.EntryBytesMax;
+        var bytesLeft = (long)node.Options.ChunkBytesMax + StoreLimits.EntryBytesMax;
         var found = request.Names.Select(name => state.Machine.Store.Values.Find(name) ?? default)
-            .TakeWhile(value => (room -= value.Length) >= 0).ToList();
+            .TakeWhile(value => (bytesLeft -= value.Length) >= 0).ToList();
         var values = found.Select(value => value.Cold is null ? value.Read() : default).ToArray();
         var cold = found.Index().Where(it => it.Item.Cold is { IsMissing: false }).ToList();
         if (cold.Count == 0)
