@@ -31,6 +31,15 @@ public sealed class SimulationTests
         Assert.Equal(lines[^1], spoken.Tail.Last());
     }
 
+    // The second leader meets its first full stall 19 s into the warm-up, so its election falls after a warm-up of fixed length.
+    [Fact]
+    public void A_slow_run_is_not_settled_while_a_new_leader_still_adapts_its_timeout()
+    {
+        var result = SeedRun.Run(6_003_413);
+
+        Assert.True(result.HasPassed, result.Violation);
+    }
+
     [Fact]
     public void Another_seed_gives_another_trace() =>
         Assert.NotEqual(SeedRun.Run(Seed).Hash, SeedRun.Run(Seed + 1).Hash);

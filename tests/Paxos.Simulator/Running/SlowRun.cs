@@ -13,8 +13,11 @@ namespace Paxos.Simulator.Running;
 /// </summary>
 internal sealed class SlowRun : Simulation
 {
-    // Time-outs learn of stalls only by meeting them.
+    // A proposer adapts its quorum timeout only to the stalls that it meets while it leads.
     private const long StallLearningMilliseconds = 20_000;
+
+    // That timeout doubles with each leadership that it ends, up to four times its setting.
+    private const int LostLeadershipsPerProposerMax = 2;
 
     // A far leader that has given way before, and was elected again, holds on for a minute.
     private const long PlacementMilliseconds = 75_000;
@@ -100,8 +103,16 @@ internal sealed class SlowRun : Simulation
     private void ServeSteadily()
     {
         Phase("steady");
-        World.Agenda.Run(rates.StallMilliseconds > 0 ? StallLearningMilliseconds : step);
-        AwaitNearLeader();
+        if (rates.StallMilliseconds > 0)
+        {
+            AwaitAdaptedLeader();
+        }
+        else
+        {
+            World.Agenda.Run(step);
+            AwaitNearLeader();
+        }
+
         var first = Book.Entries.Count;
         var changes = World.Counters.LeaderChanges;
         RunAndWatchGossip(3_000 + RequestMilliseconds);
@@ -124,6 +135,26 @@ internal sealed class SlowRun : Simulation
         }
 
         World.Counters.SlowRequests += Book.Entries.Count - first;
+    }
+
+    // Every new leader needs its own warm-up, so the cluster is settled only when one has led through a complete one.
+    private void AwaitAdaptedLeader()
+    {
+        var warmUpsMax = 1 + (LostLeadershipsPerProposerMax * World.Topology.NamesOf(Role.Proposer).Count);
+        for (var warmUp = 0; warmUp < warmUpsMax; warmUp++)
+        {
+            var changes = World.Counters.LeaderChanges;
+            World.Agenda.Run(StallLearningMilliseconds);
+            AwaitNearLeader();
+            if (World.Counters.LeaderChanges == changes && Leaders.Any())
+            {
+                return;
+            }
+
+            Settle("an election during the warm-up");
+        }
+
+        throw new ViolationException("stability", $"Q2: no leader lasted {StallLearningMilliseconds} ms in {warmUpsMax} attempts");
     }
 
     private void AwaitNearLeader()
