@@ -30,7 +30,7 @@ listenAddress: 127.0.0.1
 # or an IP address that others can connect to, not 0.0.0.0 or [::]. Default: listen-address.
 # advertiseAddress:
 
-# The page, status, metrics and probes (HTTP/1.1). Must be a whole number from 1 to 65535.
+# The port for the web UI, status, metrics and probes (HTTP/1.1). Must be a whole number from 1 to 65535.
 # webPort: 8000
 
 # The ports for applications, etcd's clients and paxosctl, on a node with the role client. Each serves all APIs, and
@@ -42,27 +42,27 @@ listenAddress: 127.0.0.1
 # advertise-address with the first of client-ports.
 # advertiseClientUrls:
 
-# Other nodes and the admin service (gRPC). Must be a whole number from 1 to 65535.
+# The port for other nodes and the admin service (gRPC). Must be a whole number from 1 to 65535.
 # peerPort: 7000
 
 # How long a gRPC connection may be silent before the node pings it. 0 means no pings. Must be a duration from 0s to
 # 8760h, such as 5s or 1m30s.
 # grpcKeepaliveInterval: 10s
 
-# How long the answer to a ping may take before the node closes the connection. 0 means no pings. Must be a duration
+# How long the response to a ping may take before the node closes the connection. 0 means no pings. Must be a duration
 # from 0s to 8760h, such as 5s or 1m30s.
 # grpcKeepaliveTimeout: 10s
 
-# The only cluster to belong to. Must be 16 hexadecimal digits that are not all 0. Default: whichever the acceptors
-# form.
+# The id of the only cluster that this node may join. Must be 16 hexadecimal digits that are not all 0. Default:
+# whichever the acceptors form.
 # clusterId:
 
 # Whether an acceptor with an empty data folder only joins a formed cluster and never forms one. The option alone
 # means true. Must be true or false.
 # joinOnly: false
 
-# How long an acceptor's disk must be silent before a blank one under its name takes its place. 0 means never. The
-# leader's value counts, so give all proposers the same. Must be a whole number from 0 to 86400.
+# How long an acceptor must be unreachable before a node with its name and an empty data folder replaces it. 0 means
+# never. The leader's value applies, so give all proposers the same. Must be a whole number from 0 to 86400.
 # replaceAfterSeconds: 30
 
 # How often a leader sends heartbeats; a lower value detects its failure sooner and costs more messages. Must be a
@@ -90,12 +90,12 @@ listenAddress: 127.0.0.1
 # or 1 on a node whose acceptors and peers name no other node.
 # trimCopies:
 
-# Whether one learner's snapshot will do when full disks are about to stop all writes. If that learner's disk is then
-# lost too, so is what was trimmed. Proposers read this setting. Must be true or false.
+# Whether one learner's snapshot suffices for trimming when full disks are about to stop all writes. If that learner's
+# disk is then lost too, so is what was trimmed. Proposers read this setting. Must be true or false.
 # trimWithFewerCopies: false
 
-# How much memory the process may take. The store, requests and answers get shares of it. If the container's limit is
-# lower, that counts. Must be a whole number from 128 to 16777216. Default: the container's limit, or the machine's
+# How much memory the process may take. The store, requests and responses get shares of it. If the container's limit
+# is lower, that counts. Must be a whole number from 128 to 16777216. Default: the container's limit, or the machine's
 # memory.
 # memoryMebibytes:
 
@@ -140,11 +140,11 @@ autoCompactionRetention: 1h
 # the same value. Must be a whole number from 50 to 10000.
 # gossipProbeIntervalMilliseconds: 500
 
-# How long a probed node may take to answer before others probe it, too. Keep it below the probe interval, and above
+# How long a probed node may take to respond before others probe it, too. Keep it below the probe interval, and above
 # nearly every round trip of the network. Must be a whole number from 10 to 5000.
 # gossipAckTimeoutMilliseconds: 200
 
-# How many other nodes probe one that did not answer; a higher value tolerates more loss between two nodes. Must be a
+# How many other nodes probe one that did not respond; a higher value tolerates more loss between two nodes. Must be a
 # whole number from 0 to 16.
 # gossipIndirectProbes: 2
 
@@ -152,17 +152,17 @@ autoCompactionRetention: 1h
 # pauses and detects failures later. Must be a whole number from 1 to 20.
 # gossipSuspicionMultiplier: 4
 
-# Where backups and the log go, for a restore to any second. Learners read this setting, and those from here to
-# bump-revision. Must be a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where
-# needed. Default: none.
+# Where base backups and the log are continuously archived, for point-in-time recovery (PITR). Learners read this
+# setting, and those from here to bump-revision. Must be a folder, or s3://BUCKET/PREFIX with
+# ?endpoint=URL&region=NAME&addressing=virtual where needed. Default: none.
 # archive:
 
-# How often the log is uploaded. If all disks are lost, so are the writes of this time. Must be a duration from 100ms
-# to 1h, such as 5s or 1m30s.
+# How often the log is uploaded, which sets the recovery point objective (RPO): if all disks are lost, so are the
+# writes since the last upload. Must be a duration from 100ms to 1h, such as 5s or 1m30s.
 # archiveInterval: 10s
 
-# How far back a restore reaches; the two newest backups always stay. Must be whole days such as 14d, or a duration of
-# at least 1h.
+# The retention period for point-in-time recovery; the two newest backups are always kept. Must be whole days such as
+# 14d, or a duration of at least 1h.
 # archiveKeep: 14d
 
 # Keys of 32 bytes in base64, one on each line; the first encrypts what is uploaded. Must be a text that is not empty.
@@ -170,28 +170,28 @@ autoCompactionRetention: 1h
 # archiveKeyFile:
 
 # AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3, as lines NAME=VALUE, as AWS's profiles, or as a file each. Must
-# be a text that is not empty. Default: as any S3 program finds them.
+# be a text that is not empty. Default: the standard AWS credential sources.
 # archiveCredentials:
 
-# The private CA of the S3 server, as PEM; it counts beside the system's. Must be a text that is not empty. Default:
-# none.
+# The private CA of the S3 server, as PEM; trusted in addition to the system's CAs. Must be a text that is not empty.
+# Default: none.
 # archiveCaFile:
 
-# How fast it is uploaded at most. Must be a whole number from 1 to 10000.
+# The maximum upload rate. Must be a whole number from 1 to 10000.
 # archiveMebibytesPerSecond: 100
 
-# How much log waits on the learner's disk for an archive that is away; beyond that, or on a full disk, the archive
-# gets a gap. Must be a whole number from 0 to 1048576.
+# How much log is kept on the learner's disk while the archive is unreachable; beyond that, or on a full disk, the
+# archive gets a gap. Must be a whole number from 0 to 1048576.
 # archiveBacklogMebibytes: 4096
 
-# The state that a new cluster begins from; a store that has data ignores it. Must be a snapshot file or an archive (a
-# folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where needed), and after a #
-# cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, and timeline=ID, with commas
-# between; a moment has a zone. Default: an empty store.
+# The snapshot or archive that a new cluster is restored from; ignored if the store has data. Must be a snapshot file
+# or an archive (a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where needed), and
+# after a # cluster=ID, and one of at=MOMENT, revision=NUMBER, backup=NAME and slot=NUMBER, and timeline=ID, with
+# commas between; a time needs a time zone. Default: an empty store.
 # restoreFrom:
 
-# Whether the cluster begins with an empty store if the archive in restore-from is empty and no state of it is named.
-# The option alone means true. Must be true or false.
+# Whether the cluster starts with an empty store if the archive in restore-from is empty and no restore point is
+# given. The option alone means true. Must be true or false.
 # beginAllowEmpty: false
 
 # The keys of the archive in restore-from. Must be a text that is not empty. Default: archive-key-file.
@@ -214,8 +214,8 @@ autoCompactionRetention: 1h
 # The key of cert-file: PEM, RSA or ECDSA, not encrypted. Must be a text that is not empty. Default: none.
 # keyFile:
 
-# The CAs of applications' certificates; with it the page asks for such a certificate or the password. Must be a text
-# that is not empty. Default: none.
+# The CAs of applications' certificates; with it the web UI requires such a certificate or the password. Must be a
+# text that is not empty. Default: none.
 # trustedCaFile:
 
 # Whether a client must show a certificate, whose common name is the user of calls without a token. The option alone
@@ -260,15 +260,15 @@ autoCompactionRetention: 1h
 # such as TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256. Default: ECDHE with AES.
 # cipherSuites:
 
-# The ports that take plaintext beside TLS, while a cluster moves to TLS. A list; each item must be client, peer or
-# web. Default: none.
+# The ports that accept plaintext as well as TLS, while a cluster moves to TLS. A list; each item must be client, peer
+# or web. Default: none.
 # allowPlain:
 
-# The password of the user paxos for the page, the log, the status and the metrics. Must be a text that is not empty.
-# Default: none.
+# The password of the user paxos for the web UI, the log, the status and the metrics. Must be a text that is not
+# empty. Default: none.
 # webPasswordFile:
 
-# Whether the page shows keys and values to everybody who can open it, while the cluster has no users. The option
+# Whether the web UI shows keys and values to everybody who can open it, while the cluster has no users. The option
 # alone means true. Must be true or false.
 # pageShowKeys: false
 
@@ -276,7 +276,7 @@ autoCompactionRetention: 1h
 # setting. Must be a whole number from 1 to 31536000.
 # authTokenTtl: 86400
 
-# Whether a token ends auth-token-ttl after its login even while it is in use. The option alone means true. Must be
+# Whether a token expires auth-token-ttl after its login even while it is in use. The option alone means true. Must be
 # true or false.
 # authTokenFixed: false
 

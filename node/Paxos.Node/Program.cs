@@ -7,7 +7,7 @@ using Paxos.Node.Settings;
 // too, so none may block there; see docs/internals/architecture.md. The runtime reads this switch when the first socket is created.
 Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
 
-// To build a certificate's chain the runtime looks into the user's home, and throws if he has none, as in a chroot.
+// To build a certificate's chain the runtime looks into the user's home, and throws if there is none, as in a chroot.
 if (string.IsNullOrEmpty(Environment.GetEnvironmentVariable("HOME")))
 {
     Environment.SetEnvironmentVariable("HOME", "/");
@@ -47,6 +47,6 @@ if (args.Contains(ArchiveVerification.Option))
 }
 
 YoungGeneration.Resize();
-return NodeOptionsReader.Read(args, environment, out var mistakes) is { } options
+return NodeOptionsReader.Read(args, environment, out var errors) is { } options
     ? await NodeApplication.RunAsync(options)
-    : NodeApplication.Refuse(mistakes);
+    : NodeApplication.Refuse(errors);

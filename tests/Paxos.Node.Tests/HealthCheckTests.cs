@@ -58,7 +58,7 @@ public sealed class HealthCheckTests
 
         Assert.Equal(0, live.ExitCode);
         Assert.Equal(1, exitCode);
-        Assert.Contains("answers 503", error, StringComparison.Ordinal);
+        Assert.Contains("returned 503", error, StringComparison.Ordinal);
         Assert.Contains(Waits.Reason, error, StringComparison.Ordinal);
     }
 
@@ -70,7 +70,7 @@ public sealed class HealthCheckTests
         var (exitCode, _, error) = await RunAsync("/healthz", closed.Number);
 
         Assert.Equal(1, exitCode);
-        Assert.Contains($"http://{closed.Endpoint}/healthz does not answer: ", error, StringComparison.Ordinal);
+        Assert.Contains($"http://{closed.Endpoint}/healthz does not respond: ", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class HealthCheckTests
         var (exitCode, _, error) = await RunAsync("/healthz", silent.Number);
 
         Assert.Equal(1, exitCode);
-        Assert.Contains("/healthz does not answer within 3 s.", error, StringComparison.Ordinal);
+        Assert.Contains("/healthz does not respond within 3 s.", error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -113,7 +113,7 @@ first_member_joins_again() {
   end cp1
   rm -r "$work/cp1/var/lib/etcd"
   start_member 1 node
-  eventually grep 'has begun a cluster of its own' "$work/cp1.log" && ! control 1 --command-timeout 1s put lost write || return
+  eventually grep 'has formed a cluster of its own' "$work/cp1.log" && ! control 1 --command-timeout 1s put lost write || return
   read -ra advice < <(grep -o -- '--initial-cluster-state=existing [^;]*' "$work/cp1.log" | tail -n 1)
   end cp1
   rm -r "$work/cp1/var/lib/etcd"

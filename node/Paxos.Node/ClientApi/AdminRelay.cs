@@ -8,21 +8,20 @@ using Paxos.Node.Telemetry.Metering;
 namespace Paxos.Node.ClientApi;
 
 /// <summary>
-/// Forwards calls to the admin service of other members, so that people who run the cluster need to reach only the client nodes. May be
-/// used from any thread.
+/// Forwards calls to the admin service of other members, so that administrators need to reach only the client nodes. Thread-safe.
 /// </summary>
 internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses, PeerDialler dialler, NodeMeters meters)
 {
-    /// <summary>Marks a call that one node has passed on, so that the next one does not pass it on again.</summary>
+    /// <summary>Marks a forwarded call, so that the next node does not forward it again.</summary>
     public const string ForwardedHeader = "paxos-forwarded";
 
-    /// <summary>How long a member may take, apart from the way there; usually it answers within milliseconds.</summary>
+    /// <summary>How long a member may take, excluding network time; it usually responds within milliseconds.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Of a call on a new connection: one each for the name's lookup, TCP and the call, and up to two for TLS.</summary>
+    /// <summary>Round trips of a call on a new connection: one each for DNS, TCP and the call, and up to two for TLS.</summary>
     private const int RoundTrips = 5;
 
-    /// <summary>A longer round trip is not distance but a process that stood still.</summary>
+    /// <summary>A longer round trip indicates a stalled process, not distance.</summary>
     private static readonly TimeSpan RoundTripMax = TimeSpan.FromSeconds(1);
 
     /// <summary>What the network adds to a call to a member, by the measured round trip.</summary>
@@ -32,7 +31,7 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
     public TimeSpan TimeoutFor(string name) => Timeout + NetworkTimeTo(name);
 
     /// <summary>The status of a member, as JSON.</summary>
-    /// <exception cref="RpcException">The member is unknown, or does not answer.</exception>
+    /// <exception cref="RpcException">The member is unknown, or does not respond.</exception>
     public async Task<string> ReadStatusAsync(string name, CancellationToken cancellationToken)
     {
         if (name == status.Current.Name)
@@ -49,12 +48,13 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
     /// Requests that the leader transfers its leadership to <paramref name="target"/>; if that is empty, the leader chooses.
     /// </summary>
     /// <returns>The old leader, and the proposer that takes over.</returns>
-    /// <exception cref="RpcException">There is no leader, no proposer can take over, or the leader does not answer.</exception>
+    /// <exception cref="RpcException">There is no leader, no proposer can take over, or the leader does not respond.</exception>
     public async Task<(string Leader, string Target)> MoveLeaderAsync(string target, CancellationToken cancellationToken)
     {
         var current = status.Current;
         var leader = current.Leader ?? throw new RpcException(new Status(
-            StatusCode.FailedPrecondition, $"No leader is known whose leadership could be moved: the cluster {current.Service.Sentence}."));
+            StatusCode.FailedPrecondition,
+                $"The leadership cannot be moved because no leader is known: the cluster {current.Service.Sentence}."));
         var request = new HandOverRequest { Target = target, Pin = target.Length > 0 };
         var response = await CallAsync(
             leader, (channel, options) => new Admin.AdminClient(channel).HandOverAsync(request, options), cancellationToken);
@@ -62,7 +62,7 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
     }
 
     /// <summary>A connection to a member's peer port.</summary>
-    /// <exception cref="RpcException">The member is unknown, does not answer, or cannot prove its name.</exception>
+    /// <exception cref="RpcException">The member is unknown, does not respond, or cannot prove its name.</exception>
     public async Task<PeerConnection> ConnectAsync(string name, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -75,7 +75,7 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
     }
 
     /// <summary>Calls a member's peer port, on a connection of its own: calls are rare, and the member may have a new address.</summary>
-    /// <exception cref="RpcException">The member is unknown, does not answer, or refuses.</exception>
+    /// <exception cref="RpcException">The member is unknown, does not respond, or refuses.</exception>
     public async Task<T> CallAsync<T>(
         string name, Func<ChannelBase, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellationToken)
     {
@@ -91,7 +91,7 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
             throw connection.Identity is not null && failure.StatusCode != StatusCode.DeadlineExceeded
                 ? new PeerRefusedException(connection.ExplainClose(name, status.Current.Name))
                 : new RpcException(
-                    new Status(StatusCode.Unavailable, $"{name} does not answer on {connection.Channel.Target}: {failure.Status.Detail}"));
+                    new Status(StatusCode.Unavailable, $"{name} does not respond on {connection.Channel.Target}: {failure.Status.Detail}"));
         }
     }
 }

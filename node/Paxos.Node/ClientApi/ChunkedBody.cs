@@ -3,8 +3,8 @@ using System.Text;
 namespace Paxos.Node.ClientApi;
 
 /// <summary>
-/// A response of HTTP/1.1 whose chunks the node frames itself. Some clients parse each chunk of a watch as one document, and the web
-/// server would make a chunk of each piece in which a large one is sent.
+/// Writes HTTP/1.1 chunked encoding by hand. Some clients parse each chunk of a watch as one JSON document, and the web server would
+/// split a large document over several chunks.
 /// </summary>
 internal sealed class ChunkedBody
 {
@@ -31,9 +31,12 @@ internal sealed class ChunkedBody
     /// <summary>Ends any response with a last text, which may be empty.</summary>
     public static Task EndAsync(HttpContext http, string last)
     {
-        var text = http.Features.Get<ChunkedBody>() is null ? last
-            : last.Length > 0 ? $"{Encoding.UTF8.GetByteCount(last):x}\r\n{last}\r\n0\r\n\r\n"
-            : "0\r\n\r\n";
+        var text = last;
+        if (http.Features.Get<ChunkedBody>() is not null)
+        {
+            text = last.Length > 0 ? $"{Encoding.UTF8.GetByteCount(last):x}\r\n{last}\r\n0\r\n\r\n" : "0\r\n\r\n";
+        }
+
         return text.Length > 0 ? http.Response.WriteAsync(text, http.RequestAborted) : Task.CompletedTask;
     }
 }

@@ -23,7 +23,7 @@ internal static class JsonMessages
     // Above the depth of the deepest message that the parser takes, whose lists count too.
     private const int DepthMax = 256;
 
-    // Scripts search etcd's answers as text, so these have no spaces either, and "+" and quotes are not written as numbers.
+    // Scripts search etcd's responses as text, so these have no spaces either, and "+" and quotes are not written as numbers.
     private static readonly JsonWriterOptions Compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static string Format(IMessage message) =>
@@ -49,10 +49,10 @@ internal static class JsonMessages
             var text = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true).GetString(json);
             return Parser.Parse(string.IsNullOrWhiteSpace(text) ? "{}" : QuoteLongIntegers(json), type);
         }
-        catch (Exception mistake) when (mistake is InvalidProtocolBufferException or InvalidJsonException or DecoderFallbackException
+        catch (Exception error) when (error is InvalidProtocolBufferException or InvalidJsonException or DecoderFallbackException
             or FormatException or OverflowException or JsonException)
         {
-            throw Malformed(type.Name, mistake.Message);
+            throw Malformed(type.Name, error.Message);
         }
     }
 
@@ -78,9 +78,9 @@ internal static class JsonMessages
                 return false;
             }
         }
-        catch (JsonException mistake)
+        catch (JsonException error)
         {
-            throw Malformed("message", mistake.Message);
+            throw Malformed("message", error.Message);
         }
 
         value = stream.Slice(0, reader.BytesConsumed);
@@ -108,6 +108,6 @@ internal static class JsonMessages
         return text.Append(Encoding.UTF8.GetString(bytes[copied..])).ToString();
     }
 
-    private static RpcException Malformed(string what, string mistake) =>
-        new(new Status(StatusCode.InvalidArgument, $"The body must be a {what} as JSON, keys and values in base64. {mistake}"));
+    private static RpcException Malformed(string what, string error) =>
+        new(new Status(StatusCode.InvalidArgument, $"The body must be a {what} as JSON, keys and values in base64. {error}"));
 }

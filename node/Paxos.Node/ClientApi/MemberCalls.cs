@@ -6,8 +6,8 @@ using Paxos.Node.Telemetry;
 namespace Paxos.Node.ClientApi;
 
 /// <summary>
-/// Asks other members for their reports. An open page asks every few seconds, so connections stay until nobody has asked for a while. May
-/// be used from any thread.
+/// Requests reports from other members. An open web UI polls every few seconds, so connections are kept until they have been idle for a
+/// while. Thread-safe.
 /// </summary>
 internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, TimeProvider timeProvider) : IDisposable
 {
@@ -18,26 +18,27 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
     private readonly Dictionary<string, (Task<PeerConnection> Opening, long UsedAt)> connections = new(StringComparer.Ordinal);
     private ITimer? timer;
 
-    public delegate AsyncUnaryCall<T> Question<T>(Reports.ReportsClient node, CallOptions options);
+    public delegate AsyncUnaryCall<T> Call<T>(Reports.ReportsClient node, CallOptions options);
 
     public static bool IsAway(ClusterMember member) => member.State is "Dead" or "Left";
 
-    /// <summary>The deadline of a question that a member answers at once.</summary>
+    /// <summary>Call options with the deadline for a quick request to a member.</summary>
     public CallOptions OptionsFor(string name) => new(deadline: DateTime.UtcNow + relay.TimeoutFor(name));
 
-    /// <summary>Asks all wanted members at once.</summary>
-    /// <param name="own">This node's answer.</param>
-    public async Task<(IReadOnlyList<(string Name, T Answer)> Answers, IReadOnlyList<string> Missing)> AskAllAsync<T>(
-        Func<ClusterMember, bool> isWanted, Func<T> own, Question<T> question)
+    /// <summary>Sends a request to all selected members in parallel.</summary>
+    /// <param name="own">This node's response.</param>
+    public async Task<(IReadOnlyList<(string Name, T Response)> Responses, IReadOnlyList<string> Missing)> CallAllAsync<T>(
+        Func<ClusterMember, bool> isWanted, Func<T> own, Call<T> call)
         where T : class
     {
         var current = status.Last;
-        var all = await Task.WhenAll(current.Members.Where(isWanted).Select(async member => (member.Name, Answer: await AskOne(member))));
+        var all =
+            await Task.WhenAll(current.Members.Where(isWanted).Select(async member => (member.Name, Response: await CallOneAsync(member))));
         return (
-            [.. all.Where(one => one.Answer is not null).Select(one => (one.Name, one.Answer!))],
-            [.. all.Where(one => one.Answer is null).Select(one => one.Name)]);
+            [.. all.Where(one => one.Response is not null).Select(one => (one.Name, one.Response!))],
+            [.. all.Where(one => one.Response is null).Select(one => one.Name)]);
 
-        async Task<T?> AskOne(ClusterMember member)
+        async Task<T?> CallOneAsync(ClusterMember member)
         {
             try
             {
@@ -51,7 +52,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
                     return null;
                 }
 
-                return await AskAsync(member.Name, question, OptionsFor(member.Name));
+                return await CallAsync(member.Name, call, OptionsFor(member.Name));
             }
             catch (RpcException)
             {
@@ -60,9 +61,9 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
         }
     }
 
-    /// <summary>Asks one other member something that changes nothing.</summary>
-    /// <exception cref="RpcException">It is unknown, does not answer, or refuses.</exception>
-    public async Task<T> AskAsync<T>(string name, Question<T> question, CallOptions options)
+    /// <summary>Sends a read-only request to one other member.</summary>
+    /// <exception cref="RpcException">It is unknown, does not respond, or refuses.</exception>
+    public async Task<T> CallAsync<T>(string name, Call<T> call, CallOptions options)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -70,7 +71,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
             var wasOpen = opening.IsCompletedSuccessfully;
             try
             {
-                return await question(new((await opening).Channel), options);
+                return await call(new((await opening).Channel), options);
             }
             catch (Exception failure) when (failure is ObjectDisposedException || !opening.IsCompletedSuccessfully
                 || failure is RpcException { Status.DebugException: HttpRequestException or IOException }
@@ -83,7 +84,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
                 {
                     throw failure is RpcException { StatusCode: StatusCode.NotFound } unknown
                         ? unknown
-                        : new RpcException(new Status(StatusCode.Unavailable, $"{name} does not answer."));
+                        : new RpcException(new Status(StatusCode.Unavailable, $"{name} does not respond."));
                 }
             }
         }

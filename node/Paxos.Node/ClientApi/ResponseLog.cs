@@ -3,13 +3,13 @@ using System.Text;
 namespace Paxos.Node.ClientApi;
 
 /// <summary>
-/// What is kept of a request for people: a verb and a key, without any value. It becomes text only when it is displayed, because a node
-/// handles thousands of requests a second.
+/// A request's method and key, without its value. It is formatted only when displayed, because a node handles thousands of requests a
+/// second.
 /// </summary>
 /// <param name="Key">The key, or the first of a range; empty where there is none.</param>
 internal readonly record struct RequestSummary(string Verb, ReadOnlyMemory<byte> Key = default)
 {
-    private const int KeyBytesMax = 128;
+    private const int ShownKeyBytesMax = 128;
 
     public static implicit operator RequestSummary(string verb) => new(verb);
 
@@ -25,17 +25,17 @@ internal readonly record struct RequestSummary(string Verb, ReadOnlyMemory<byte>
             return $"{Verb} all";
         }
 
-        var key = Encoding.UTF8.GetString(Key.Span[..Math.Min(Key.Length, KeyBytesMax)]);
+        var key = Encoding.UTF8.GetString(Key.Span[..Math.Min(Key.Length, ShownKeyBytesMax)]);
         return $"{Verb} {string.Concat(key.Select(character => char.IsControl(character) ? '?' : character))}";
     }
 }
 
-/// <summary>A request that was answered.</summary>
+/// <summary>A request that was served.</summary>
 /// <param name="Revision">The revision of the response; 0 where it has none.</param>
 /// <param name="At">When, in UTC.</param>
 internal readonly record struct LoggedResponse(RequestSummary Request, string Outcome, long Revision, DateTimeOffset At, TimeSpan Duration);
 
-/// <summary>The newest responses of this client node, in memory and without values. May be used from any thread.</summary>
+/// <summary>The newest responses of this client node, in memory and without values. Thread-safe.</summary>
 internal sealed class ResponseLog
 {
     public const int RecordsMax = 1_000;

@@ -8,14 +8,15 @@ using Paxos.Protocol;
 namespace Paxos.Node.Clustering;
 
 /// <summary>
-/// Says so when members of a <see cref="FormerCluster"/> are in the way. A restored node waits for them. A node that has begun a cluster
-/// of its own with an empty folder does not serve while they call it: it is the first member of a grown cluster, and has lost its data.
+/// Detects members of a <see cref="FormerCluster"/> that still connect to this node, and reports them. A restored node waits until they
+/// stop. A node that formed a one-member cluster from an empty folder does not serve while they connect: it was the first member of a
+/// cluster that has since grown, and has lost its data.
 /// </summary>
 internal sealed partial class FormerClusterGuard(
     NodeOptions options, FormerCluster former, ClientRequests requests, TimeProvider timeProvider, ILogger<FormerClusterGuard> logger)
 {
-    /// <summary>While this file exists, a restart does not take the node's own new cluster for the right one.</summary>
-    private const string DoubtName = "unconfirmed";
+    /// <summary>While this file exists, a restart repeats the check before the new cluster serves.</summary>
+    private const string UnconfirmedName = "unconfirmed";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
@@ -31,22 +32,22 @@ internal sealed partial class FormerClusterGuard(
     private readonly TaskCompletionSource cleared = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool isAlone;
 
-    /// <summary>Ends when a node that is alone may serve.</summary>
+    /// <summary>Completes when a one-member cluster may serve.</summary>
     public Task Cleared => cleared.Task;
 
     private TimeSpan ListeningTime => former.HasHadConnection ? FrameTime : ConnectionTime;
 
-    private string DoubtPath => $"{options.Data}/{DoubtName}";
+    private string UnconfirmedPath => $"{options.Data}/{UnconfirmedName}";
 
     /// <summary>Called when the data folder is open, before the node runs.</summary>
     /// <param name="wasEmpty">Whether no node had used it.</param>
     public void Prepare(bool wasEmpty)
     {
         isAlone = !former.IsRestoring && options.Acceptors is [var only] && only.Name == options.Name && !options.Protocol.JoinOnly
-            && options.Roles.Contains(Role.Acceptor) && options.Roles.Contains(Role.Client) && (wasEmpty || File.Exists(DoubtPath));
+            && options.Roles.Contains(Role.Acceptor) && options.Roles.Contains(Role.Client) && (wasEmpty || File.Exists(UnconfirmedPath));
         if (isAlone && (options.ExpectsPeers || !wasEmpty))
         {
-            Hold("it has begun with an empty folder, and listens for a moment whether members of a cluster know it");
+            Hold("it started with an empty folder, and waits briefly in case members of an existing cluster connect");
         }
         else
         {
@@ -58,7 +59,7 @@ internal sealed partial class FormerClusterGuard(
     {
         while (former.IsRestoring)
         {
-            Tell(former.Callers is [_, ..] callers ? DescribeRestore(callers) : null);
+            Report(former.Callers is [_, ..] callers ? DescribeRestore(callers) : null);
             await Task.Delay(Interval, timeProvider, cancellationToken);
         }
 
@@ -68,11 +69,11 @@ internal sealed partial class FormerClusterGuard(
         {
             if (former.Callers is [_, ..] callers)
             {
-                Hold(Tell(DescribeLoss(callers))!);
+                Hold(Report(DescribeLoss(callers))!);
             }
             else if (requests.IsHeld && timeProvider.GetElapsedTime(start) >= ListeningTime)
             {
-                File.Delete(DoubtPath);
+                File.Delete(UnconfirmedPath);
                 former.Obstacle = null;
                 requests.IsHeld = false;
                 cleared.TrySetResult();
@@ -95,12 +96,12 @@ internal sealed partial class FormerClusterGuard(
             .Append((Name: options.MemberName ?? options.Name, Address: options.PeerAddress));
         var list = string.Join(',', members.Select(member => $"{member.Name}={(options.IsEtcd ? scheme : "")}{member.Address}"));
         var settings = options.IsEtcd ? $"--initial-cluster-state=existing --initial-cluster={list}" : $"--join-only --acceptors {list}";
-        return $"{options.Name} has begun a cluster of its own with an empty folder, but is a member of cluster "
-            + $"{callers[0].ClusterId:x16} to {NamesOf(callers)}; to join that again, move {options.Data} aside and start with {settings}; "
-            + "if a new cluster is meant, stop the former members";
+        return $"{options.Name} has formed a cluster of its own with an empty folder, "
+            + $"but is a member of cluster {callers[0].ClusterId:x16} according to {NamesOf(callers)}; to rejoin it, "
+            + $"move {options.Data} aside and start with {settings}; if a new cluster is intended, stop the former members";
     }
 
-    private string? Tell(string? obstacle)
+    private string? Report(string? obstacle)
     {
         if (obstacle is not null && obstacle != former.Obstacle)
         {
@@ -115,7 +116,8 @@ internal sealed partial class FormerClusterGuard(
         if (!requests.IsHeld)
         {
             requests.IsHeld = true;
-            MarkerFiles.Write(options.Data!, DoubtName, "The node began here with an empty folder, and may belong to another cluster.");
+            MarkerFiles.Write(
+                options.Data!, UnconfirmedName, "The node started here with an empty folder, and may belong to another cluster.");
         }
 
         former.Obstacle = obstacle;

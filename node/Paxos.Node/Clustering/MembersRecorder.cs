@@ -12,8 +12,8 @@ using Paxos.Protocol.Roles;
 namespace Paxos.Node.Clustering;
 
 /// <summary>
-/// Keeps in the data folder what a restart must know of the other members without hearing from them: the <see cref="MembersFile"/> of a
-/// node with etcd's flags, and the <see cref="MemberAttributes"/> of any client node.
+/// Saves the member list in the data folder, for a restart while the other members are down: the <see cref="MembersFile"/> of a node with
+/// etcd's flags, and the <see cref="MemberAttributes"/> of any client node.
 /// </summary>
 internal sealed partial class MembersRecorder(
     NodeOptions options,

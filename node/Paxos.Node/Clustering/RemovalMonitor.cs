@@ -9,8 +9,8 @@ using Paxos.Protocol.Roles;
 namespace Paxos.Node.Clustering;
 
 /// <summary>
-/// Ends a node that was started with etcd's flags when its member has been removed, because etcd's tools wait for that and then delete the
-/// data. So it waits until the change is complete: up to then the cluster may need this disk.
+/// Stops a node that runs with etcd's flags once its member has been removed, because etcd's tools wait for the exit and then delete the
+/// data. It waits until the change is complete, because until then the cluster may need this disk.
 /// </summary>
 internal sealed partial class RemovalMonitor(
     NodeOptions options,
@@ -31,7 +31,7 @@ internal sealed partial class RemovalMonitor(
         }
         while (!await IsRemovedForGoodAsync(cancellationToken));
 
-        // The call that removed the member may have come to this node, and is answered first.
+        // The call that removed the member may have come to this node, and is served first.
         await Task.Delay(Interval, timeProvider, cancellationToken);
         LogRemoved(options.Name, options.Data);
     }

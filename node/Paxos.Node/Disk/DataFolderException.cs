@@ -1,12 +1,10 @@
 namespace Paxos.Node.Disk;
 
-/// <summary>
-/// The data folder cannot be this node's. A person must change the folder or the settings; the disk is not at fault.
-/// </summary>
+/// <summary>This node cannot use the data folder. The folder or the settings must be corrected; the disk is not at fault.</summary>
 /// <param name="message">Names the folder and the rule.</param>
 internal sealed class DataFolderException(string message, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>Whether a person can repair what has failed at a start: there is no room, or something is wrong with the folder.</summary>
+    /// <summary>Whether a failure at startup can be fixed without a new disk: space is low, or the folder is misconfigured.</summary>
     public static bool AppliesTo(DiskException failure) => failure.Cause is DiskErrorCause.Space or DiskErrorCause.Folder;
 
     /// <summary>With a message that says what is wrong with the folder, and what to do.</summary>

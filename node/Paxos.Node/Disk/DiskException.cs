@@ -2,8 +2,8 @@ namespace Paxos.Node.Disk;
 
 /// <summary>
 /// A call to the disk failed. After a failed write, fdatasync, rename or folder sync the kernel may have dropped what it could not write
-/// and marked it as clean, so that a retry can "succeed" with data lost: the process must end. Only a call that <see cref="IsRetryable"/>
-/// has changed nothing.
+/// and marked it as clean, so that a retry can "succeed" with data lost: the process must exit. Only a call that
+/// <see cref="IsRetryable"/> has changed nothing.
 /// </summary>
 /// <param name="operation">The system call, for example <c>fdatasync</c>.</param>
 /// <param name="text">The error in words, as <c>strerror(3)</c> gives it.</param>
@@ -25,30 +25,30 @@ internal sealed class DiskException(string operation, string path, Errno errno, 
         _ => DiskErrorCause.Disk,
     };
 
-    /// <summary>Whether nothing is broken, and there may be room, descriptors or memory again later.</summary>
+    /// <summary>Whether nothing is broken, and space, descriptors or memory may become available later.</summary>
     public bool IsTransient => Cause is DiskErrorCause.Space or DiskErrorCause.Resources;
 
     /// <summary>
-    /// Whether the call may be repeated later. A sync never: what it could not write may be marked as clean, and the second one "succeeds".
+    /// Whether the call may be retried. A sync never may: unwritten pages can be marked clean, so a retry would "succeed".
     /// </summary>
     public bool IsRetryable => IsTransient && Operation is not ("fdatasync" or "fsync");
 
     private static string NameOf(Errno errno) => Enum.GetName(errno) ?? $"errno {(int)errno}";
 }
 
-/// <summary>Why a call to the disk has failed. It decides whether the node can go on, and which advice it gives when it ends.</summary>
+/// <summary>Why a call to the disk has failed. It decides whether the node can continue, and which advice it gives when it exits.</summary>
 internal enum DiskErrorCause
 {
     /// <summary>The device or its file system is broken. What the disk holds is not known any more.</summary>
     Disk = 0,
 
-    /// <summary>There is no room: no blocks, no inodes, or no more of this user's share.</summary>
+    /// <summary>The disk is out of blocks or inodes, or the user's quota is reached.</summary>
     Space = 1,
 
     /// <summary>The process or the machine has no descriptor or no memory left.</summary>
     Resources = 2,
 
-    /// <summary>A person has to correct something: a path, permissions, files, or a file system that lacks an operation.</summary>
+    /// <summary>An administrator has to correct something: a path, permissions, files, or a file system that lacks an operation.</summary>
     Folder = 3,
 }
 

@@ -1,8 +1,8 @@
 namespace Paxos.Node.Disk;
 
 /// <summary>
-/// One flat folder of files, as a node's durable side sees it. Everything above it is deterministic, so that the
-/// simulator can put a disk under it that loses unsynced blocks, tears sectors and rots.
+/// A flat folder of files: the node's interface to storage. The code above it is deterministic, so the simulator can substitute a disk
+/// that loses unsynced blocks, tears sectors and corrupts data.
 /// </summary>
 /// <remarks>
 /// Not safe for several threads at once. Every member throws <see cref="DiskException"/> when the disk fails.
@@ -21,7 +21,7 @@ internal interface IDisk
     /// <summary>Creates an empty file, or empties an existing one, and opens it.</summary>
     public IDiskFile Create(string name);
 
-    /// <summary>Gives a file another name, in one step; a file of that name disappears.</summary>
+    /// <summary>Renames a file atomically, replacing any file of the new name.</summary>
     public void Rename(string from, string to);
 
     public void Delete(string name);
@@ -62,11 +62,11 @@ internal interface IDiskFile : IDisposable
     /// </summary>
     public void Sync();
 
-    /// <summary>Takes the space for <paramref name="length"/> bytes; what was not written reads as zeroes.</summary>
+    /// <summary>Reserves space for <paramref name="length"/> bytes; what was not written reads as zeroes.</summary>
     public void Allocate(long length);
 }
 
-/// <summary>Calls to the disk whose failure need not end the process.</summary>
+/// <summary>Calls to the disk whose failure need not terminate the process.</summary>
 internal static class DiskExtensions
 {
     /// <summary>Fills <paramref name="bytes"/>; false when the file ends before, or a sector cannot be read.</summary>
@@ -78,7 +78,7 @@ internal static class DiskExtensions
         }
         catch (DiskException failure) when (failure.Errno == Errno.EIO)
         {
-            return false; // This is damage, as a wrong checksum is: the caller does without these bytes, and the node goes on.
+            return false; // This is damage, as a wrong checksum is: the caller does without these bytes, and the node continues.
         }
     }
 

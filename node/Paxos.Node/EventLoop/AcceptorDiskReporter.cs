@@ -28,7 +28,7 @@ internal sealed partial class AcceptorDiskReporter(Inbox inbox, ILogger<Acceptor
             hasSpace = !hasSpace;
             LogSpace(acceptor.Id, hasSpace
                 ? "has space again."
-                : $"is full: the acceptor votes no more and goes on promising. {statistics.SpaceError}");
+                : $"is full: the acceptor stops voting on writes, but still takes part in elections. {statistics.SpaceError}");
             inbox.PostFromHost(acceptor.Id, new DiskSpaceChanged(hasSpace));
         }
 

@@ -7,14 +7,14 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>A role of this process, and its disk.</summary>
-/// <param name="Barrier">Holds the role's messages back until the records that they rest on are durable.</param>
+/// <param name="Barrier">Holds the role's messages back until the records that they depend on are durable.</param>
 /// <param name="Disk">The open disk; null for a role without one, and for one whose disk cannot be trusted.</param>
 internal sealed record HostedRole(BaseNode Role, IDurabilityBarrier Barrier, RoleDisk? Disk);
 
-/// <summary>The barrier of a role without a disk: its messages rest on no records and leave at once.</summary>
+/// <summary>The barrier of a role without a disk: its messages depend on no records and leave at once.</summary>
 internal sealed class NoDiskBarrier(Action<IReadOnlyList<Envelope>> deliver) : IDurabilityBarrier
 {
-    public bool HasRoom => true;
+    public bool HasCapacity => true;
 
     public void Pass(IReadOnlyList<DurableRecord> records, IReadOnlyList<Envelope> afterDurable)
     {
@@ -24,12 +24,12 @@ internal sealed class NoDiskBarrier(Action<IReadOnlyList<Envelope>> deliver) : I
 }
 
 /// <summary>
-/// The barrier of a role whose disk cannot be trusted: nothing becomes durable any more, so no message that rests on records leaves
+/// The barrier of a role whose disk cannot be trusted: nothing becomes durable any more, so no message that depends on records leaves
 /// (rule D1). Messages that promise nothing, gossip above all, do not pass through it.
 /// </summary>
 internal sealed class QuarantineBarrier : IDurabilityBarrier
 {
-    public bool HasRoom => true;
+    public bool HasCapacity => true;
 
     public void Pass(IReadOnlyList<DurableRecord> records, IReadOnlyList<Envelope> afterDurable)
     {

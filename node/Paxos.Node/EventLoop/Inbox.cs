@@ -4,14 +4,15 @@ using Paxos.Protocol;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// Messages that wait for the roles. Any thread adds some, and the thread that owns the loop takes them. The inbox is bounded by count and
-/// by bytes; what does not fit is rejected, and the writer treats it as a lost message or tells its caller. (A Channel bounds no bytes.)
+/// The event loop's input queue. Any thread may add messages, and the thread that owns the loop takes them. It is bounded by count and by
+/// bytes, which a Channel cannot do. A message that does not fit is rejected, and the writer treats it as lost or reports an error to its
+/// caller.
 /// </summary>
 /// <param name="envelopesMax">Envelopes that wait at most.</param>
 /// <param name="bytesMax">Bytes, as the writers count them, that wait at most.</param>
 internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkItem
 {
-    /// <summary>Several seconds of the heaviest traffic measured; more would only be answered too late.</summary>
+    /// <summary>Several seconds of the heaviest traffic measured; more would only be served too late.</summary>
     public const int EnvelopesMax = 65_536;
 
     /// <summary>Twice the largest queues of the roles, so that a burst of large values is not lost here first.</summary>
@@ -36,7 +37,7 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
 
     /// <summary>Adds one message; the writer calls <see cref="Announce"/> when it has no more.</summary>
     /// <param name="size">Bytes that were allocated for it.</param>
-    /// <returns>Whether there was room.</returns>
+    /// <returns>False if the inbox is full.</returns>
     public bool TryPost(Envelope envelope, int size)
     {
         lock (gate)
@@ -68,7 +69,7 @@ internal sealed class Inbox(int envelopesMax, long bytesMax) : IThreadPoolWorkIt
         Wake();
     }
 
-    /// <summary>Lets the new messages be handled.</summary>
+    /// <summary>Triggers the handling of the new messages.</summary>
     public void Announce()
     {
         if (OnArrival is { } onArrival)

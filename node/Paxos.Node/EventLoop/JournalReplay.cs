@@ -6,14 +6,14 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.EventLoop;
 
-/// <summary>Gives a starting role the records of its journal a part at a time, so that a start never holds the journal in memory.</summary>
+/// <summary>Replays a role's journal at startup in parts, so that the whole journal is never in memory.</summary>
 internal static class JournalReplay
 {
     // Enough work to be worth waking another thread, also if each batch has a single command.
     private const int RecordsPerPart = 128;
     private const int BytesPerPart = 1 << 20;
 
-    /// <summary>The role has got what its superblock and its snapshot hold.</summary>
+    /// <summary>Call it after the role has recovered its superblock and its snapshot.</summary>
     public static void Run(BaseNode role, IEnumerable<DurableRecord> records)
     {
         if (role is Learner { AppliedTo: var covered })

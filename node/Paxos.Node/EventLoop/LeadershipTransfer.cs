@@ -4,7 +4,7 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.EventLoop;
 
-/// <summary>Asks this process's proposer to transfer the leadership, and waits for the result. Any thread may use it.</summary>
+/// <summary>Asks this process's proposer to transfer the leadership, and waits for the result. Thread-safe.</summary>
 /// <param name="inbox">Brings the requests to the proposer.</param>
 /// <param name="proposer">Its address; null where this process holds no proposer.</param>
 internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProvider timeProvider) : ITickObserver, IRoleEventObserver
@@ -15,7 +15,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     /// <summary>How long a process that stops waits for another leader, also after its proposer has given the transfer up.</summary>
     private static readonly TimeSpan StepDownTimeout = TimeSpan.FromMilliseconds(1_500);
 
-    /// <summary>The same while the transfer is under way, as on slow links or disks. The stop must fit into a pod's grace period.</summary>
+    /// <summary>The same while the transfer is in flight, as on slow links or disks. The stop must fit into a pod's grace period.</summary>
     private static readonly TimeSpan StepDownTimeoutMax = TimeSpan.FromSeconds(6);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
@@ -23,7 +23,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     private readonly Lock gate = new();
     private TaskCompletionSource<string>? pending;
     private volatile bool isLeading;
-    private volatile bool isUnderWay;
+    private volatile bool isTransferring;
 
     /// <summary>Whether the proposer led after the newest tick.</summary>
     public bool IsLeading => isLeading;
@@ -52,7 +52,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
         };
         if (target is not null)
         {
-            isUnderWay = fact is HandOverStarted;
+            isTransferring = fact is HandOverStarted;
             lock (gate)
             {
                 pending?.TrySetResult(target);
@@ -63,7 +63,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
     /// <summary>Asks the proposer to transfer the leadership.</summary>
     /// <param name="target">The next leader; empty: the proposer chooses.</param>
     /// <param name="isPinned">Whether a user has chosen it.</param>
-    /// <returns>Who was asked to take over; empty when nobody can, null when the proposer did not answer in time.</returns>
+    /// <returns>Who was asked to take over; empty when nobody can, null when the proposer did not respond in time.</returns>
     public async Task<string?> TransferAsync(string target, bool isPinned, CancellationToken cancellationToken)
     {
         var result = BeginTransfer();
@@ -90,7 +90,7 @@ internal sealed class LeadershipTransfer(Inbox inbox, NodeId? proposer, TimeProv
         inbox.PostFromHost(address, new Stopping());
         var start = timeProvider.GetTimestamp();
         var hasNoSuccessor = false;
-        while (isLeading && !hasNoSuccessor && timeProvider.GetElapsedTime(start) < (isUnderWay ? StepDownTimeoutMax : StepDownTimeout))
+        while (isLeading && !hasNoSuccessor && timeProvider.GetElapsedTime(start) < (isTransferring ? StepDownTimeoutMax : StepDownTimeout))
         {
             await Task.Delay(PollInterval, timeProvider, cancellationToken);
             hasNoSuccessor = result is { IsCompletedSuccessfully: true, Result.Length: 0 };

@@ -4,8 +4,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// Two forms of messages that older releases do not understand, and that only save work: a <see cref="Learn"/> without the batches of the
-/// <see cref="Accept"/> before it, and a <see cref="ReadIndexRequest"/> with a confirmation. A receiver announces that it knows them.
+/// Two optional optimizations of peer messages that older releases do not support: a <see cref="Learn"/> without the batches of the
+/// preceding <see cref="Accept"/>, and a <see cref="ReadIndexRequest"/> with a confirmation. Receivers announce their support.
 /// </summary>
 internal static class LinkFeatures
 {
@@ -26,7 +26,7 @@ internal static class LinkFeatures
         };
     }
 
-    // Whether the last Accept to the same process has the same batches. The messages of one proposal stand together.
+    // Whether the last Accept to the same process has the same batches. The messages of one proposal are adjacent.
     private static bool FollowsItsAccept(IReadOnlyList<Envelope> envelopes, int index, Learn learn)
     {
         for (var before = index - 1; before >= 0; before--)

@@ -36,7 +36,7 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
 
             if (string.Equals(envelope.To.Name, ownName, StringComparison.Ordinal))
             {
-                // Without room the message is lost, as it could be in the network.
+                // If the inbox is full the message is dropped, as it could be in the network.
                 inbox.TryPost(envelope, 0);
                 continue;
             }
@@ -55,11 +55,11 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
     /// <summary>Brings a role the result of its request about its files; called on the thread that reads or writes them.</summary>
     public void PostFromDisk(NodeId role, Message message) => inbox.PostFromDisk(role, message);
 
-    /// <summary>Lets the messages to other processes leave that were delivered before.</summary>
+    /// <summary>Sends the queued messages to other processes.</summary>
     public void Flush() => peers.Flush();
 
     /// <summary>
-    /// Lets messages leave that have waited for the disk. The disk's thread must not run the roles, because the next group waits for it.
+    /// Sends the messages that have waited for the disk. The disk's thread must not run the roles, because the next group waits for it.
     /// </summary>
     public void FlushFromDisk()
     {
@@ -91,8 +91,8 @@ internal sealed class MessageRouter(string ownName, Inbox inbox, IPeerSender pee
 internal interface IPeerSender
 {
     /// <summary>
-    /// Queues a message, or loses it when the receiver's address is unknown, its queue is full or its link is down. The roles repeat every
-    /// step that needs an answer.
+    /// Queues a message, or loses it when the receiver's address is unknown, its queue is full or its link is down. The roles repeat
+    /// every step that needs a response.
     /// </summary>
     /// <param name="envelope">The message with its sender and receiver.</param>
     /// <param name="encoded">The message's encoding; not changed afterwards.</param>
@@ -101,6 +101,6 @@ internal interface IPeerSender
     /// <summary>Whether the stream to that process is open, and the process knows the <see cref="LinkFeatures"/>.</summary>
     public bool HasFeatures(string name);
 
-    /// <summary>Lets the queued messages leave; to be called at the end of a step, so that all of them go into one frame.</summary>
+    /// <summary>Sends the queued messages; to be called at the end of a step, so that all of them go into one frame.</summary>
     public void Flush();
 }

@@ -7,14 +7,13 @@ using Paxos.Protocol;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// Ends the process at once when it must not go on: messages that wait for a disk or a peer must not leave any more. The log line with the
-/// reason is critical, so that it has been written before the end (<see cref="ConsoleLog"/>). A heap that runs out never gets here, but to
-/// <see cref="OutOfMemoryExit"/>.
+/// Exits the process immediately after a fatal error, so that no pending message is sent. The reason is logged as critical, which
+/// <see cref="ConsoleLog"/> writes synchronously. Running out of memory is handled by <see cref="OutOfMemoryExit"/> instead.
 /// </summary>
 /// <param name="console">Disposed at the end, so that all lines are written.</param>
 internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailure> logger)
 {
-    /// <summary>Ends the process because a call to the disk has failed, on the thread that made the call.</summary>
+    /// <summary>Terminates the process because a call to the disk has failed, on the thread that made the call.</summary>
     public void ExitForDisk(DiskException failure) => End(Report(failure));
 
     /// <summary>Logs what has failed and what to do about it.</summary>
@@ -38,7 +37,7 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
         }
     }
 
-    /// <summary>Ends the process because of a bug, on the thread that has found it.</summary>
+    /// <summary>Terminates the process because of a bug, on the thread that has found it.</summary>
     public void ExitForBug(Exception failure)
     {
         if (failure is InvariantException)
@@ -72,7 +71,7 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
     {
         console.Dispose();
 
-        // No finally block, no handler and no flush runs, because any of them might send what rests on a record that is not durable.
+        // No finally block, no handler and no flush runs, because any of them might send what depends on a record that is not durable.
         // (Environment.FailFast would end with 134.)
         LibC.Exit(exitCode);
         throw new System.Diagnostics.UnreachableException($"_exit({exitCode}) returned.");
@@ -90,19 +89,19 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
     [LoggerMessage(
         3004,
         LogLevel.Critical,
-        "There is no space on the disk and the node stops: {Reason} "
-        + "Free some, inodes included, or enlarge the volume; then it starts again.")]
+        "There is no space on the disk and the node stops: {Reason} Free some, inodes included, or enlarge the volume; "
+        + "then restart the node.")]
     private partial void LogSpace(string reason);
 
     [LoggerMessage(
         3005,
         LogLevel.Critical,
-        "The machine or the process lacks descriptors or memory and the node stops: {Reason} Raise the limit; then it starts again.")]
+        "The machine or the process lacks descriptors or memory and the node stops: {Reason} Raise the limit; then restart the node.")]
     private partial void LogShortage(string reason);
 
     [LoggerMessage(
         3006,
         LogLevel.Critical,
-        "The data folder is not as the node left it and the node stops: {Reason} Look who changed its files or permissions.")]
+        "The data folder was changed from outside and the node stops: {Reason} Find out what changed its files or permissions.")]
     private partial void LogFolder(string reason);
 }

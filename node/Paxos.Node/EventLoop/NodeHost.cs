@@ -5,9 +5,9 @@ using Paxos.Protocol.Timing;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// The event loop of all roles in the process. One thread at a time owns it. A run takes a bounded number of messages from the inbox, moves
-/// time forward if a tick is due, and handles the effects of every role: messages that promise nothing leave first, and messages that rest
-/// on records when these are durable (rule D1).
+/// The event loop of all roles in the process. One thread at a time owns it. A run takes a bounded number of messages from the inbox,
+/// moves time forward if a tick is due, and handles the effects of every role: messages that promise nothing leave first, and messages
+/// that depend on records when these are durable (rule D1).
 /// </summary>
 /// <remarks>
 /// The thread that delivers a message runs the loop itself, because waking another thread costs more than most messages do. If another
@@ -123,11 +123,11 @@ internal sealed class NodeHost(
         foreach (var hosted in roles)
         {
             var effects = hosted.Role.TakeEffects();
-            foreach (var fact in effects.Events)
+            foreach (var roleEvent in effects.Events)
             {
                 foreach (var observer in eventObservers)
                 {
-                    observer.OnEvent(hosted.Role.Id, fact);
+                    observer.OnEvent(hosted.Role.Id, roleEvent);
                 }
             }
 
@@ -165,7 +165,7 @@ internal sealed class NodeHost(
             roles[0].Role.Receive(envelope);
         }
         else if (hostedByRole.TryGetValue(envelope.To.Role, out var hosted)
-            && (envelope.From == NodeId.Host || hosted.Barrier.HasRoom))
+            && (envelope.From == NodeId.Host || hosted.Barrier.HasCapacity))
         {
             hosted.Role.Receive(envelope);
         }

@@ -8,8 +8,8 @@ using Paxos.Node.Telemetry.Logging;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// Ends the process where memory runs out, on any thread and before any handler runs: the web server and gRPC would catch the exception and
-/// go on with a link or a call that is half done. Nothing can be allocated then, so the last words are prepared at the start.
+/// Exits the process when memory runs out, on any thread and before any handler runs: the web server and gRPC would catch the exception
+/// and continue with a half-finished link or call. Nothing can be allocated then, so the message is prepared at startup.
 /// </summary>
 internal static class OutOfMemoryExit
 {
@@ -21,7 +21,7 @@ internal static class OutOfMemoryExit
     public static string MessageFor(MemoryShares memory) =>
         $"Out of memory: the node stops. Its limit is {memory.Limit}"
         + (memory.StoreBytes > 0 ? $", which holds a store of {memory.StoreBytes >> 20} MiB" : "")
-        + $". Raise {memory.Limit.Origin}; then it starts again. Its data is intact.";
+        + $". Raise {memory.Limit.SettingName}; then restart the node. Its data is intact.";
 
     public static void Install(MemoryShares memory)
     {
@@ -50,7 +50,7 @@ internal static class OutOfMemoryExit
         }
         else if (first != own)
         {
-            // Other threads run out too, and must not end the process before the first one has said why.
+            // Other threads run out too, and must not terminate the process before the first one has said why.
             Thread.Sleep(2 * StandardError.Timeout);
         }
 

@@ -3,15 +3,15 @@ using System.Runtime.InteropServices;
 namespace Paxos.Node.EventLoop;
 
 /// <summary>
-/// Buffers for the slices of large answers that stay within this process. New ones would cause a collection for every hundred slices, and
-/// those under way at that moment would stay as garbage among the store's old objects. May be used from any thread.
+/// A buffer pool for slices of large responses that stay within this process. Allocating them would cause a garbage collection every
+/// hundred slices, and promote those in flight to the old generation. Thread-safe.
 /// </summary>
 internal static class SliceBuffers
 {
-    /// <summary>A little more than a slice in any message, so that no other array is taken for one of these.</summary>
+    /// <summary>A little more than a slice in any message, so that no other array is mistaken for one of these.</summary>
     public const int BufferBytes = 81 << 10;
 
-    // What eight callers request ahead.
+    // Enough for the prefetching of eight callers.
     private const int KeptMax = 64;
 
     private static readonly Stack<byte[]> Free = new(KeptMax);

@@ -50,7 +50,7 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
         var own = constant with
         {
             // In whole mebibytes, as the other nodes get it.
-            DiskBytes = space.RoomBytes >> 20 << 20,
+            DiskBytes = space.CapacityBytes >> 20 << 20,
             HasAlarm = hasAlarm,
             IsBeyondMemory = hasAlarm && learner!.Store.IndexBytes > constant.Memory?.Bytes,
             IsAcceptorFull = roles.Find<Acceptor>() is { HasSpace: false },

@@ -6,8 +6,8 @@ using Paxos.Protocol.Roles;
 namespace Paxos.Node.FlowControl;
 
 /// <summary>
-/// Tells a learner what only its process knows, and finds how large a store its disk holds. Writes are refused before the disk is full,
-/// because deleting, compacting and garbage collection need free space too.
+/// Decides when a learner may enable key-value separation, and computes how large a store its disk can hold. Writes are refused before
+/// the disk is full, because deletion, compaction and garbage collection need free space too.
 /// </summary>
 internal sealed class LearnerSpace
 {
@@ -16,15 +16,15 @@ internal sealed class LearnerSpace
 
     private static readonly Version ApartSince = new(0, 5, 0);
 
-    // Gossip has told of every running node long before.
+    // Gossip discovers every running node well within this time.
     private static readonly TimeSpan GossipTime = TimeSpan.FromSeconds(10);
 
     private Instant? ledSince;
 
     /// <summary>How large the store may be; 0 if the reserve is reached, null if it is not known or the store is all in memory.</summary>
-    public long? RoomBytes { get; private set; }
+    public long? CapacityBytes { get; private set; }
 
-    /// <summary>Whether every node can read that values are kept apart. After a start, gossip may not know the older ones yet.</summary>
+    /// <summary>Whether every node supports key-value separation. After a start, gossip may not know the older ones yet.</summary>
     /// <param name="versions">Those of the members that gossip knows, by name.</param>
     /// <param name="expected">The nodes that the learner knows by other means.</param>
     public static bool KnowsNoOlderNode(IReadOnlyDictionary<string, string> versions, IEnumerable<string> expected, TimeSpan ledFor) =>
@@ -48,8 +48,15 @@ internal sealed class LearnerSpace
         var left = learner.Headroom?.WritableBytes / DiskPerStoreByte;
         var storeBytes = learner.Headroom?.StoreBytes;
 
-        // Gossip sends each change to every node, so the figure stays while it tells about what is left.
-        var isNear = RoomBytes - storeBytes is var told && told > left / 2 && told <= left;
-        RoomBytes = left <= 0 ? 0 : isNear ? RoomBytes : storeBytes + (left * 3 / 4);
+        // Gossip sends each change to every node, so the reported capacity is kept while it is roughly right.
+        var isNear = CapacityBytes - storeBytes is var reported && reported > left / 2 && reported <= left;
+        if (left <= 0)
+        {
+            CapacityBytes = 0;
+        }
+        else if (!isNear)
+        {
+            CapacityBytes = storeBytes + (left * 3 / 4);
+        }
     }
 }

@@ -2,7 +2,7 @@ using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.FlowControl;
 
-/// <summary>Gives a <see cref="ResponseMemory"/> a lock, tasks and a clock. May be used from any thread.</summary>
+/// <summary>A memory pool for responses: a thread-safe, asynchronous wrapper of <see cref="ResponseMemory"/>.</summary>
 internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
 {
     private static readonly TimeSpan CheckInterval = ResponseMemory.StallTime / 4;
@@ -99,7 +99,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
             }
         }
 
-        /// <summary>Tells whom the response waits for from now on.</summary>
+        /// <summary>Records whether the response is waiting for its caller or for the cluster.</summary>
         public void SetWaiting(bool forCaller)
         {
             lock (pool.gate)

@@ -3,7 +3,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.FlowControl;
 
-/// <summary>Gives the node's <see cref="WriteControl"/> a lock, tasks and timers. May be used from any thread.</summary>
+/// <summary>
+/// Admits writes that enlarge the store by reserving capacity (credit) for them, so that the store stays within its limits. A
+/// thread-safe, asynchronous wrapper of <see cref="WriteControl"/>.
+/// </summary>
 internal sealed class WriteGate(TimeProvider timeProvider)
 {
     private static readonly Task<WriteVerdict?> Granted = Task.FromResult<WriteVerdict?>(null);
@@ -13,7 +16,7 @@ internal sealed class WriteGate(TimeProvider timeProvider)
     private TaskCompletionSource demand = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long ended;
 
-    /// <summary>Completes when the store should be checked before its time.</summary>
+    /// <summary>Completes when the store's size should be checked ahead of schedule.</summary>
     public Task Demand => Volatile.Read(ref demand).Task;
 
     public WriteVerdict Verdict => Read(it => it.Verdict);
@@ -64,7 +67,7 @@ internal sealed class WriteGate(TimeProvider timeProvider)
 
     public SizeCheck BeginCheck() => Read(it => it.Credit.BeginCheck(Interlocked.Read(ref ended)));
 
-    /// <summary>Takes a refusal of the store, and returns it as its caller gets it.</summary>
+    /// <summary>Records a refusal by the store, and returns the error for the caller.</summary>
     public FailedResult OnRefusal(FailedResult failed)
     {
         lock (gate)
@@ -79,7 +82,7 @@ internal sealed class WriteGate(TimeProvider timeProvider)
         }
     }
 
-    // It begins under the lock.
+    // Runs under the lock until its first await.
     private async Task<WriteVerdict?> WaitAsync(long bytes, Operation called, TimeSpan deadline, CancellationToken cancellationToken)
     {
         var decision = new TaskCompletionSource<WriteVerdict?>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -7,12 +7,12 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Hosting;
 
-/// <summary>The program in etcd's place: called as <c>paxos-node etcd</c>, or through a link named <c>etcd</c>.</summary>
+/// <summary>Runs the node as a drop-in replacement for etcd: as <c>paxos-node etcd</c>, or through a link named <c>etcd</c>.</summary>
 internal static class EtcdCommand
 {
     private const string Name = "etcd";
 
-    // The runtime gives only the path that links lead to.
+    // .NET reports only the path with symbolic links resolved.
     private const string CommandLine = "/proc/self/cmdline";
 
     /// <summary>etcd's arguments; null when the program is called as itself.</summary>
@@ -64,7 +64,8 @@ internal static class EtcdCommand
 
     private static async Task DiscoverAsync(GivenFlags flags, DiscoveryOptions discovery, NodeOptions alone)
     {
-        var scheme = alone.HasPeerSockets ? "unix" : alone.Tls.PairOf(PortKind.Peer) is null ? "http" : "https";
+        var tcpScheme = alone.Tls.PairOf(PortKind.Peer) is null ? "http" : "https";
+        var scheme = alone.HasPeerSockets ? "unix" : tcpScheme;
         try
         {
             flags.SetDiscovered(await new MemberDiscovery(discovery, Console.Error, TimeProvider.System)

@@ -12,26 +12,26 @@ using Paxos.Node.Settings;
 namespace Paxos.Node.Hosting;
 
 /// <summary>
-/// A container's health check: it asks the node that runs beside this process, so that an image needs no shell and no other program.
+/// A container's health check: it probes the node in the same container, so that an image needs no shell and no other program.
 /// </summary>
 /// <remarks>
-/// It should check whether the node lives, not whether it is ready: the engine kills unhealthy containers, and a node that waits for a
-/// quorum must not be killed. Docker Swarm even gives a service its name in DNS only when its container is healthy; nodes that had to be
-/// ready first would wait for each other's names for ever.
+/// It should check liveness, not readiness: the engine kills unhealthy containers, and a node that waits for a quorum must not be killed.
+/// Docker Swarm even gives a service its name in DNS only when its container is healthy; nodes that had to be ready first would wait for
+/// each other's names for ever.
 /// </remarks>
 internal static class HealthCheck
 {
-    /// <summary>The option that checks whether the node lives.</summary>
+    /// <summary>The option that checks liveness.</summary>
     public const string Live = "--check-live";
 
     /// <summary>The option that checks whether the node can do its role's work.</summary>
     public const string Ready = "--check-ready";
 
-    /// <summary>Shorter than the time that engines give a check; a healthy node answers on loopback much sooner.</summary>
+    /// <summary>Shorter than the time that engines give a check; a healthy node responds on loopback much sooner.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
 
     /// <summary>Bytes of a response that are read: a reason is one line.</summary>
-    private const int ResponseBytesMax = 16 << 10;
+    private const int ProbeResponseBytesMax = 16 << 10;
 
     /// <summary>The path to request; null when the command line asks for no check.</summary>
     public static string? PathFor(IReadOnlyList<string> arguments)
@@ -58,12 +58,12 @@ internal static class HealthCheck
         TextWriter error)
     {
         string[] settings = [.. arguments.Where(argument => argument is not (Live or Ready))];
-        var endpoint = NodeOptionsReader.ReadWebEndpoint(settings, environment, out var mistakes);
+        var endpoint = NodeOptionsReader.ReadWebEndpoint(settings, environment, out var problems);
         if (endpoint is null)
         {
-            foreach (var mistake in mistakes)
+            foreach (var problem in problems)
             {
-                await error.WriteLineAsync($"paxos-node: {mistake}");
+                await error.WriteLineAsync($"paxos-node: {problem}");
             }
 
             return NodeExitCode.WrongSettings;
@@ -92,15 +92,15 @@ internal static class HealthCheck
                 return NodeExitCode.Done;
             }
 
-            await error.WriteLineAsync($"paxos-node: {uri} answers {(int)status}: {body}");
+            await error.WriteLineAsync($"paxos-node: {uri} returned {(int)status}: {body}");
         }
         catch (Exception failure) when (failure is SocketException or IOException or FormatException or AuthenticationException)
         {
-            await error.WriteLineAsync($"paxos-node: {uri} does not answer: {failure.Message}");
+            await error.WriteLineAsync($"paxos-node: {uri} does not respond: {failure.Message}");
         }
         catch (OperationCanceledException)
         {
-            await error.WriteLineAsync($"paxos-node: {uri} does not answer within {Timeout.TotalSeconds:0} s.");
+            await error.WriteLineAsync($"paxos-node: {uri} does not respond within {Timeout.TotalSeconds:0} s.");
         }
 
         return NodeExitCode.Failed;
@@ -116,7 +116,7 @@ internal static class HealthCheck
         }
         catch (TlsFileException)
         {
-            // The password only adds the reason to the answer.
+            // The password only adds the reason to the response.
             return "";
         }
     }
@@ -126,9 +126,12 @@ internal static class HealthCheck
     {
         using var socket = new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(endpoint, cancellationToken);
-        await using Stream stream = !isTls ? new NetworkStream(socket)
-            : OpenSsl.IsAvailable ? new SslStream(new NetworkStream(socket))
-            : throw new IOException(OpenSsl.Missing("The node"));
+        if (isTls && !OpenSsl.IsAvailable)
+        {
+            throw new IOException(OpenSsl.Missing("The node"));
+        }
+
+        await using Stream stream = isTls ? new SslStream(new NetworkStream(socket)) : new NetworkStream(socket);
         if (stream is SslStream tls)
         {
             // Any certificate will do: the address is this machine's, and an expired one is no reason to kill a node.
@@ -141,7 +144,7 @@ internal static class HealthCheck
         }
 
         await stream.WriteAsync(Encoding.ASCII.GetBytes(request), cancellationToken);
-        var response = new byte[ResponseBytesMax];
+        var response = new byte[ProbeResponseBytesMax];
         var length = await stream.ReadAtLeastAsync(response, response.Length, throwOnEndOfStream: false, cancellationToken);
         return Encoding.UTF8.GetString(response, 0, length);
     }
@@ -151,6 +154,6 @@ internal static class HealthCheck
         var headEnd = text.IndexOf("\r\n\r\n", StringComparison.Ordinal);
         return headEnd >= 0 && text.Split(' ', 3) is ["HTTP/1.0" or "HTTP/1.1", var code, _]
             ? ((HttpStatusCode)int.Parse(code, CultureInfo.InvariantCulture), text[headEnd..].Trim())
-            : throw new FormatException("what it sends is no HTTP/1.");
+            : throw new FormatException("the response is not HTTP/1.");
     }
 }

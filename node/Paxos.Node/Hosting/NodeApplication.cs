@@ -34,9 +34,9 @@ internal static partial class NodeApplication
             return Refuse([OpenSsl.Missing("The node")]);
         }
 
-        if (LogOutputWriter.Redirect(options.LogOutputs) is [_, ..] mistakes)
+        if (LogOutputWriter.Redirect(options.LogOutputs) is [_, ..] errors)
         {
-            return Refuse(mistakes);
+            return Refuse(errors);
         }
 
         options = options with { MemoryLimit = ProcessMemory.FindLimit(options.MemoryBytes) };
@@ -48,7 +48,7 @@ internal static partial class NodeApplication
             var logger = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(NodeApplication));
             var failures = app.Services.GetRequiredService<NodeFailure>();
 
-            // An unexpected exception on any thread ends the process with its reason in the log, as a bug that was caught does.
+            // An unexpected exception on any thread terminates the process with its reason in the log, as a bug that was caught does.
             AppDomain.CurrentDomain.UnhandledException += (_, thrown) => failures.ExitForBug((Exception)thrown.ExceptionObject);
             try
             {
@@ -79,11 +79,11 @@ internal static partial class NodeApplication
 
     /// <summary>Prints what is wrong with the settings.</summary>
     /// <returns>The process's exit code.</returns>
-    public static int Refuse(IEnumerable<string> mistakes)
+    public static int Refuse(IEnumerable<string> errors)
     {
-        foreach (var mistake in mistakes)
+        foreach (var error in errors)
         {
-            Console.Error.WriteLine($"paxos-node: {mistake}");
+            Console.Error.WriteLine($"paxos-node: {error}");
         }
 
         return NodeExitCode.WrongSettings;
@@ -136,7 +136,7 @@ internal static partial class NodeApplication
         return runtime;
     }
 
-    /// <summary>Does the work beside the roles until the node is to stop.</summary>
+    /// <summary>Runs the background tasks until a shutdown is requested.</summary>
     private static async Task ServeAsync(IServiceProvider services, RestoredFolder? restored)
     {
         using var serving = new CancellationTokenSource();
@@ -153,7 +153,7 @@ internal static partial class NodeApplication
         }
         catch (OperationCanceledException)
         {
-            // The node stops.
+            // The node is shutting down.
         }
     }
 

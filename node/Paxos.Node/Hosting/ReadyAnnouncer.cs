@@ -5,7 +5,7 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Hosting;
 
-/// <summary>Tells whoever started the node that it serves: systemd by sd_notify(3), and tools by the line of etcd's log.</summary>
+/// <summary>Announces that the node is ready: to systemd by sd_notify(3), and to tools by the same log line as etcd.</summary>
 internal sealed partial class ReadyAnnouncer(
     NodeOptions options,
     INodeStatusSource status,
@@ -17,7 +17,7 @@ internal sealed partial class ReadyAnnouncer(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// How long a node that answers clients waits for its vote and for the other members' addresses. A member that was added as a learner
+    /// How long a node that serves clients waits for its vote and for the other members' addresses. A member that was added as a learner
     /// gets no vote, and one that is down gives no address.
     /// </summary>
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(2);

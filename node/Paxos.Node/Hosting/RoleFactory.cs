@@ -61,8 +61,8 @@ internal sealed class RoleFactory
     }
 
     /// <summary>Opens the disks, creates the roles and recovers what their disks hold.</summary>
-    /// <param name="router">Takes messages that may leave.</param>
-    /// <param name="onFailure">Called when a disk fails; ends the process.</param>
+    /// <param name="router">Takes messages that are ready to send.</param>
+    /// <param name="onFailure">Called when a disk fails; terminates the process.</param>
     /// <exception cref="DataFolderException">A folder cannot be this node's.</exception>
     /// <exception cref="DiskException">A disk fails.</exception>
     public HostedRoles Create(MessageRouter router, Action<DiskException> onFailure)
@@ -154,7 +154,7 @@ internal sealed class RoleFactory
         }
     }
 
-    // The identity comes first, then the newest snapshot that is whole, then the rest of the superblock. The log follows later.
+    // The identity comes first, then the newest snapshot that is intact, then the rest of the superblock. The log follows later.
     private void RecoverLearner(
         Learner learner, IReadOnlyList<DurableRecord> records, RoleDisk disk, MessageRouter router, Action<DiskException> onFailure)
     {

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Paxos.Node.Hosting;
 
 /// <summary>
-/// Turns SIGTERM and SIGINT into a request to stop. The host's own lifetime would close the ports first, and with them the streams that the
-/// transfer of the leadership needs. A second signal ends the process at once.
+/// Turns SIGTERM and SIGINT into a request to stop. The host's own lifetime would close the ports first, and with them the streams that
+/// the transfer of the leadership needs. A second signal terminates the process at once.
 /// </summary>
 internal sealed class SignalLifetime : IHostLifetime, IDisposable
 {

@@ -32,14 +32,14 @@ internal static class StartChecks
             return;
         }
 
-        // In etcd's place this holds at every start: etcd or a restore may have come in between, and then has the newer data.
+        // With etcd's flags this is checked at every start: etcd or a restore may have come in between, and then has the newer data.
         var hasEtcdData = Path.Exists($"{data}/member/snap") || Path.Exists($"{data}/member/wal");
         if (options.IsEtcd && hasEtcdData && WasUsed(data) && restored?.IsClaimed != true)
         {
             throw new DataFolderException(
-                $"The data folder {data} has this node's data, and beside it member/ from "
-                + $"{(restored is null ? "an etcd that was started there" : "a restore")}. Nothing was changed. To go on with the node's "
-                + "data, move member/ away. " + (restored is null
+                $"The data folder {data} has this node's data, "
+                + $"and beside it member/ from {(restored is null ? "an etcd that was started there" : "a restore")}. "
+                + "Nothing was changed. To continue with the node's data, move member/ away. " + (restored is null
                     ? "Whatever applications wrote to that etcd is only in member/."
                     : "To restore, stop all members, and give each a folder that has only member/."));
         }
@@ -47,10 +47,10 @@ internal static class StartChecks
         if (restored is null && hasEtcdData && !WasUsed(data))
         {
             throw new DataFolderException(
-                $"The data folder {data} has data of etcd (member/), which this node cannot read. Nothing was changed. To move in: stop "
-                + "the clients, run 'etcdctl snapshot save FILE' against etcd, stop all its members, start each node with an empty or new "
-                + "folder, and run 'paxosctl --endpoints HOST:PORT snapshot restore FILE' once. With etcd's command line, folders from "
-                + "'etcdutl snapshot restore' work too.");
+                $"The data folder {data} has data of etcd (member/), which this node cannot read. Nothing was changed. To migrate: "
+                + "stop the clients, run 'etcdctl snapshot save FILE' against etcd, stop all its members, "
+                + "start each node with an empty or new folder, and run 'paxosctl --endpoints HOST:PORT snapshot restore FILE' once. "
+                + "With etcd's command line, folders from 'etcdutl snapshot restore' work too.");
         }
 
         if (WasUsed(data))

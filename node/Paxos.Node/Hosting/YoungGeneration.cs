@@ -6,8 +6,9 @@ using Paxos.Node.Settings.Memory;
 namespace Paxos.Node.Hosting;
 
 /// <summary>
-/// How much is allocated between two garbage collections. A collection stops all workers, so its share of the time limits what more cores
-/// can gain. The runtime reads the size only before the program begins, so a node that needs another one executes itself anew.
+/// Sizes the young GC generation: how much is allocated between two garbage collections. A collection stops all workers, so its share of
+/// the time limits what more cores can gain. The runtime reads the size only before the program begins, so a node that needs another one
+/// re-executes itself.
 /// </summary>
 internal static partial class YoungGeneration
 {

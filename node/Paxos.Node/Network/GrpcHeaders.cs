@@ -8,7 +8,7 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network;
 
-/// <summary>The headers of gRPC over HTTP/2, for calls that are answered before gRPC's own handler sees them.</summary>
+/// <summary>The headers of gRPC over HTTP/2, for calls that are served before gRPC's own handler sees them.</summary>
 internal static class GrpcHeaders
 {
     public const string ContentType = "application/grpc";
@@ -17,7 +17,7 @@ internal static class GrpcHeaders
     public const int PrefixBytes = 5;
 
     /// <summary>
-    /// A trailer that says whether the cluster serves, sent with a refused request: the texts of etcd's statuses have no room for a reason,
+    /// A trailer that says whether the cluster serves, sent with a refused request: the texts of etcd's statuses cannot carry a reason,
     /// because clients compare them as a whole.
     /// </summary>
     public const string ServiceTrailer = "paxos-service";
@@ -58,7 +58,7 @@ internal static class GrpcHeaders
             + $"It is \"{AuditLog.Escape(text!)}\".");
     }
 
-    /// <summary>Begins a message that is not compressed.</summary>
+    /// <summary>Starts a message that is not compressed.</summary>
     public static void WritePrefix(IBufferWriter<byte> body, uint length)
     {
         var prefix = body.GetSpan(PrefixBytes);

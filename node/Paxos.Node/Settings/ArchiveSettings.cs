@@ -7,7 +7,7 @@ using Paxos.Backup.Writing;
 
 namespace Paxos.Node.Settings;
 
-/// <summary>The part of <see cref="SettingTable"/> about the archive, and about the state that a new cluster begins from.</summary>
+/// <summary>The rows of <see cref="SettingTable"/> for continuous archiving and for restoring a new cluster.</summary>
 internal static class ArchiveSettings
 {
     public static Setting Archive { get; } = new(
@@ -15,8 +15,8 @@ internal static class ArchiveSettings
         "URL",
         null,
         new(ArchiveLocation.Forms, text => ArchiveLocation.Parse(text) is not null),
-        "Where backups and the log go, for a restore to any second. Learners read this setting, and those from here to "
-            + "bump-revision")
+        "Where base backups and the log are continuously archived, for point-in-time recovery (PITR). Learners read this setting, "
+        + "and those from here to bump-revision")
     {
         DefaultText = "none",
     };
@@ -26,14 +26,15 @@ internal static class ArchiveSettings
         "duration",
         "10s",
         SettingRule.Duration("100ms", "1h"),
-        "How often the log is uploaded. If all disks are lost, so are the writes of this time");
+        "How often the log is uploaded, which sets the recovery point objective (RPO): if all disks are lost, "
+        + "so are the writes since the last upload");
 
     public static Setting Keep { get; } = new(
         "archive-keep",
         "duration",
         "14d",
         new("whole days such as 14d, or a duration of at least 1h", text => Moment.ParseDuration(text) >= TimeSpan.FromHours(1)),
-        "How far back a restore reaches; the two newest backups always stay");
+        "The retention period for point-in-time recovery; the two newest backups are always kept");
 
     public static Setting KeyFile { get; } = new(
         "archive-key-file",
@@ -52,31 +53,34 @@ internal static class ArchiveSettings
         SettingRule.NotEmpty,
         "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3, as lines NAME=VALUE, as AWS's profiles, or as a file each")
     {
-        DefaultText = "as any S3 program finds them",
+        DefaultText = "the standard AWS credential sources",
     };
 
     public static Setting CaFile { get; } = new(
-        "archive-ca-file", "file", null, SettingRule.NotEmpty, "The private CA of the S3 server, as PEM; it counts beside the system's")
+        "archive-ca-file", "file", null, SettingRule.NotEmpty,
+            "The private CA of the S3 server, as PEM; trusted in addition to the system's CAs")
     {
         DefaultText = "none",
     };
 
     public static Setting Rate { get; } = new(
-        "archive-mebibytes-per-second", "MiB", "100", SettingRule.Number(1, 10_000), "How fast it is uploaded at most");
+        "archive-mebibytes-per-second", "MiB", "100", SettingRule.Number(1, 10_000), "The maximum upload rate");
 
     public static Setting Backlog { get; } = new(
         "archive-backlog-mebibytes",
         "MiB",
         "4096",
         SettingRule.Number(0, 1 << 20),
-        "How much log waits on the learner's disk for an archive that is away; beyond that, or on a full disk, the archive gets a gap");
+        "How much log is kept on the learner's disk while the archive is unreachable; beyond that, or on a full disk, "
+        + "the archive gets a gap");
 
     public static Setting RestoreFrom { get; } = new(
         "restore-from",
         "URL or file",
         null,
-        new($"a snapshot file or an archive ({ArchiveLocation.Forms}), and after a # {RestorePoint.Forms}; a moment has a zone", IsSource),
-        "The state that a new cluster begins from; a store that has data ignores it")
+        new($"a snapshot file or an archive ({ArchiveLocation.Forms}), and after a # {RestorePoint.Forms}; "
+            + "a time needs a time zone", IsSource),
+        "The snapshot or archive that a new cluster is restored from; ignored if the store has data")
     {
         DefaultText = "an empty store",
         Alias = "begin-from",
@@ -87,8 +91,8 @@ internal static class ArchiveSettings
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether the cluster begins with an empty store if the archive in restore-from is empty and no state of it is named. The option "
-            + "alone means true")
+        "Whether the cluster starts with an empty store if the archive in restore-from is empty and no restore point is given. "
+        + "The option alone means true")
     {
         IsSwitch = true,
     };

@@ -4,7 +4,7 @@ using Paxos.Protocol;
 
 namespace Paxos.Node.Settings;
 
-/// <summary>The settings as they were given: of each the value from the strongest source, or the default.</summary>
+/// <summary>The raw settings: for each, the value from the source with the highest precedence, or the default.</summary>
 internal sealed class GivenSettings
 {
     private readonly Dictionary<Setting, SettingValue> values = [];
@@ -28,7 +28,7 @@ internal sealed class GivenSettings
     /// <summary>Whether a source has the setting.</summary>
     public bool Has(Setting setting) => values.ContainsKey(setting);
 
-    /// <summary>The setting as the strongest source has it.</summary>
+    /// <summary>The setting as the source with the highest precedence has it.</summary>
     public bool TryGet(Setting setting, [NotNullWhen(true)] out SettingValue? value) => values.TryGetValue(setting, out value);
 
     /// <summary>The setting's values; none when there is no default either.</summary>
@@ -68,7 +68,7 @@ internal sealed class GivenSettings
     }
 
     /// <summary>
-    /// Adds the values that no stronger source has. All are checked: a wrong one is a mistake even where it is overridden.
+    /// Adds the values that no stronger source has. All are checked: a wrong one is an error even where it is overridden.
     /// </summary>
     private void Merge(IEnumerable<SettingValue> given, SettingErrors errors)
     {
@@ -81,7 +81,7 @@ internal sealed class GivenSettings
 
             if (value.Setting.IsList && value.Items.Distinct(StringComparer.Ordinal).Count() != value.Items.Count)
             {
-                errors.Add($"{value.Setting.Name} must not repeat itself. It is {string.Join(',', value.Items)} ({value.Source}).");
+                errors.Add($"{value.Setting.Name} must not contain duplicates. It is {string.Join(',', value.Items)} ({value.Source}).");
             }
 
             values.TryAdd(value.Setting, value);

@@ -19,16 +19,17 @@ internal static class HelpText
             WriteSetting(text, setting);
         }
 
-        text.WriteLine("  --check-live    Asks the node that runs beside it with the same settings whether it lives (/healthz): exit code");
+        text.WriteLine("  --check-live    Checks whether the local node with the same settings is alive (/healthz): exit code");
         text.WriteLine("                  0 yes, 1 no, with the reason. For a container's health check.");
         text.WriteLine("  --check-ready   The same with /readyz: whether it can do its role's work.");
-        text.WriteLine("  --verify-archive  Verifies the archive of these settings, as 'paxosctl backup verify' does, and ends: 0 good.");
+        text.WriteLine(
+            "  --verify-archive  Verifies the archive of these settings, as 'paxosctl backup verify' does, and exits: 0 if intact.");
         text.WriteLine("  --help          Prints this text.");
         text.WriteLine("  --version       Prints the version.");
         text.WriteLine();
-        text.WriteLine("Exit codes: 0 stopped as asked, 1 failed, also for want of space, descriptors or memory (it starts again once");
-        text.WriteLine("there is some), 2 wrong settings, the data folder included, 70 a bug was found and the node stopped rather than");
-        text.WriteLine("go on wrongly, 86 its disk failed and must be replaced. The last line on standard error says why.");
+        text.WriteLine("Exit codes: 0 stopped on request, 1 failed, for example out of disk space, descriptors or memory (restart it once");
+        text.WriteLine("that is fixed), 2 invalid settings or data folder, 70 the node detected a bug and stopped to protect the data,");
+        text.WriteLine("86 its disk failed and must be replaced. The last line on standard error says why.");
         return text.ToString();
     }
 

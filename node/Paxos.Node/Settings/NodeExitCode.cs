@@ -1,12 +1,12 @@
 namespace Paxos.Node.Settings;
 
-/// <summary>How the process ends.</summary>
+/// <summary>The process's exit codes.</summary>
 internal static class NodeExitCode
 {
     /// <summary>It stopped as it was asked to.</summary>
     public const int Done = 0;
 
-    /// <summary>Something around it failed, such as a port in use.</summary>
+    /// <summary>Something in its environment failed, such as a port in use.</summary>
     public const int Failed = 1;
 
     /// <summary>A setting is wrong, the data folder included.</summary>

@@ -26,7 +26,7 @@ internal sealed record NodeOptions
     /// <summary>host:port where others reach the peer port.</summary>
     public required string PeerAddress { get; init; }
 
-    /// <summary>host:port of the page, for others; empty if it is only on a Unix socket.</summary>
+    /// <summary>host:port of the web UI, for others; empty if it is only on a Unix socket.</summary>
     public required string WebAddress { get; init; }
 
     /// <summary>host:port where applications reach this node; empty without the role client, or with only a Unix socket.</summary>
@@ -38,10 +38,10 @@ internal sealed record NodeOptions
     /// <summary>How long an HTTP/2 connection may be silent before it is pinged; zero: no pings.</summary>
     public TimeSpan KeepAliveInterval { get; init; }
 
-    /// <summary>How long the answer to a ping may take; zero: no pings.</summary>
+    /// <summary>How long the response to a ping may take; zero: no pings.</summary>
     public TimeSpan KeepAliveTimeout { get; init; }
 
-    /// <summary>The folder of what must last; null when no role keeps a disk.</summary>
+    /// <summary>The data folder; null when no role stores data.</summary>
     public required string? Data { get; init; }
 
     /// <summary>The acceptors that the cluster is formed with.</summary>
@@ -75,7 +75,7 @@ internal sealed record NodeOptions
     /// <summary>Null without one, and without the role learner.</summary>
     public LearnerArchive? Archive { get; init; }
 
-    /// <summary>What a blank store begins from; null for nothing, and without the role learner.</summary>
+    /// <summary>The restore source for an empty store; null if there is none, or the node is not a learner.</summary>
     public OriginSource? RestoreFrom { get; init; }
 
     /// <summary>Bytes that the store may take before an alarm stops writes that enlarge it; 0: no limit.</summary>
@@ -84,10 +84,10 @@ internal sealed record NodeOptions
     /// <summary>Whether old revisions are compacted before the store reaches its quota.</summary>
     public bool CompactsForQuota { get; init; } = true;
 
-    /// <summary>How long old revisions are kept at least; zero: no time ends them.</summary>
+    /// <summary>How long old revisions are kept at least; zero: no time limit.</summary>
     public TimeSpan RetainedTime { get; init; }
 
-    /// <summary>How many revisions are kept at least; 0: no number ends them.</summary>
+    /// <summary>How many revisions are kept at least; 0: no limit.</summary>
     public int RetainedRevisions { get; init; }
 
     /// <summary>How often an idle watch that asks for progress notifications gets one.</summary>
@@ -116,7 +116,7 @@ internal sealed record NodeOptions
     /// <summary>Whether etcd's member list needs no login.</summary>
     public bool ListsMembersToAnybody { get; init; }
 
-    /// <summary>Whether the page shows keys while there are no users.</summary>
+    /// <summary>Whether the web UI shows keys while there are no users.</summary>
     public bool ShowsKeys { get; init; }
 
     /// <summary>The cost of new password hashes.</summary>

@@ -9,19 +9,19 @@ namespace Paxos.Node.Settings;
 /// <summary>Reads the settings, checks every rule, and makes <see cref="NodeOptions"/> of them.</summary>
 internal static class NodeOptionsReader
 {
-    // 256 slots a mebibyte: a slot takes a block of 4 KiB at an acceptor at least.
+    // 256 slots per MiB: a slot takes at least one 4 KiB block on an acceptor.
     private const int SlotsPerMebibyteBits = 8;
 
     /// <summary>Reads the settings.</summary>
     /// <param name="arguments">The command line.</param>
     /// <param name="environment">The environment.</param>
-    /// <param name="mistakes">Everything that is wrong; empty exactly when there is a result.</param>
+    /// <param name="problems">Everything that is wrong; empty exactly when there is a result.</param>
     /// <returns>The settings, or null.</returns>
     public static NodeOptions? Read(
-        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> environment, out IReadOnlyList<string> mistakes)
+        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> environment, out IReadOnlyList<string> problems)
     {
         var errors = new SettingErrors();
-        mistakes = errors.Messages;
+        problems = errors.Messages;
         return Read(new GivenSettings(arguments, environment, errors), errors);
     }
 
@@ -49,23 +49,30 @@ internal static class NodeOptionsReader
     /// </summary>
     /// <param name="arguments">The command line.</param>
     /// <param name="environment">The environment.</param>
-    /// <param name="mistakes">Everything that is wrong; empty exactly when there is a result.</param>
+    /// <param name="problems">Everything that is wrong; empty exactly when there is a result.</param>
     /// <returns>An address that can be connected to, or null.</returns>
     public static IPEndPoint? ReadWebEndpoint(
-        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> environment, out IReadOnlyList<string> mistakes)
+        IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> environment, out IReadOnlyList<string> problems)
     {
         var errors = new SettingErrors();
         var settings = new GivenSettings(arguments, environment, errors);
-        mistakes = errors.Messages;
-        if (mistakes.Count > 0)
+        problems = errors.Messages;
+        if (problems.Count > 0)
         {
             return null;
         }
 
         var listen = IPAddress.Parse(settings.Text(SettingTable.ListenAddress));
-        var reachable = listen.Equals(IPAddress.Any) ? IPAddress.Loopback
-            : listen.Equals(IPAddress.IPv6Any) ? IPAddress.IPv6Loopback
-            : listen;
+        var reachable = listen;
+        if (listen.Equals(IPAddress.Any))
+        {
+            reachable = IPAddress.Loopback;
+        }
+        else if (listen.Equals(IPAddress.IPv6Any))
+        {
+            reachable = IPAddress.IPv6Loopback;
+        }
+
         return new IPEndPoint(reachable, settings.Number(SettingTable.WebPort));
     }
 
@@ -195,8 +202,8 @@ internal static class NodeOptionsReader
         throw new FormatException(text);
     }
 
-    // A node that knows no other node is a cluster by itself, so there is one learner at most. Gossip may find others one day, but how much
-    // is deleted must not rest on gossip.
+    // A node that knows no other node is a cluster by itself, so there is one learner at most. Gossip may find others one day, but how
+    // much is deleted must not depend on gossip.
     private static int DefaultTrimCopies(GivenSettings settings)
     {
         var name = settings.Text(SettingTable.Name);

@@ -1,6 +1,6 @@
 namespace Paxos.Node.Settings;
 
-/// <summary>The rows of <see cref="SettingTable"/> for TLS, the page's password and users. Names are etcd's where it has one.</summary>
+/// <summary>The rows of <see cref="SettingTable"/> for TLS, the web UI's password and users. Names are etcd's where it has one.</summary>
 internal static class SecuritySettings
 {
     public const string Tls12 = "TLS1.2";
@@ -12,7 +12,7 @@ internal static class SecuritySettings
     public static Setting KeyFile { get; } = File("key-file", "The key of cert-file: PEM, RSA or ECDSA, not encrypted");
 
     public static Setting TrustedCaFile { get; } = File(
-        "trusted-ca-file", "The CAs of applications' certificates; with it the page asks for such a certificate or the password");
+        "trusted-ca-file", "The CAs of applications' certificates; with it the web UI requires such a certificate or the password");
 
     public static Setting ClientCertAuth { get; } = new(
         "client-cert-auth",
@@ -85,22 +85,22 @@ internal static class SecuritySettings
         "list",
         null,
         SettingRule.OneOf("client", "peer", "web"),
-        "The ports that take plaintext beside TLS, while a cluster moves to TLS")
+        "The ports that accept plaintext as well as TLS, while a cluster moves to TLS")
     {
         IsList = true,
         DefaultText = "none",
     };
 
     public static Setting WebPasswordFile { get; } = File(
-        "web-password-file", "The password of the user paxos for the page, the log, the status and the metrics");
+        "web-password-file", "The password of the user paxos for the web UI, the log, the status and the metrics");
 
     public static Setting ShowKeys { get; } = new(
         "page-show-keys",
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether the page shows keys and values to everybody who can open it, while the cluster has no users. The option alone means "
-            + "true")
+        "Whether the web UI shows keys and values to everybody who can open it, while the cluster has no users. "
+        + "The option alone means true")
     {
         IsSwitch = true,
     };
@@ -118,7 +118,7 @@ internal static class SecuritySettings
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether a token ends auth-token-ttl after its login even while it is in use. The option alone means true")
+        "Whether a token expires auth-token-ttl after its login even while it is in use. The option alone means true")
     {
         IsSwitch = true,
     };
@@ -158,7 +158,7 @@ internal static class SecuritySettings
         string.Concat(name.Split('=')[0].Replace(Setting.EnvironmentPrefix, "", StringComparison.Ordinal).Where(char.IsAsciiLetter))
             .ToLowerInvariant() switch
         {
-            "autotls" or "peerautotls" => "A self-signed certificate proves nothing. Make certificates with 'paxosctl tls create'.",
+            "autotls" or "peerautotls" => "A self-signed certificate does not authenticate. Make certificates with 'paxosctl tls create'.",
             "peerclientcertauth" => "With peer-cert-file, nodes always demand each other's certificates. Remove it.",
             "peercertallowedcn" or "peercertallowedhostname" =>
                 "A node's certificate names it in the URI paxos://CLUSTER/ROLE/NODE. Set cluster-name to keep clusters of one CA apart.",

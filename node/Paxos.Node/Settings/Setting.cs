@@ -17,7 +17,7 @@ internal sealed record Setting(string Name, string Unit, string? Default, Settin
     /// <summary>Whether its option without a value means <c>true</c>.</summary>
     public bool IsSwitch { get; init; }
 
-    /// <summary>Whether it may stand in a settings file; only the file's own path may not.</summary>
+    /// <summary>Whether it may appear in a settings file; only the file's own path may not.</summary>
     public bool IsInFile { get; init; } = true;
 
     /// <summary>Describes the default in the help text where it is no fixed value.</summary>

@@ -2,7 +2,7 @@ using Paxos.Api.Text;
 
 namespace Paxos.Node.Settings;
 
-/// <summary>Everything that is wrong with the settings, so that one start reports every mistake.</summary>
+/// <summary>Everything that is wrong with the settings, so that one start reports every error.</summary>
 internal sealed class SettingErrors
 {
     private readonly List<string> messages = [];

@@ -39,7 +39,8 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
     {
         if (settings.Text(ArchiveSettings.BeginAllowEmpty) == "true" && !settings.Has(ArchiveSettings.RestoreFrom))
         {
-            errors.Add("begin-allow-empty is true and restore-from is missing, so nothing would be restored. Give that the archive's URL.");
+            errors.Add("begin-allow-empty is true and restore-from is missing, so nothing would be restored. "
+                + "Set restore-from to the archive's URL.");
         }
     }
 
@@ -49,19 +50,19 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
         var hasDisk = settings.HasRole(Role.Acceptor) || settings.HasRole(Role.Learner);
         if (hasDisk && !settings.Has(SettingTable.Data))
         {
-            errors.Add($"data is missing: the roles acceptor and learner keep a disk. The role is {roles}.");
+            errors.Add($"data is missing: the roles acceptor and learner store data. The role is {roles}.");
         }
 
         if (!hasDisk && settings.TryGet(SettingTable.Data, out var data))
         {
-            errors.Add($"data must not be given: only the roles acceptor and learner keep a disk. It is \"{data.Items[0]}\" "
-                + $"({data.Source}), the role is {roles}.");
+            errors.Add("data must not be given: only the roles acceptor and learner store data. "
+                + $"It is \"{data.Items[0]}\" ({data.Source}), the role is {roles}.");
         }
 
         if (!settings.HasRole(Role.Client) && settings.TryGet(SettingTable.ClientPorts, out var ports))
         {
-            errors.Add($"client-ports must not be given: only the role client takes applications. They are "
-                + $"{string.Join(',', ports.Items)} ({ports.Source}), the role is {roles}.");
+            errors.Add("client-ports must not be given: only the role client serves applications. "
+                + $"They are {string.Join(',', ports.Items)} ({ports.Source}), the role is {roles}.");
         }
     }
 
@@ -124,8 +125,8 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
         var maximum = settings.Number(SettingTable.ElectionMaximum);
         if (minimum < 4 * heartbeat)
         {
-            errors.Add($"election-minimum-milliseconds must be at least four times heartbeat-milliseconds, so that one lost frame "
-                + $"deposes nobody. They are {minimum} and {heartbeat}.");
+            errors.Add("election-minimum-milliseconds must be at least four times heartbeat-milliseconds, "
+                + $"so that one lost heartbeat does not cause an election. They are {minimum} and {heartbeat}.");
         }
 
         if (maximum <= minimum)

@@ -64,7 +64,7 @@ internal static class SettingTable
     };
 
     public static Setting WebPort { get; } = new(
-        "web-port", "port", "8000", SettingRule.Number(1, 65_535), "The page, status, metrics and probes (HTTP/1.1)");
+        "web-port", "port", "8000", SettingRule.Number(1, 65_535), "The port for the web UI, status, metrics and probes (HTTP/1.1)");
 
     public static Setting ClientPorts { get; } = new(
         "client-ports",
@@ -89,7 +89,7 @@ internal static class SettingTable
     };
 
     public static Setting PeerPort { get; } = new(
-        "peer-port", "port", "7000", SettingRule.Number(1, 65_535), "Other nodes and the admin service (gRPC)");
+        "peer-port", "port", "7000", SettingRule.Number(1, 65_535), "The port for other nodes and the admin service (gRPC)");
 
     public static Setting KeepAliveInterval { get; } = new(
         "grpc-keepalive-interval",
@@ -103,10 +103,10 @@ internal static class SettingTable
         "duration",
         "10s",
         SettingRule.Duration("0s", "8760h"),
-        "How long the answer to a ping may take before the node closes the connection. 0 means no pings");
+        "How long the response to a ping may take before the node closes the connection. 0 means no pings");
 
     public static Setting ClusterId { get; } = new(
-        "cluster-id", "16 hex digits", null, SettingRule.ClusterId, "The only cluster to belong to")
+        "cluster-id", "16 hex digits", null, SettingRule.ClusterId, "The id of the only cluster that this node may join")
     {
         DefaultText = "whichever the acceptors form",
     };
@@ -127,8 +127,8 @@ internal static class SettingTable
         "seconds",
         Text(Defaults.ReplaceAfterMilliseconds / 1_000),
         SettingRule.Number(0, 86_400),
-        "How long an acceptor's disk must be silent before a blank one under its name takes its place. 0 means never. The "
-            + "leader's value counts, so give all proposers the same");
+        "How long an acceptor must be unreachable before a node with its name and an empty data folder replaces it. 0 means never. "
+        + "The leader's value applies, so give all proposers the same");
 
     public static Setting Heartbeat { get; } = new(
         "heartbeat-milliseconds",
@@ -183,16 +183,16 @@ internal static class SettingTable
         "word",
         "false",
         SettingRule.Boolean,
-        "Whether one learner's snapshot will do when full disks are about to stop all writes. If that learner's disk is then lost "
-            + "too, so is what was trimmed. Proposers read this setting");
+        "Whether one learner's snapshot suffices for trimming when full disks are about to stop all writes. "
+        + "If that learner's disk is then lost too, so is what was trimmed. Proposers read this setting");
 
     public static Setting Memory { get; } = new(
         "memory-mebibytes",
         "MiB",
         null,
         SettingRule.Number(128, 1 << 24),
-        "How much memory the process may take. The store, requests and answers get shares of it. If the container's limit is "
-            + "lower, that counts")
+        "How much memory the process may take. The store, requests and responses get shares of it. If the container's limit is lower, "
+        + "that counts")
     {
         DefaultText = "the container's limit, or the machine's memory",
     };
@@ -281,15 +281,15 @@ internal static class SettingTable
         Milliseconds,
         Text(GossipDefaults.AckTimeoutMilliseconds),
         SettingRule.Number(10, 5_000),
-        "How long a probed node may take to answer before others probe it, too. Keep it below the probe interval, and above "
-            + "nearly every round trip of the network");
+        "How long a probed node may take to respond before others probe it, too. Keep it below the probe interval, "
+        + "and above nearly every round trip of the network");
 
     public static Setting GossipIndirectProbes { get; } = new(
         "gossip-indirect-probes",
         "number",
         Text(GossipDefaults.IndirectProbes),
         SettingRule.Number(0, 16),
-        "How many other nodes probe one that did not answer; a higher value tolerates more loss between two nodes");
+        "How many other nodes probe one that did not respond; a higher value tolerates more loss between two nodes");
 
     public static Setting GossipSuspicionMultiplier { get; } = new(
         "gossip-suspicion-multiplier",

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Paxos.Node.Settings;
 
-/// <summary>Values as YAML and the tools that fill templates write them.</summary>
+/// <summary>Normalizes numbers and booleans as YAML and templating tools write them.</summary>
 internal static class Spellings
 {
     /// <summary>The digits of a whole number with a point or an exponent, as Helm prints large ones; else the text.</summary>

@@ -3,7 +3,7 @@ using System.Security.Authentication;
 
 namespace Paxos.Node.Settings;
 
-/// <summary>The settings of TLS and of the page's password. The files are only named here; they are read while the node runs.</summary>
+/// <summary>The settings of TLS and of the web UI's password. The files are only named here; they are read while the node runs.</summary>
 internal sealed record TlsOptions
 {
     public const string DefaultClusterName = "paxos";
@@ -26,14 +26,14 @@ internal sealed record TlsOptions
     /// <summary>The suites of TLS 1.2 there; none: the runtime's defaults.</summary>
     public IReadOnlyList<TlsCipherSuite> CipherSuites { get; init; } = [];
 
-    /// <summary>The ports that take plaintext beside TLS.</summary>
+    /// <summary>The ports that accept plaintext beside TLS.</summary>
     public IReadOnlyList<PortKind> AllowPlain { get; init; } = [];
 
     public string? WebPasswordFile { get; init; }
 
     public bool HasCertificates => Server is not null || Peer is not null;
 
-    /// <summary>Whether the page asks for a password or a certificate.</summary>
+    /// <summary>Whether the web UI asks for a password or a certificate.</summary>
     public bool GuardsPage => WebPasswordFile is not null || Server?.CaFile is not null;
 
     public bool AllowsPlain(PortKind port) => AllowPlain.Contains(port);

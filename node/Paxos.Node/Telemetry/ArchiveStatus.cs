@@ -2,7 +2,7 @@ using Paxos.Backup.Writing;
 
 namespace Paxos.Node.Telemetry;
 
-/// <summary>A learner's archive, as that learner knows it.</summary>
+/// <summary>The state of continuous archiving, as one learner sees it.</summary>
 internal sealed record ArchiveStatus
 {
     public required string Url { get; init; }
@@ -10,10 +10,10 @@ internal sealed record ArchiveStatus
     /// <summary>Whether this learner uploads; the others repeat what it has logged.</summary>
     public required bool Uploads { get; init; }
 
-    /// <summary>Whether the state of twice the interval ago could be restored.</summary>
+    /// <summary>Whether the recovery point (RPO) is within twice the archive interval.</summary>
     public required bool Healthy { get; init; }
 
-    /// <summary>The same for a person, with the cause and since when.</summary>
+    /// <summary>The health as text, with the cause and start time of a problem.</summary>
     public required string Sentence { get; init; }
 
     /// <summary>The slot up to which it has everything but the learners' notes about the archive itself.</summary>
@@ -40,21 +40,21 @@ internal sealed record ArchiveStatus
     /// <summary>Since the process started.</summary>
     public required long UploadedBytes { get; init; }
 
-    /// <summary>How often since then this learner has met a gap or damage, or begun a timeline.</summary>
+    /// <summary>Gaps, damage and new timelines that this learner has encountered since it started.</summary>
     public required int Gaps { get; init; }
 
     /// <summary>8 hexadecimal digits.</summary>
     public required string Timeline { get; init; }
 
-    /// <summary>A sentence if the cluster began blank beside another one's backups; else empty.</summary>
+    /// <summary>A warning if the cluster started empty while the archive has another cluster's backups; otherwise empty.</summary>
     public required string OtherClusters { get; init; }
 
     public required VerificationState Verification { get; init; }
 
-    /// <summary>The same for a person.</summary>
+    /// <summary>The verification state as text.</summary>
     public required string VerificationSentence { get; init; }
 
-    /// <summary>Whether it is not healthy for another reason than a start.</summary>
+    /// <summary>Whether the archive is unhealthy for a reason other than startup.</summary>
     internal bool NeedsAttention { get; init; }
 
     internal bool IsVerificationMissing => Verification is VerificationState.Failed or VerificationState.Overdue;

@@ -6,8 +6,8 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Node.Telemetry;
 
 /// <summary>
-/// A <see cref="CapacityReport"/> in gossip, where it is a part of a member's list of conditions. Every version passes over the entries
-/// that it does not know; 0.5.0 knows all but <c>Limit</c>.
+/// Encodes a <see cref="CapacityReport"/> as entries in a member's gossiped conditions. Every version ignores unknown entries; 0.5.0
+/// knows all but <c>Limit</c>.
 /// </summary>
 internal static class CapacityText
 {

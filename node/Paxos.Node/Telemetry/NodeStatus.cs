@@ -8,7 +8,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Telemetry;
 
-/// <summary>Where everything that shows the node's status gets it from.</summary>
+/// <summary>Provides the node's status to everything that reports it.</summary>
 internal interface INodeStatusSource
 {
     /// <summary>
@@ -30,7 +30,7 @@ internal enum NodeCondition
     /// <summary>The process has started and reads its disk or looks for its peers.</summary>
     Starting = 1,
 
-    /// <summary>The cluster is being formed: not all of the initial acceptors have answered yet.</summary>
+    /// <summary>The cluster is being formed: not all of the initial acceptors have responded yet.</summary>
     Forming = 2,
 
     /// <summary>The acceptor's disk is blank in a formed cluster; it does not vote until it is admitted.</summary>
@@ -54,13 +54,15 @@ internal enum NodeCondition
     /// <summary>The node does its role's work.</summary>
     Ready = 9,
 
-    /// <summary>Another running node has the same name; a person must stop or rename one of them.</summary>
+    /// <summary>Another running node has the same name; an administrator must stop or rename one of them.</summary>
     NameConflict = 10,
 
-    /// <summary>The learner's state differs from another learner's at the same slot; it serves nothing until a person decides.</summary>
+    /// <summary>
+    /// The learner's state differs from another learner's at the same slot; it serves nothing until an administrator decides.
+    /// </summary>
     Diverged = 11,
 
-    /// <summary>A sync of the acceptor's disk has been under way for too long; the acceptor does not vote until it ends.</summary>
+    /// <summary>A sync of the acceptor's disk has been in flight for too long; the acceptor does not vote until it ends.</summary>
     DiskStalled = 12,
 
     /// <summary>A change of the acceptors has taken the acceptor's disk out.</summary>
@@ -68,8 +70,8 @@ internal enum NodeCondition
 }
 
 /// <summary>
-/// A node's state at one moment: the single source of <c>/status.json</c>, the page, <c>/metrics</c>, <c>/readyz</c> and the admin service.
-/// It never contains what users store. The JSON names are these in camel case; absent values are null, not left out.
+/// A node's state at one point in time: the single source of <c>/status.json</c>, the web UI, <c>/metrics</c>, <c>/readyz</c> and the
+/// admin service. It never contains what users store. The JSON names are these in camel case; absent values are null, not left out.
 /// </summary>
 internal sealed record NodeStatus
 {
@@ -147,13 +149,13 @@ internal sealed record NodeStatus
     /// <summary>Null without certificates.</summary>
     public TlsStatus? Tls { get; init; }
 
-    /// <summary>Whether users are on; false on a node whose roles do not know.</summary>
+    /// <summary>Whether authentication is enabled; false on a node whose roles do not know.</summary>
     public bool UsersEnabled { get; init; }
 
-    /// <summary>Whether the page asks for neither a password nor a certificate.</summary>
+    /// <summary>Whether the web UI asks for neither a password nor a certificate.</summary>
     public bool PageIsOpen { get; init; }
 
-    /// <summary>Sentences about certificates, passwords and space that a person should act on. They make no node unready.</summary>
+    /// <summary>Sentences about certificates, passwords and space that an administrator should act on. They make no node unready.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
     /// <summary>How far this node's wall clock is ahead of the median of the nodes' clocks; 0 within half a second.</summary>
@@ -179,19 +181,19 @@ internal sealed record NodeStatus
     /// <summary>All members that gossip knows, this node among them, by name.</summary>
     public required IReadOnlyList<ClusterMember> Members { get; init; }
 
-    /// <summary>Null where the process is no proposer.</summary>
+    /// <summary>Null where the process is not a proposer.</summary>
     public ProposerStatus? Proposer { get; init; }
 
-    /// <summary>Null where the process is no acceptor.</summary>
+    /// <summary>Null where the process is not an acceptor.</summary>
     public AcceptorStatus? Acceptor { get; init; }
 
-    /// <summary>Null where the process is no learner.</summary>
+    /// <summary>Null where the process is not a learner.</summary>
     public LearnerStatus? Learner { get; init; }
 
-    /// <summary>Null where the process is no client node.</summary>
+    /// <summary>Null where the process is not a client node.</summary>
     public ClientStatus? Client { get; init; }
 
-    /// <summary>Null where the process is no learner with an archive.</summary>
+    /// <summary>Null where the process is not a learner with an archive.</summary>
     public ArchiveStatus? Archive { get; init; }
 
     /// <summary>Whether this node is what etcd calls a learner: a member that votes only after its promotion.</summary>
@@ -253,7 +255,7 @@ internal sealed record ClusterMember
     /// <summary>Milliseconds since its process started, as it reports.</summary>
     public required long AgeMilliseconds { get; init; }
 
-    /// <summary>Milliseconds since any node last had contact with it; 0 while it answers.</summary>
+    /// <summary>Milliseconds since any node last had contact with it; 0 while it responds.</summary>
     public long AwayMilliseconds { get; init; }
 
     /// <summary>Milliseconds since the cluster passed the slot that this learner is at; 0 while it keeps up.</summary>
@@ -285,12 +287,12 @@ internal enum ClusterHealthState
 /// <summary>Whether the cluster serves, as one node concludes from what all nodes report.</summary>
 /// <param name="State">The result in one word.</param>
 /// <param name="MayFail">How many nodes of any kind may fail at once without a change of <paramref name="State"/>.</param>
-/// <param name="Sentence">The same for a person, with the reason and what to do.</param>
+/// <param name="Sentence">The state as text, with the reason and what to do.</param>
 internal sealed record ClusterHealth(ClusterHealthState State, int MayFail, string Sentence)
 {
     /// <summary>The health before a node has heard from the others.</summary>
     public static ClusterHealth Starting { get; } = new(
-        ClusterHealthState.DoesNotServe, 0, "does not serve: this node starts and has not reached the others yet");
+        ClusterHealthState.DoesNotServe, 0, "does not serve: this node is starting and has not reached the others yet");
 
     /// <summary>Whether the sentence names something that is slow, or a timeout that is too short.</summary>
     [JsonIgnore]

@@ -67,7 +67,7 @@ internal sealed record AcceptorStatus
     /// <summary>Milliseconds that the slowest fsync since the process started took.</summary>
     public required double FsyncMaxMs { get; init; }
 
-    /// <summary>Milliseconds for which an fsync has been under way; 0 when none is.</summary>
+    /// <summary>Milliseconds for which an fsync has been in flight; 0 when none is.</summary>
     public double FsyncUnderWayMs { get; init; }
 
     /// <summary>Slots whose record on disk is damaged and not yet repaired from others.</summary>
@@ -106,13 +106,13 @@ internal sealed record LearnerStatus
     /// <summary>Client sessions that the replicated state remembers.</summary>
     public required long Sessions { get; init; }
 
-    /// <summary>Milliseconds for which a lease has been due by this learner's own clock while cluster time stood still; else 0.</summary>
+    /// <summary>Milliseconds by which a lease's expiry is overdue on this learner's clock while cluster time is stalled; else 0.</summary>
     public long LeaseOverdueMilliseconds { get; init; }
 
     /// <summary>Bytes of keys and values, old revisions included.</summary>
     public required long StoreBytes { get; init; }
 
-    /// <summary>Its large values; null until the store keeps them apart.</summary>
+    /// <summary>Its separated values; null until key-value separation is enabled.</summary>
     public ValuesStatus? Values { get; init; }
 
     public OperationCounts Operations { get; init; }
@@ -126,7 +126,7 @@ internal sealed record LearnerStatus
     /// <summary>Bytes of that snapshot.</summary>
     public required long SnapshotBytes { get; init; }
 
-    /// <summary>Idle, Writing, Fetching, or Failed while the disk has no room for a new one.</summary>
+    /// <summary>Idle, Writing, Fetching, or Failed while the disk has no space for a new one.</summary>
     public required string SnapshotState { get; init; }
 
     public QuotaStatus Quotas { get; init; } = new();
@@ -141,7 +141,7 @@ internal sealed record ClientStatus
     /// <summary>Sessions that it holds.</summary>
     public required long Sessions { get; init; }
 
-    /// <summary>Requests that wait for their answer.</summary>
+    /// <summary>Requests that wait for their response.</summary>
     public required long Pending { get; init; }
 
     /// <summary>Requests since the process started.</summary>
@@ -160,7 +160,7 @@ internal sealed record ClientStatus
 /// <summary>A learner's large values.</summary>
 /// <param name="Bytes">Of all versions.</param>
 /// <param name="Missing">Values that are damaged, or have not come from another learner yet.</param>
-/// <param name="Unwritten">Values from before the store kept them apart that are in no file yet.</param>
+/// <param name="Unwritten">Values that predate key-value separation and are not in a value file yet.</param>
 /// <param name="BlockingReads">Values for which the event loop has waited since the store was loaded.</param>
 internal sealed record ValuesStatus(
     long Count, long Bytes, long CachedBytes, long Missing, long Unwritten, long BlockingReads, ValueStatus Files);

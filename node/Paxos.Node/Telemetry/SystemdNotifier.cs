@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Paxos.Node.Telemetry;
 
-/// <summary>Tells systemd how the start goes, by sd_notify(3). Does nothing where the node is not its service.</summary>
+/// <summary>Reports startup progress to systemd by sd_notify(3). Does nothing if the node is not a systemd service.</summary>
 internal sealed partial class SystemdNotifier(ILogger<SystemdNotifier> logger)
 {
     private static readonly TimeSpan Extension = TimeSpan.FromSeconds(90);
@@ -36,6 +36,6 @@ internal sealed partial class SystemdNotifier(ILogger<SystemdNotifier> logger)
         }
     }
 
-    [LoggerMessage(3212, LogLevel.Warning, "systemd cannot be told that the node is ready. NOTIFY_SOCKET is {Path}: {Reason}")]
+    [LoggerMessage(3212, LogLevel.Warning, "systemd cannot be notified that the node is ready. NOTIFY_SOCKET is {Path}: {Reason}")]
     private partial void LogNotifyFailed(string path, string reason);
 }

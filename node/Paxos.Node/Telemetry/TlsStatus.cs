@@ -3,7 +3,7 @@ namespace Paxos.Node.Telemetry;
 /// <summary>A node's certificates and connections. Whoever issues certificates waits for this before each next step.</summary>
 internal sealed record TlsStatus
 {
-    /// <summary>The ports that take plaintext beside TLS; with any, the cluster is moving.</summary>
+    /// <summary>The ports that accept plaintext beside TLS; with any, the cluster is migrating to TLS.</summary>
     public required IReadOnlyList<string> AllowPlain { get; init; }
 
     public required IReadOnlyList<CertificateStatus> Certificates { get; init; }

@@ -39,7 +39,7 @@ internal sealed class CatchUp(int mebibytes, TextWriter progress)
         late.Start();
         await UntilAsync("learner2 has caught up", async () => (await late.LookAsync())?.AppliedTo >= target);
         var seconds = clock.Elapsed.TotalSeconds;
-        var snapshot = late.Log.Contains("goes on from the snapshot", StringComparison.Ordinal) ? "by snapshot and log" : "by log alone";
+        var snapshot = late.Log.Contains(" from the snapshot", StringComparison.Ordinal) ? "by snapshot and log" : "by log alone";
         return
         [
             new Figure(

@@ -28,7 +28,7 @@ public sealed class AccidentTests : IDisposable
         {
             members.Kill(0);
             members.Start(0, members.InitialCluster(0));
-            await members.UntilLogAsync(0, "has begun a cluster of its own");
+            await members.UntilLogAsync(0, "has formed a cluster of its own");
             Assert.Equal(503, (await members.ReadAsync(0, "/readyz")).Status);
             Assert.NotEqual(0, (await members.TryEtcdctlAsync(0, "--command-timeout=1s", "put", "colour", "lost")).ExitCode);
         }
@@ -56,7 +56,7 @@ public sealed class AccidentTests : IDisposable
         Assert.Contains("not a directory", etcd.Output, StringComparison.Ordinal);
         File.Delete($"{members.DataOf(0)}/member");
         Directory.CreateDirectory($"{members.DataOf(0)}/member/wal");
-        Assert.Contains("To go on with the node's data, move member/ away", await members.RefusalOfAsync(0), StringComparison.Ordinal);
+        Assert.Contains("To continue with the node's data, move member/ away", await members.RefusalOfAsync(0), StringComparison.Ordinal);
         Directory.Delete($"{members.DataOf(0)}/member", recursive: true);
         await members.ServeAsync([0]);
         Assert.Equal("green", await members.GetAsync(0, "colour"));

@@ -55,7 +55,7 @@ public sealed class AdminRelayTests
             () => Relay("acceptor1", closed.Endpoint).ReadStatusAsync("acceptor1", default));
 
         Assert.Equal(StatusCode.Unavailable, failure.StatusCode);
-        Assert.StartsWith($"acceptor1 does not answer on {closed.Endpoint}: ", failure.Status.Detail, StringComparison.Ordinal);
+        Assert.StartsWith($"acceptor1 does not respond on {closed.Endpoint}: ", failure.Status.Detail, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class AdminRelayTests
             () => Relay("acceptor1", silent.Endpoint).ReadStatusAsync("acceptor1", default));
 
         Assert.Equal(StatusCode.Unavailable, failure.StatusCode);
-        Assert.StartsWith($"acceptor1 does not answer on {silent.Endpoint}: ", failure.Status.Detail, StringComparison.Ordinal);
+        Assert.StartsWith($"acceptor1 does not respond on {silent.Endpoint}: ", failure.Status.Detail, StringComparison.Ordinal);
         Assert.True(clock.Elapsed >= AdminRelay.Timeout * 0.9, $"The relay gave up after only {clock.Elapsed}.");
         TestRun.AssertTookAtMost(AdminRelay.Timeout * 5, clock.Elapsed, "giving up on the member");
     }
@@ -88,14 +88,14 @@ public sealed class AdminRelayTests
         var options = NodeOptionsReader.Read(settings, new Dictionary<string, string>(), out _)!;
 
         var status = relay.ReadStatusAsync("far", default);
-        var report = members.AskAllAsync(_ => true, () => new GetStatusResponse(), (_, call) => AskAsync(call));
+        var report = members.CallAllAsync(_ => true, () => new GetStatusResponse(), (_, call) => AskAsync(call));
         var list = new MemberAttributes(relay, new([]), options, TimeProvider.System).DescribeAsync([new() { Name = "far" }]);
 
         Assert.Equal(["http://far:2379"], Assert.Single(await list).ClientURLs);
         Assert.Empty((await report).Missing);
         Assert.NotEmpty(await status);
 
-        // The fake has no service for reports, so the question takes its deadline to the admin service.
+        // The fake has no service for reports, so the query takes its deadline to the admin service.
         AsyncUnaryCall<GetStatusResponse> AskAsync(CallOptions call) => new Admin.AdminClient(admin.Channel).GetStatusAsync(new(), call);
     }
 
@@ -178,7 +178,7 @@ public sealed class AdminRelayTests
 
         public GrpcChannel Channel => field ??= GrpcChannel.ForAddress($"http://{Address}");
 
-        /// <summary>Stands for the way to a distant member, which also tells its client URL.</summary>
+        /// <summary>Simulates the link to a distant member, which also reports its client URL.</summary>
         public TimeSpan Delay { get; set; }
 
         public static async Task<FakeAdmin> StartAsync()

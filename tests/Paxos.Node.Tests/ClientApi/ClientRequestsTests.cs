@@ -41,7 +41,7 @@ public sealed class ClientRequestsTests
         requests.Complete(new ClientResponse(Taken()[0].RequestId, ClientResponseKind.Done, default, ""));
     }
 
-    // Another client node answers sooner than this one finds leader and learner.
+    // Another client node responds sooner than this one finds leader and learner.
     [Fact]
     public async Task A_node_that_has_not_joined_rejects_requests_at_once()
     {
@@ -64,7 +64,7 @@ public sealed class ClientRequestsTests
     }
 
     [Fact]
-    public async Task A_stopping_node_rejects_new_requests_and_ends_those_that_take_too_long()
+    public async Task A_stopping_node_rejects_new_requests_and_fails_those_that_take_too_long()
     {
         var requests = Open(inbox);
         var asking = SendAsync(requests);

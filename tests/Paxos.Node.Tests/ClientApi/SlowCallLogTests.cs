@@ -127,14 +127,14 @@ public sealed class SlowCallLogTests : IDisposable
     }
 
     [Fact]
-    public async Task An_answer_that_gets_no_memory_has_waited_for_admission()
+    public async Task A_response_that_gets_no_memory_has_waited_for_admission()
     {
         await using var port = await StartAsync();
         await port.PutAsync("k", new string('v', 1_200_000));
         var budget = port.Services.GetRequiredService<ResponseBudget>();
         var everything = new RangeOperation("k"u8.ToArray(), "l"u8.ToArray(), 0, 0, 0);
         var context = new HttpCallContext(new Microsoft.AspNetCore.Http.DefaultHttpContext(), DateTime.MaxValue);
-        var bytes = port.Services.GetRequiredService<MemoryShares>().AnswerBytes;
+        var bytes = port.Services.GetRequiredService<MemoryShares>().ResponseBytes;
         using var held = await budget.ReserveBufferedAsync(everything, bytes, port.Services.GetRequiredService<StoreGateway>(), context);
         using var call = port.Kv.DeleteRangeAsync(new() { Key = Bytes("k"), RangeEnd = Bytes("l"), PrevKv = true });
 

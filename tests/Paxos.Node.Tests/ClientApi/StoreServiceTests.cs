@@ -51,7 +51,7 @@ public sealed class StoreServiceTests
     }
 
     [Fact]
-    public async Task A_large_page_holds_its_room_until_its_caller_has_taken_it()
+    public async Task A_large_page_holds_its_reservation_until_its_caller_has_read_it()
     {
         var found = new Paxos.Protocol.Store.KeyValue("k"u8.ToArray(), new byte[3_000_000], 2, 3, 4);
         var read = new TaskCompletionSource();
@@ -85,8 +85,8 @@ public sealed class StoreServiceTests
     [InlineData(ClientResponseKind.Overloaded, StatusCode.ResourceExhausted, "Nothing was stored")]
     [InlineData(ClientResponseKind.NoSpace, StatusCode.ResourceExhausted, "Nothing was stored")]
     [InlineData(ClientResponseKind.Unavailable, StatusCode.Unavailable, "Nothing was stored")]
-    [InlineData(ClientResponseKind.ResultUnknown, StatusCode.DeadlineExceeded, "may or may not have happened")]
-    [InlineData(ClientResponseKind.SessionExpired, StatusCode.Aborted, "may or may not have happened")]
+    [InlineData(ClientResponseKind.ResultUnknown, StatusCode.DeadlineExceeded, "may or may not have been applied")]
+    [InlineData(ClientResponseKind.SessionExpired, StatusCode.Aborted, "may or may not have been applied")]
     public async Task A_failure_says_whether_the_request_may_have_been_done(ClientResponseKind kind, StatusCode code, string words)
     {
         await using var port = await ClientPort.StartAsync(request => new ClientResponse(request.RequestId, kind, default, "a reason"));
@@ -163,12 +163,12 @@ public sealed class StoreServiceTests
     public async Task A_failure_does_not_name_the_health_of_a_cluster_that_serves()
     {
         await using var port = await ClientPort.StartAsync(
-            request => new ClientResponse(request.RequestId, ClientResponseKind.Unavailable, default, "this node stops"));
+            request => new ClientResponse(request.RequestId, ClientResponseKind.Unavailable, default, "this node is shutting down"));
         port.Requests.Health = new ClusterHealth(ClusterHealthState.Serves, 1, "serves, and 1 may fail");
 
         var failure = await Assert.ThrowsAsync<RpcException>(async () => await port.Store.AppendAsync(new AppendRequest()));
 
-        Assert.Equal("Not in time: this node stops. Nothing was stored.", failure.Status.Detail);
+        Assert.Equal("Timed out: this node is shutting down. Nothing was stored.", failure.Status.Detail);
         Assert.Null(failure.Trailers.GetValue(GrpcHeaders.ServiceTrailer));
     }
 

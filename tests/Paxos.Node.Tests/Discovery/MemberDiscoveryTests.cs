@@ -25,7 +25,7 @@ public sealed class MemberDiscoveryTests
     [InlineData("b", "http://b:1", "is full: it has a=http://a:1")]
     [InlineData("a", "http://b:1", "its own --name and peer URL")]
     [InlineData("b", "http://a:1", "its own --name and peer URL")]
-    public async Task A_member_that_does_not_fit_is_told_why_and_leaves_nothing(string name, string url, string expected)
+    public async Task A_member_that_does_not_fit_gets_the_reason_and_leaves_nothing(string name, string url, string expected)
     {
         await using var service = await EtcdPort.StartAsync();
         await service.PutAsync(SizeKey, "1");

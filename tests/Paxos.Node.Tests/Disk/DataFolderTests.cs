@@ -39,7 +39,7 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [Fact]
-    public void A_folder_that_another_process_holds_is_rejected_until_that_process_ends()
+    public void A_folder_that_another_process_holds_is_rejected_until_that_process_exits()
     {
         DataFolder.Open(scratch.Path).Dispose();
         using var holder = Shell.Start("flock", "-x", scratch.Sub("lock"), "cat");

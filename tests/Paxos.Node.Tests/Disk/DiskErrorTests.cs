@@ -39,7 +39,7 @@ public sealed class DiskErrorTests
 
     [Theory]
     [MemberData(nameof(PassingErrors))]
-    public void A_journal_without_room_goes_on_and_reports_it_until_there_is_some(string call, int errno)
+    public void A_journal_without_space_continues_and_reports_it_until_there_is_some(string call, int errno)
     {
         var disk = new CrashableDisk();
         var faulty = new FaultyDisk(disk);
@@ -69,7 +69,7 @@ public sealed class DiskErrorTests
 
     [Theory]
     [MemberData(nameof(EndingErrors))]
-    public void Any_other_error_ends_the_journal_with_the_call_that_failed(string call, int errno)
+    public void Any_other_error_stops_the_journal_with_the_call_that_failed(string call, int errno)
     {
         var disk = new CrashableDisk();
         var faulty = new FaultyDisk(disk);
@@ -89,7 +89,7 @@ public sealed class DiskErrorTests
 
     [Theory]
     [MemberData(nameof(PassingErrors))]
-    public void A_start_without_room_succeeds_or_names_the_call_and_the_next_one_has_everything(string call, int errno)
+    public void A_start_without_space_succeeds_or_names_the_call_and_the_next_one_has_everything(string call, int errno)
     {
         foreach (var lengths in new int[][] { [], [100], [Large, Large, Large, Large] })
         {
@@ -111,7 +111,7 @@ public sealed class DiskErrorTests
 
     [Theory]
     [MemberData(nameof(PassingErrors))]
-    public void A_snapshot_without_room_is_given_up_and_gives_its_space_back(string call, int errno)
+    public void A_snapshot_without_space_is_given_up_and_gives_its_space_back(string call, int errno)
     {
         var disk = new CrashableDisk();
         var faulty = new FaultyDisk(disk) { Fault = (call, (Errno)errno) };
@@ -127,9 +127,9 @@ public sealed class DiskErrorTests
         Assert.Contains(SnapshotFile.NameOf(new Slot(200)), disk.List());
     }
 
-    /// <summary>A write that found no room after the first pair of copies: the next one must not touch that pair first.</summary>
+    /// <summary>A write that found no space after the first pair of copies: the next one must not touch that pair first.</summary>
     [Fact]
-    public void A_superblock_that_found_no_room_is_written_again_and_a_crash_at_any_time_leaves_one()
+    public void A_superblock_that_found_no_space_is_written_again_and_a_crash_at_any_time_leaves_one()
     {
         for (var failing = 0; failing < SuperblockFile.Copies; failing++)
         {

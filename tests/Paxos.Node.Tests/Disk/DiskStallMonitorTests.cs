@@ -14,7 +14,7 @@ public sealed class DiskStallMonitorTests : IDisposable
     public void Dispose() => ring.Dispose();
 
     [Fact]
-    public void A_call_is_measured_while_it_is_under_way()
+    public void A_call_is_measured_while_it_is_in_flight()
     {
         using var monitor = NewMonitor();
         Assert.Equal(TimeSpan.Zero, monitor.CallDuration);
@@ -29,7 +29,7 @@ public sealed class DiskStallMonitorTests : IDisposable
     }
 
     [Fact]
-    public void A_disk_that_does_not_answer_is_logged_once_and_so_is_its_return()
+    public void A_disk_that_does_not_respond_is_logged_once_and_so_is_its_return()
     {
         using var monitor = NewMonitor();
         using (monitor.Begin("fdatasync"))
@@ -40,11 +40,11 @@ public sealed class DiskStallMonitorTests : IDisposable
             clock.Advance(TimeSpan.FromMilliseconds(1));
             monitor.CheckForStall();
             monitor.CheckForStall();
-            Assert.Contains("The disk of /data has not answered for 1.0 s (fdatasync).", Assert.Single(Lines()), StringComparison.Ordinal);
+            Assert.Contains("The disk of /data has not responded for 1.0 s (fdatasync).", Assert.Single(Lines()), StringComparison.Ordinal);
             clock.Advance(TimeSpan.FromSeconds(19));
         }
 
-        Assert.Equal("The disk of /data answers again: fdatasync took 20.0 s.", Lines()[^1]);
+        Assert.Equal("The disk of /data responds again: fdatasync took 20.0 s.", Lines()[^1]);
         Assert.Equal(2, Lines().Count);
     }
 

@@ -98,7 +98,7 @@ internal static class JournalBench
     /// <summary>The same without the padding.</summary>
     public static int UsedBytes(int length) => GroupHeader.Size + GroupBody.RecordOverhead + length;
 
-    /// <summary>Turns one bit over.</summary>
+    /// <summary>Flips one bit.</summary>
     public static void Flip(CrashableDisk disk, string name, int offset, int bit = 0) => disk.Damage(name, bytes =>
     {
         bytes[offset] ^= (byte)(1 << bit);

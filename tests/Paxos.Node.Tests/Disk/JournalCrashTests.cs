@@ -186,7 +186,7 @@ public sealed class JournalCrashTests
         }
         catch (PowerLossException)
         {
-            // The process is gone; the test goes on with what the disk kept.
+            // The process is gone; the test continues with what the disk kept.
         }
 
         disk.BeforeChange = null;

@@ -6,8 +6,8 @@ using static Paxos.Node.Tests.Disk.JournalBench;
 namespace Paxos.Node.Tests.Disk;
 
 /// <summary>
-/// A torn tail is told from corruption (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST
-/// 2018, section 3.3.2): what was never acknowledged is cut, what was acknowledged is never read as "no vote".
+/// A torn tail is distinguished from corruption (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018,
+/// section 3.3.2): what was never acknowledged is cut, what was acknowledged is never read as "no vote".
 /// </summary>
 public sealed class JournalRecoveryTests
 {
@@ -77,7 +77,7 @@ public sealed class JournalRecoveryTests
             var disk = written.AfterKill();
             Flip(disk, FirstSegment, start + offset, offset % 8);
 
-            // Twice: the second start sees the tail that the first one wrote anew.
+            // Twice: the second start sees the tail that the first one wrote again.
             for (var opening = 0; opening < 2; opening++)
             {
                 var found = Open(disk);
@@ -161,7 +161,7 @@ public sealed class JournalRecoveryTests
     [Fact]
     public void A_damaged_body_before_a_torn_write_was_acknowledged_and_stays_known_as_faulty()
     {
-        // The torn write of group 3 can only have begun after the fdatasync of group 2 had returned.
+        // The torn write of group 3 can only have started after the fdatasync of group 2 had returned.
         var disk = Written(100, 5000, 300);
         Flip(disk, FirstSegment, OffsetOf(2, 100) + 300);
         Flip(disk, FirstSegment, OffsetOf(3, 100, 5000) + 3);
@@ -176,7 +176,7 @@ public sealed class JournalRecoveryTests
     }
 
     [Fact]
-    public void Two_damaged_neighbours_of_which_no_header_tells_quarantine_the_disk_and_change_nothing()
+    public void Two_damaged_neighbours_that_no_header_describes_quarantine_the_disk_and_change_nothing()
     {
         var disk = Written(Lengths);
         Flip(disk, FirstSegment, OffsetOf(2, Lengths) + 20);

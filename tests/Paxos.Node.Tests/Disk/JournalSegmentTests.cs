@@ -35,7 +35,7 @@ public sealed class JournalSegmentTests
     }
 
     [Fact]
-    public void Groups_go_on_in_the_next_segment_and_are_found_through_all_of_them()
+    public void Groups_continue_in_the_next_segment_and_are_found_through_all_of_them()
     {
         var disk = Written(Large, Large, Large, Large, 100, Large, Large, Large);
 
@@ -166,7 +166,7 @@ public sealed class JournalSegmentTests
     }
 
     [Fact]
-    public void A_group_that_no_segment_could_hold_is_rejected_and_the_journal_goes_on()
+    public void A_group_that_no_segment_could_hold_is_rejected_and_the_journal_continues()
     {
         using var journal = Open(new CrashableDisk()).Journal;
 

@@ -5,15 +5,13 @@ using static Paxos.Node.Tests.Disk.JournalBench;
 
 namespace Paxos.Node.Tests.Disk;
 
-/// <summary>
-/// A full disk takes no votes, goes on promising, and starts (L5: a full disk that needs space to start).
-/// </summary>
+/// <summary>A full disk takes no votes, continues promising, and starts (L5: a full disk that needs space to start).</summary>
 public sealed class JournalSpaceTests
 {
     private const int Large = (16 * 1024) - GroupHeader.Size - GroupBody.RecordOverhead;
 
     [Fact]
-    public void A_full_disk_takes_essential_groups_only_until_it_has_room_again()
+    public void A_full_disk_takes_essential_groups_only_until_it_has_space_again()
     {
         var disk = new CrashableDisk();
         using var journal = Open(disk).Journal;
@@ -111,7 +109,7 @@ public sealed class JournalSpaceTests
     }
 
     [Fact]
-    public void A_start_that_crashed_while_it_wrote_the_tail_anew_leaves_a_file_that_the_next_one_uses()
+    public void A_start_that_crashed_while_it_wrote_the_tail_again_leaves_a_file_that_the_next_one_uses()
     {
         var disk = Written(Large, 10);
         disk.Capacity = disk.UsedBytes;

@@ -78,6 +78,6 @@ public sealed class JournalThreadTests : IDisposable
         Assert.Equal(errno, Assert.Single(failures).Errno);
         Assert.Equal(1, calls);
         Assert.Equal(0, released.CurrentCount);
-        Assert.False(writer.HasRoom);
+        Assert.False(writer.HasCapacity);
     }
 }

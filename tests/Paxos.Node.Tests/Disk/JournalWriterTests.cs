@@ -132,7 +132,7 @@ public sealed class JournalWriterTests : IDisposable
         Assert.Throws<ArgumentException>(() => writer.Pass([Vote(1, 16 * 1024)], []));
 
     [Fact]
-    public void A_record_for_the_superblock_is_written_in_its_turn()
+    public void A_record_for_the_superblock_is_written_in_order()
     {
         var trim = new TrimRecord(new Slot(1));
         writer.Pass([Promise(1), trim], [Message(1)]);
@@ -145,16 +145,16 @@ public sealed class JournalWriterTests : IDisposable
     }
 
     [Fact]
-    public void There_is_no_room_while_too_many_bytes_wait()
+    public void There_is_no_capacity_while_too_many_bytes_wait()
     {
         writer.Pass([Vote(1, 9_000)], []);
-        Assert.True(writer.HasRoom);
+        Assert.True(writer.HasCapacity);
         writer.Pass([Vote(2, 9_000)], []);
-        Assert.False(writer.HasRoom);
+        Assert.False(writer.HasCapacity);
 
         writer.Perform(JournalWork.WriteGroup);
 
-        Assert.True(writer.HasRoom);
+        Assert.True(writer.HasCapacity);
     }
 
     [Fact]
@@ -203,7 +203,7 @@ public sealed class JournalWriterTests : IDisposable
     }
 
     [Fact]
-    public void On_a_full_disk_votes_wait_promises_pass_and_room_is_noticed()
+    public void On_a_full_disk_votes_wait_promises_pass_and_space_is_noticed()
     {
         disk.Capacity = disk.UsedBytes;
         for (var number = 1UL; number <= 3; number++)
@@ -256,7 +256,7 @@ public sealed class JournalWriterTests : IDisposable
     }
 
     [Fact]
-    public void Answers_that_wait_for_a_disk_that_hangs_are_bounded_and_no_request_to_the_host_is_lost()
+    public void Serves_that_wait_for_a_disk_that_hangs_are_bounded_and_no_request_to_the_host_is_lost()
     {
         var bounded = NewWriter(journal, new JournalWriterOptions { WaitingMessagesMax = 2 });
         var toHost = Message(9) with { To = NodeId.Host };

@@ -88,7 +88,7 @@ public sealed class LinuxDiskTests : IDisposable
         }
     }
 
-    /// <summary>An ext4 whose journal aborted answers EROFS, which .NET's own flush takes for success.</summary>
+    /// <summary>An ext4 whose journal aborted returns EROFS, which .NET's own flush takes for success.</summary>
     [RootFact]
     [Trait("Area", "node")]
     public void A_file_system_that_became_read_only_is_a_failure_and_no_message_leaves()

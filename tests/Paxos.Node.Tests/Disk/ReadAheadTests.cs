@@ -31,7 +31,8 @@ public sealed class ReadAheadTests
     [Fact]
     public void A_failure_comes_as_it_was_thrown_and_after_the_results_before_it()
     {
-        var (failure, used) = (new IOException("damaged"), new List<int>());
+        var failure = new IOException("damaged");
+        var used = new List<int>();
 
         var thrown = Assert.Throws<IOException>(
             () => used.AddRange(Enumerable.Range(0, 5).SelectAhead(item => item == 2 ? throw failure : item)));
@@ -41,9 +42,11 @@ public sealed class ReadAheadTests
     }
 
     [Fact]
-    public void A_caller_that_gives_up_waits_for_the_call_under_way_and_does_not_get_its_failure()
+    public void A_caller_that_gives_up_waits_for_the_call_in_flight_and_does_not_get_its_failure()
     {
-        var (caller, isGivingUp, hasEnded) = (Thread.CurrentThread, false, false);
+        var caller = Thread.CurrentThread;
+        var isGivingUp = false;
+        var hasEnded = false;
         using var begun = new ManualResetEventSlim();
 
         foreach (var _ in Enumerable.Range(0, 2).SelectAhead(item => item == 0 ? item : FailOnceTheCallerWaits()))

@@ -56,7 +56,7 @@ public sealed class RoleDiskTests : IDisposable
         Assert.Equal(votes, recovered!.Records.Skip(1));
     }
 
-    // Rule K1: kept in its turn, and by the next start found instead of the records.
+    // Rule K1: the quarantine is written in order, and the next start finds it instead of the records.
     [Fact]
     [Trait("Rule", "K1")]
     public void A_quarantine_outlasts_the_process()

@@ -29,7 +29,7 @@ public sealed class RoleFolderTests : IDisposable
 
         var failure = Assert.Throws<DataFolderException>(() => RoleFolder.Find(scratch.Path, Role.Acceptor, isAlone: true));
 
-        Assert.Contains($"keeps its disk in {scratch.Sub("acceptor")}", failure.Message, StringComparison.Ordinal);
+        Assert.Contains($"keeps its data in {scratch.Sub("acceptor")}", failure.Message, StringComparison.Ordinal);
         Assert.Equal(scratch.Sub("acceptor"), RoleFolder.Find(scratch.Path, Role.Acceptor, isAlone: false));
     }
 
@@ -40,14 +40,14 @@ public sealed class RoleFolderTests : IDisposable
 
         var failure = Assert.Throws<DataFolderException>(() => RoleFolder.Find(scratch.Path, Role.Acceptor, isAlone: false));
 
-        Assert.Contains("is that of an acceptor alone", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("belongs to an acceptor-only node", failure.Message, StringComparison.Ordinal);
         Assert.Equal(scratch.Path, RoleFolder.Find(scratch.Path, Role.Acceptor, isAlone: true));
     }
 
     [Theory]
     [InlineData("", false)]
     [InlineData("learner", true)]
-    public void A_learner_goes_on_with_the_disk_that_it_has(string folder, bool isAlone)
+    public void A_learner_continues_with_the_disk_that_it_has(string folder, bool isAlone)
     {
         Make(folder, Role.Learner);
 

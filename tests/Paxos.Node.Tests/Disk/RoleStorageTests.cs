@@ -87,7 +87,7 @@ public sealed class RoleStorageTests
         Assert.Equal(message, failure.Message);
     }
 
-    /// <summary>Amnesia: a disk that forgot what it promised must not begin anew under its old name.</summary>
+    /// <summary>Amnesia: a disk that forgot what it promised must not begin again under its old name.</summary>
     [Theory]
     [InlineData("superblock", "no superblock")]
     [InlineData(JournalBench.FirstSegment, "no journal segment")]
@@ -225,7 +225,7 @@ public sealed class RoleStorageTests
         storage.WriteSuperblockRecord(changed);
         AssertFormat(3, disk);
 
-        // Every start writes the superblock anew.
+        // Every start writes the superblock again.
         var restarted = disk.AfterKill();
         Assert.Equal(changed, Open(restarted).Records[0]);
         AssertFormat(3, restarted);

@@ -73,7 +73,7 @@ public sealed class SnapshotFolderTests
     [InlineData(10, "Chunk 0 of the snapshot 200#")]
     [InlineData(ChunkBytes + 1, "Chunk 1 of the snapshot 200#")]
     [InlineData(-30, "manifest")]
-    [InlineData(-3, "cut short or damaged")]
+    [InlineData(-3, "truncated or damaged")]
     public void A_flipped_bit_is_reported_and_the_older_snapshot_is_used(int offset, string reason)
     {
         var disk = new CrashableDisk();
@@ -113,7 +113,7 @@ public sealed class SnapshotFolderTests
     }
 
     [Fact]
-    public void A_block_that_cannot_be_read_is_damage_and_ends_nothing()
+    public void A_block_that_cannot_be_read_is_damage_and_not_fatal()
     {
         var disk = new CrashableDisk();
         var old = Written(disk, 100);

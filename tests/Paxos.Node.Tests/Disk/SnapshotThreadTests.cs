@@ -72,7 +72,7 @@ public sealed class SnapshotThreadTests
     }
 
     [Fact]
-    public void Any_other_failure_of_the_disk_ends_the_process()
+    public void Any_other_failure_of_the_disk_terminates_the_process()
     {
         var disk = new CrashableDisk
         {

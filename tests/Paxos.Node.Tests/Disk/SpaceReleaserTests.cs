@@ -126,7 +126,7 @@ public sealed class SpaceReleaserTests : IDisposable
     private long NextStep() =>
         steps.TryTake(out var left, TimeLimits.Response) ? left : throw new TimeoutException("No space is released.");
 
-    // Files take their turns, so the first step of a later one shows that this one is done with.
+    // Files are freed in order, so the first step of a later one shows that this one is done with.
     private void DeleteAndWait(string name)
     {
         disk.DeleteGradually(name);

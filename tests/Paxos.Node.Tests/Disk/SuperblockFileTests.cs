@@ -298,7 +298,7 @@ public sealed class SuperblockFileTests
             }
             catch (PowerLossException)
             {
-                // The disk goes on as the power loss left it.
+                // The disk continues as the power loss left it.
             }
 
             for (var subset = 0; subset < 1 << Math.Min(4, disk.UnsyncedBlocks); subset++)

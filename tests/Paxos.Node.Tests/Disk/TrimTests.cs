@@ -88,7 +88,7 @@ public sealed class TrimTests
     }
 
     [Fact]
-    public void A_journal_goes_on_after_a_trim_and_is_found_whole()
+    public void A_journal_continues_after_a_trim_and_is_found_whole()
     {
         var disk = new CrashableDisk();
         var storage = Written(disk, groups: 9);

@@ -97,7 +97,7 @@ public sealed class UnsyncedJournalTests
     }
 
     [Fact]
-    public void A_full_disk_shows_and_ends_with_room()
+    public void A_full_disk_is_reported_until_space_is_freed()
     {
         var disk = new CrashableDisk();
         using var journal = Open(disk, Unsynced).Journal;

@@ -18,7 +18,7 @@ public sealed class CapacityTests
     [InlineData(MemberState.Left, 299, "small")]
     [InlineData(MemberState.Dead, 299, "small")]
     [InlineData(MemberState.Dead, 301, "large")]
-    public void The_least_room_counts_until_its_learner_has_been_away_for_long(MemberState state, int seconds, string expected)
+    public void The_smallest_capacity_counts_until_its_learner_has_been_away_for_long(MemberState state, int seconds, string expected)
     {
         var small = Learner(Small) with { State = state, StateMilliseconds = seconds * 1_000 };
         Member[] members = [Learner("old", "Ready"), Learner(Large), small];
@@ -32,11 +32,11 @@ public sealed class CapacityTests
     [InlineData("Alive, Room -1 MiB Container")]
     [InlineData("Alive, Room 0 MiB Container")]
     [InlineData("Alive, Room 99999999999999 MiB Container")]
-    public void A_text_without_a_usable_room_sets_no_limit(string text) => Assert.Null(CapacityOf([Learner("one", text)]).Memory);
+    public void A_text_without_a_usable_capacity_sets_no_limit(string text) => Assert.Null(CapacityOf([Learner("one", text)]).Memory);
 
     // Older nodes show the first name as the member's state, and reject a longer text.
     [Fact]
-    public void The_room_changes_no_state_and_survives_conditions_that_are_too_long()
+    public void The_capacity_changes_no_state_and_survives_conditions_that_are_too_long()
     {
         ReportedCondition[] many = [new("CatchingUp", new string('x', 110))];
 
@@ -94,7 +94,7 @@ public sealed class CapacityTests
     [InlineData("0.4.0", 60, false)]
     [InlineData("", 1, false)]
     [InlineData("", 10, true)]
-    public void Values_are_not_kept_apart_while_an_older_node_runs_or_may_not_have_been_heard_yet(string other, int seconds, bool expected)
+    public void Values_are_not_separated_while_an_older_node_runs_or_may_not_have_been_heard_yet(string other, int seconds, bool expected)
     {
         var versions = new Dictionary<string, string> { ["own"] = "0.5.0", ["other"] = other };
 

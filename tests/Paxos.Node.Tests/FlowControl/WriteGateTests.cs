@@ -26,7 +26,7 @@ public sealed class WriteGateTests
 
     [Fact]
     [Trait("Rule", "S1")]
-    public void Writes_under_way_keep_their_credit_through_a_check()
+    public void Writes_in_flight_keep_their_credit_through_a_check()
     {
         Check(new(0));
         Assert.Equal(16, Enumerable.Range(0, 17).Count(_ => TakeAsync().IsCompleted));

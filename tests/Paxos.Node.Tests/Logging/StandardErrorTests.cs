@@ -20,7 +20,7 @@ public sealed class StandardErrorTests
     }
 
     [Fact]
-    public void A_reader_that_takes_nothing_does_not_block_the_end()
+    public void A_reader_that_takes_nothing_does_not_block_the_exit()
     {
         using var reader = new AnonymousPipeServerStream(PipeDirection.In);
 

@@ -40,7 +40,7 @@ public sealed class NodeHostTests
     // Rule D1.
     [Fact]
     [Trait("Rule", "D1")]
-    public void Messages_that_rest_on_records_wait_while_those_that_promise_nothing_leave()
+    public void Messages_that_depend_on_records_wait_while_those_that_promise_nothing_leave()
     {
         acceptor.OnHeard = (role, _, _) =>
         {
@@ -57,7 +57,7 @@ public sealed class NodeHostTests
     }
 
     [Fact]
-    public void A_round_goes_on_while_the_disk_is_busy()
+    public void A_round_continues_while_the_disk_is_busy()
     {
         acceptor.OnHeard = (role, _, _) => role.Persist(new PromiseRecord(new Ballot(0, 1, 1)));
         Round(new IdentityRequest(1));
@@ -145,7 +145,7 @@ public sealed class NodeHostTests
     }
 
     [Fact]
-    public void Time_in_which_the_process_stood_still_does_not_count()
+    public void Time_in_which_the_process_was_stalled_does_not_count()
     {
         var clocks = hooks.Ticks;
         host.RunOnce();

@@ -27,7 +27,7 @@ public sealed class MemorySharesTests
 
             long Of(long bytes, params Role[] users) => users.Any(roles.Contains) ? bytes : 0;
             var sum = MemoryShares.IdleBytes + (2 * shares.MessageBytes) + Of(shares.RequestBytes, Role.Client)
-                + Of(shares.AnswerBytes + shares.WatchBytes, Role.Client, Role.Learner) + Of(shares.QueueBytes, Role.Proposer)
+                + Of(shares.ResponseBytes + shares.WatchBytes, Role.Client, Role.Learner) + Of(shares.QueueBytes, Role.Proposer)
                 + Of(shares.VoteBytes, Role.Acceptor) + Of(shares.ViewBytes + shares.LogBytes, Role.Learner);
             Assert.Equal(sum, shares.WorkingBytes);
             Assert.InRange(sum + (shares.StoreBytes * MemoryShares.HeapPerStoreByte), 0, limit.HeapBytes);

@@ -15,7 +15,7 @@ public sealed class PeerMeterTests
     private long Count => meter.RoundTrips.ReadCumulative().Last().Count;
 
     [Fact]
-    public void An_answer_that_comes_after_the_next_probe_still_counts()
+    public void A_response_that_comes_after_the_next_probe_still_counts()
     {
         Send(1);
         Send(2);
@@ -26,7 +26,7 @@ public sealed class PeerMeterTests
     }
 
     [Fact]
-    public void A_probe_that_is_answered_twice_counts_once()
+    public void A_probe_that_is_served_twice_counts_once()
     {
         Send(1);
         Send(1);

@@ -42,7 +42,7 @@ public sealed class CertificateChangeTests(ITestOutputHelper output)
         output.WriteLine($"{cluster.Nodes.Sum(node => node.Log.Split(" broke: ").Length - 1)} streams broke");
         Assert.True(verdict.IsLinearizable, verdict.ToString());
         Assert.Empty(load.Recorder.Failures);
-        Assert.All(cluster.Of("client"), node => Assert.Contains("An open connection ends", node.Log, StringComparison.Ordinal));
+        Assert.All(cluster.Of("client"), node => Assert.Contains("Closing an open connection", node.Log, StringComparison.Ordinal));
     }
 
     [LongFact]

@@ -98,7 +98,7 @@ public sealed class FrameQueueTests
     }
 
     [Fact]
-    public void Queues_to_frozen_nodes_have_one_bound_together_and_leave_room_for_a_link_that_works()
+    public void Queues_to_frozen_nodes_have_one_bound_together_and_leave_capacity_for_a_link_that_works()
     {
         var budget = new LinkBudget { BytesMax = 1_200 };
         FrameQueue[] frozen = [new(Self, budget), new(Self, budget), new(Self, budget)];
@@ -118,8 +118,8 @@ public sealed class FrameQueueTests
     [Theory]
     [InlineData(0, 1)]
     [InlineData(1, 1)]
-    [InlineData(2, FrameQueue.BulkAnswerBytes)]
-    public void Bulk_neither_stands_before_votes_and_small_answers_nor_takes_their_room(int kind, int bytes)
+    [InlineData(2, FrameQueue.BulkResponseBytes)]
+    public void Bulk_neither_delays_votes_and_small_responses_nor_takes_their_capacity(int kind, int bytes)
     {
         Message[] kinds =
         [
@@ -140,7 +140,7 @@ public sealed class FrameQueueTests
     }
 
     [Fact]
-    public void Bulk_gets_a_turn_on_a_link_that_is_never_idle()
+    public void Bulk_is_not_starved_on_a_link_that_is_never_idle()
     {
         var queue = new FrameQueue(Self, new LinkBudget());
         queue.TryAdd(To(Role.Learner) with { Message = new FetchResponse(Slot.First, [], IsLast: true) }, new byte[1]);

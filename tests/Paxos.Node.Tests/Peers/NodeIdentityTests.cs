@@ -151,7 +151,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     }
 
     [Fact]
-    public async Task Every_node_passes_an_operators_question_on_to_the_leader()
+    public async Task Every_node_passes_an_operators_query_on_to_the_leader()
     {
         foreach (var node in cluster.Nodes)
         {
@@ -171,7 +171,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     }
 
     [Fact]
-    public async Task Where_plaintext_is_allowed_it_is_spoken_only_to_a_node_that_answers_in_it()
+    public async Task Where_plaintext_is_allowed_it_is_spoken_only_to_a_node_that_responds_in_it()
     {
         await using var older = await PeerPort.StartAsync();
         using var closing = new TcpListener(IPAddress.Loopback, 0);
@@ -195,7 +195,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
             NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), hasTls: true, "journalSegmentMebibytes: 4");
         var acceptor = mixed["acceptor1"];
         var client = mixed["client1"];
-        var sentence = $"acceptor1 at {acceptor.PeerAddress} answers in plaintext, and client1 takes TLS only.";
+        var sentence = $"acceptor1 at {acceptor.PeerAddress} responds in plaintext, and client1 accepts TLS only.";
         mixed.Configure(acceptor, certificates: null);
 
         client.Start();
@@ -203,7 +203,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
         acceptor.Start();
 
         await mixed.UntilLoggedAsync(client, sentence);
-        await mixed.UntilLoggedAsync(acceptor, "If it takes TLS only, acceptor1 needs peer-cert-file");
+        await mixed.UntilLoggedAsync(acceptor, "If it accepts TLS only, acceptor1 needs peer-cert-file");
         await UntilPrintedAsync(mixed, $"may not be lost. Correct the certificates, or stop that process. {sentence}", "rescue", "plan");
         await UntilPrintedAsync(mixed, $"No link: {sentence}", "nodes");
     }

@@ -68,7 +68,7 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output)
         await cluster["acceptor2"].KillAsync();
         await FinishAsync(load);
 
-        // None of the first disks is left, and of the acceptors in the settings only one answers.
+        // None of the first disks is left, and of the acceptors in the settings only one responds.
         ClusterNode[] running = [.. cluster.Nodes.Where(node => node.IsRunning), fourth, fifth];
         await Task.WhenAll(running.Select(node => node.KillAsync()));
         Array.ForEach(running, node => node.Start());

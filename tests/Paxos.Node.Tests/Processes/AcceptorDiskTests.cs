@@ -7,7 +7,7 @@ namespace Paxos.Node.Tests.Processes;
 public sealed class AcceptorDiskTests(TenNodes ten)
 {
     [Fact]
-    public async Task An_acceptor_whose_disk_was_emptied_reports_it_and_does_not_vote_unless_admitted_and_the_others_go_on()
+    public async Task An_acceptor_whose_disk_was_emptied_reports_it_and_does_not_vote_unless_admitted_and_the_others_continue()
     {
         var cluster = await ten.HealAsync();
         var emptied = cluster["acceptor3"];
@@ -82,7 +82,7 @@ public sealed class AcceptorDiskTests(TenNodes ten)
 
     // A restored volume, rule K1: what the disk promised and voted for since the copy is forgotten, and nothing on it says so.
     [Fact]
-    public async Task An_acceptor_whose_data_folder_was_restored_to_an_older_state_is_quarantined_for_good_and_the_others_go_on()
+    public async Task An_acceptor_whose_data_folder_was_restored_to_an_older_state_is_quarantined_for_good_and_the_others_continue()
     {
         var cluster = await ten.HealAsync();
         var victim = cluster["acceptor2"];

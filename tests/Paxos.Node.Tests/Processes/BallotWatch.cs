@@ -20,7 +20,7 @@ internal sealed class BallotWatch : IAsyncDisposable
         loop = RunAsync();
     }
 
-    /// <summary>Begins to look; the nodes must not be restarted meanwhile.</summary>
+    /// <summary>Starts to look; the nodes must not be restarted meanwhile.</summary>
     public static BallotWatch Start(IReadOnlyList<ClusterNode> nodes) => new(nodes);
 
     /// <summary>Looks no more.</summary>

@@ -15,7 +15,7 @@ public sealed class FullDiskTests
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
 
     [RootFact]
-    public async Task Full_disks_reject_writes_and_nothing_else_until_there_is_room_again()
+    public async Task Full_disks_reject_writes_and_nothing_else_until_there_is_space_again()
     {
         using var disks = new DiskSet(count: 3, DiskKibibytes);
         await using var cluster = new ProcessCluster(
@@ -43,8 +43,8 @@ public sealed class FullDiskTests
     }
 
     /// <summary>
-    /// Writes until a write is refused for want of space. Those that were under way when the space ended may be stored
-    /// yet, so they are not refused but stay without an answer.
+    /// Writes until a write is refused because the disks are full. Those that were in flight when the space ran out may be stored yet, so
+    /// they are not refused but stay without a response.
     /// </summary>
     private static async Task<(int Written, int Unknown, Status Refusal)> FillAsync(StoreClient client)
     {
@@ -71,7 +71,7 @@ public sealed class FullDiskTests
             $"{written} writes were stored, {unknown} not answered, and none was refused.");
     }
 
-    // The acceptors notice the room first, and the leader by their next answers.
+    // The acceptors notice the free space first, and the leader learns of it from their next responses.
     private static async Task<bool> IsTakenAsync(StoreClient client)
     {
         try

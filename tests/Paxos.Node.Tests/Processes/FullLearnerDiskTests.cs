@@ -9,7 +9,7 @@ using Xunit.Abstractions;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>Learners' disks are filled until writes are refused. Deleting keys and compacting must be enough to go on.</summary>
+/// <summary>Learners' disks are filled until writes are refused. Deleting keys and compacting must be enough to continue.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class FullLearnerDiskTests(ITestOutputHelper output) : IDisposable
@@ -33,13 +33,13 @@ public sealed class FullLearnerDiskTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => disks.ForEach(disk => disk.Dispose());
 
     [RootFact]
-    public Task A_single_node_goes_on_after_a_tenth_of_its_keys_is_deleted() => FillAndDeleteAsync(ClusterShape.PlaceCombined(1));
+    public Task A_single_node_continues_after_a_tenth_of_its_keys_is_deleted() => FillAndDeleteAsync(ClusterShape.PlaceCombined(1));
 
     [RootFact(IsLong = true)]
-    public Task Combined_nodes_go_on_after_a_tenth_of_the_keys_is_deleted() => FillAndDeleteAsync(ClusterShape.PlaceCombined(3));
+    public Task Combined_nodes_continue_after_a_tenth_of_the_keys_is_deleted() => FillAndDeleteAsync(ClusterShape.PlaceCombined(3));
 
     [RootFact(IsLong = true)]
-    public Task Separate_learners_go_on_after_a_tenth_of_the_keys_is_deleted() =>
+    public Task Separate_learners_continue_after_a_tenth_of_the_keys_is_deleted() =>
         FillAndDeleteAsync(new ClusterShape(Proposers: 1, Acceptors: 1, Clients: 1).Place());
 
     [RootFact(IsLong = true)]

@@ -21,7 +21,7 @@ public sealed class HealthCheckProcessTests(TenNodes ten)
         Assert.Equal((0, "ok\n"), (live.ExitCode, live.Output));
         Assert.Equal((0, "ready\n"), (ready.ExitCode, ready.Output));
         Assert.Equal(1, gone.ExitCode);
-        Assert.Contains("does not answer", gone.Output, StringComparison.Ordinal);
+        Assert.Contains("does not respond", gone.Output, StringComparison.Ordinal);
     }
 
     private static Task<NodeRun> CheckAsync(string check, ClusterNode node) => NodeRun.ToEndAsync(

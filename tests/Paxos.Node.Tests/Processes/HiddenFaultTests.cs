@@ -8,7 +8,7 @@ using Lock = Paxos.Node.Protos.Etcd.Lock;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>What etcd's clients, which repeat no write, notice of nodes that die: nothing but a moment.</summary>
+/// <summary>A node's crash is only a brief pause for etcd's clients, which retry no write.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class HiddenFaultTests(TenNodes ten)
@@ -54,7 +54,7 @@ public sealed class HiddenFaultTests(TenNodes ten)
     }
 
     [Fact]
-    public async Task Neither_a_lease_that_is_renewed_nor_a_lock_ends_with_the_leader()
+    public async Task Neither_a_lease_that_is_renewed_nor_a_lock_expires_with_the_leader()
     {
         const long timeToLiveSeconds = 2;
 

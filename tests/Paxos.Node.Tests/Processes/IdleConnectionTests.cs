@@ -6,7 +6,7 @@ using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>A client that opens connections until no descriptors are left neither ends a node nor blocks its other ports.</summary>
+/// <summary>A client that opens connections until no descriptors are left neither crashes a node nor blocks its other ports.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class IdleConnectionTests : IDisposable

@@ -12,7 +12,7 @@ public sealed class KilledNodeTests(TenNodes ten)
     [InlineData("an acceptor")]
     [InlineData("the learner that a client node reads from")]
     [InlineData("a client node")]
-    public async Task Writes_go_on_when_a_node_is_killed_and_it_is_ready_again_after_a_restart(string which)
+    public async Task Writes_continue_when_a_node_is_killed_and_it_is_ready_again_after_a_restart(string which)
     {
         var cluster = await ten.HealAsync();
         var victim = await FindAsync(cluster, which);

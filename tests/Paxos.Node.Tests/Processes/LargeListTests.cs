@@ -7,7 +7,7 @@ using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>Lists that are larger than the memory of the client node through which they flow.</summary>
+/// <summary>Lists that are larger than the memory of the client node through which they are streamed.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class LargeListTests
@@ -17,7 +17,7 @@ public sealed class LargeListTests
     private static readonly RangeRequest All = new() { Key = ByteString.CopyFromUtf8("k"), RangeEnd = ByteString.CopyFromUtf8("l") };
 
     [Fact]
-    public async Task Lists_flow_through_a_small_client_node_and_outlast_a_lost_learner_and_a_compaction()
+    public async Task Lists_are_streamed_through_a_small_client_node_and_outlast_a_lost_learner_and_a_compaction()
     {
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 2, 1));
         var front = cluster["client1"];

@@ -7,14 +7,14 @@ namespace Paxos.Node.Tests.Processes;
 [Trait("Area", "node")]
 public sealed partial class LeaderTests(TenNodes ten)
 {
-    /// <summary>Longer than any timeout by which the others judge a leader.</summary>
+    /// <summary>Longer than any timeout by which the others suspect a leader.</summary>
     private static readonly TimeSpan PauseOfTheLeader = TimeSpan.FromSeconds(10);
 
     /// <summary>An election takes half a second to two and a leadership transfer less; the rest is for a busy machine.</summary>
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(5);
 
     [Fact]
-    public async Task A_leader_that_stood_still_for_ten_seconds_steps_down_and_no_read_is_stale()
+    public async Task A_leader_that_stalled_for_ten_seconds_steps_down_and_no_read_is_stale()
     {
         var cluster = await ten.HealAsync();
         var paused = await cluster.LeaderAsync();
@@ -70,7 +70,7 @@ public sealed partial class LeaderTests(TenNodes ten)
     [GeneratedRegex(@"transfers the leadership to (\w+)")]
     private static partial Regex TransferLine();
 
-    // How long the leader stands still is the fault itself; nothing waits for it.
+    // How long the leader stalls is the fault itself; nothing waits for it.
     private static async Task DelayUntilAsync(ClientLoad load, TimeSpan moment)
     {
         var left = moment - load.Now;

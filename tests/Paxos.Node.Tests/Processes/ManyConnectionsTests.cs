@@ -9,7 +9,7 @@ public sealed class ManyConnectionsTests(TenNodes ten)
     private const int Connections = 1_000;
 
     [Fact]
-    public async Task A_client_node_answers_a_thousand_connections()
+    public async Task A_client_node_serves_a_thousand_connections()
     {
         var cluster = await ten.HealAsync();
         var connections = Enumerable.Range(0, Connections)

@@ -6,7 +6,7 @@ using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>What nodes do and say when memory or a disk comes to its end.</summary>
+/// <summary>What nodes do and say when memory or a disk runs out.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class MemoryTests : IDisposable
@@ -49,7 +49,7 @@ public sealed class MemoryTests : IDisposable
     [LongTheory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_node_that_runs_out_of_memory_ends_with_1_and_names_its_limit(bool keepsData)
+    public async Task A_node_that_runs_out_of_memory_exits_with_1_and_names_its_limit(bool keepsData)
     {
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 2, 1));
         cluster.StartMissing();

@@ -6,7 +6,7 @@ using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>No node ends without saying why: the line is on standard error before the process is gone.</summary>
+/// <summary>No node exits without saying why: the line is on standard error before the process is gone.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class NodeEndTests : IDisposable

@@ -10,7 +10,7 @@ namespace Paxos.Node.Tests.Processes;
 public sealed class QuietWatchLoadTests(ITestOutputHelper output)
 {
     [Fact]
-    public async Task Quiet_watches_that_come_and_go_are_neither_rewound_nor_ended_by_compactions()
+    public async Task Quiet_watches_that_come_and_go_are_neither_rewound_nor_cancelled_by_compactions()
     {
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(Proposers: 1, Acceptors: 1));
         cluster.StartMissing();

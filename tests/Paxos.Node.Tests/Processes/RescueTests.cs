@@ -10,7 +10,7 @@ namespace Paxos.Node.Tests.Processes;
 public sealed class RescueTests(ITestOutputHelper output)
 {
     [Fact]
-    public async Task A_cluster_without_a_majority_goes_on_as_a_new_one_with_the_writes_that_only_an_acceptor_has()
+    public async Task A_cluster_without_a_majority_continues_as_a_new_one_with_the_writes_that_only_an_acceptor_has()
     {
         await using var old = Place(new ClusterShape(Proposers: 1, Clients: 1));
         await using var fresh = Place(new ClusterShape(Proposers: 1, Acceptors: 1, Learners: 1, Clients: 1));
@@ -39,7 +39,7 @@ public sealed class RescueTests(ITestOutputHelper output)
         await RunAsync(old, 2, "needs --cluster", "rescue begin");
         await RunAsync(old, 1, "--cluster names another one", begin.Replace("--cluster ", "--cluster 0"));
         await RunAsync(old, 1, "--lost must name exactly", begin.Replace("acceptor2=", "acceptor1="));
-        await RunAsync(old, 1, "learner2 is none", begin.Replace("--from learner1", "--from learner2"));
+        await RunAsync(old, 1, "learner2 is not one", begin.Replace("--from learner1", "--from learner2"));
         Assert.False(File.Exists(file));
         await RunAsync(old, 0, "Restored 2 keys", $"{begin} --to {fresh.Clients[0].Endpoint}");
         await RunAsync(fresh, 0, "a\n1\nb\n2\n", "get a c");

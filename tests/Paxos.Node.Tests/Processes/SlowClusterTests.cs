@@ -4,13 +4,13 @@ using Xunit.Abstractions;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>A cluster on slow links or disks is slow and never stuck, and a lease ends on time.</summary>
+/// <summary>A cluster on slow links or disks is slow and never stuck, and a lease expires on time.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class SlowClusterTests(ITestOutputHelper output)
 {
     [Fact]
-    public async Task Every_kind_of_call_is_answered_with_round_trips_of_200_ms()
+    public async Task Every_kind_of_call_is_served_with_round_trips_of_200_ms()
     {
         var setup = new SlowSetup(IsCombined: true, RoundTrip: TimeSpan.FromMilliseconds(200));
         await using var slow = new SlowCluster(NodeUnderTest.Path, setup, Timings(heartbeat: 250));
@@ -23,7 +23,7 @@ public sealed class SlowClusterTests(ITestOutputHelper output)
     }
 
     [LongFact]
-    public async Task Members_that_restart_with_syncs_of_700_ms_take_writes()
+    public async Task Members_that_restart_with_syncs_of_700_ms_accept_writes()
     {
         await using var slow = new SlowCluster(NodeUnderTest.Path, new SlowSetup(IsCombined: true), Timings(heartbeat: 500));
         var trial = new ProgressTrial(slow);
@@ -56,7 +56,7 @@ public sealed class SlowClusterTests(ITestOutputHelper output)
 
     // Only an upper bound on time shows this fault, and only long runs enforce those.
     [LongFact]
-    public async Task A_lease_ends_on_time_after_the_leader_died_while_the_learners_paused()
+    public async Task A_lease_expires_on_time_after_the_leader_died_while_the_learners_paused()
     {
         await using var slow = new SlowCluster(NodeUnderTest.Path, new SlowSetup(IsCombined: false));
         var trial = new LeaseTrial(slow);

@@ -5,7 +5,7 @@ using Paxos.Processes.Slowness;
 
 namespace Paxos.Node.Tests.Processes;
 
-/// <summary>What real nodes tell of a slow disk and a slow link, and what a far leader does.</summary>
+/// <summary>What real nodes report about a slow disk and a slow link, and what a far leader does.</summary>
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
 public sealed class SlowMemberTests

@@ -30,8 +30,8 @@ public sealed class SnapshotTests
         await AppendAsync(client, first: 60, count: 10);
 
         emptied.Start();
-        await cluster.UntilAsync("learner2 goes on from a snapshot", () => Task.FromResult(
-            emptied.Log.Contains("goes on from the snapshot", StringComparison.Ordinal)));
+        await cluster.UntilAsync("learner2 continues from a snapshot", () => Task.FromResult(
+            emptied.Log.Contains("continues from the snapshot", StringComparison.Ordinal)));
         await cluster.UntilReadyAsync(emptied);
         await cluster["learner1"].KillAsync();
         var values = await ReadAsync(cluster, client);
@@ -68,7 +68,7 @@ public sealed class SnapshotTests
     }
 
     [LongFact]
-    public async Task Disk_use_stays_bounded_under_writes_that_go_on()
+    public async Task Disk_use_stays_bounded_under_writes_that_continue()
     {
         await using var cluster = await StartedAsync();
         using var client = cluster.Clients[0].Another(StoreClient.LongTimeout);
@@ -100,7 +100,7 @@ public sealed class SnapshotTests
     }
 
     [RootFact]
-    public async Task A_full_disk_while_snapshotting_is_reported_and_nothing_stops_until_there_is_room()
+    public async Task A_full_disk_while_snapshotting_is_reported_and_nothing_stops_until_there_is_space()
     {
         using var disk = MountedDisk.Tmpfs(SmallKibibytes);
         await using var cluster = Placed();

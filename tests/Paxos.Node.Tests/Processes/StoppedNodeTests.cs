@@ -18,7 +18,7 @@ public sealed class StoppedNodeTests(TenNodes ten)
     private const int Connections = 32;
     private const int Stops = 3;
 
-    // Long enough that at every moment some connections have no call under way: those are closed the soonest.
+    // Long enough that at every moment some connections have no call in flight: those are closed the soonest.
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
 
     // etcd's clients go to another node when they cannot connect, but hand a refused write to the application.
@@ -60,7 +60,7 @@ public sealed class StoppedNodeTests(TenNodes ten)
     }
 
     [Fact]
-    public async Task Every_write_to_a_client_node_that_stops_is_answered_or_certainly_not_made()
+    public async Task Every_write_to_a_client_node_that_stops_is_served_or_certainly_not_made()
     {
         var cluster = await ten.HealAsync();
         var node = cluster["client1"];

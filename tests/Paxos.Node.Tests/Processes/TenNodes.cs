@@ -6,7 +6,7 @@ namespace Paxos.Node.Tests.Processes;
 /// <summary>The documented ten nodes with many workers, shared by the tests whose faults the cluster gets over.</summary>
 public sealed class TenNodes : IAsyncLifetime
 {
-    // Enough to have writes under way at every moment, and little enough to be read back and replayed quickly.
+    // Enough to have writes in flight at every moment, and little enough to be read back and replayed quickly.
     private const int Writers = 4;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
 

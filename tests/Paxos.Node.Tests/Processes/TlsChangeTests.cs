@@ -38,11 +38,12 @@ public sealed class TlsChangeTests : IDisposable
     }
 
     [LongFact]
-    public async Task A_probe_tells_a_stranger_one_word()
+    public async Task A_probe_gives_an_anonymous_caller_one_word()
     {
         // The second acceptor never comes.
         using var absent = new TlsNode();
-        await node.StartAsync([.. node.Arguments, $"--acceptors=n2=127.0.0.1:{absent.Ports["peer"]}"], until: "forming waits for n2");
+        await node.StartAsync(
+            [.. node.Arguments, $"--acceptors=n2=127.0.0.1:{absent.Ports["peer"]}"], until: "formation is waiting for n2");
 
         Assert.Matches(@"^503 \w+\n$", await node.GetAsync("web", "readyz"));
         Assert.Matches(@"^503 \w+: \w", await node.GetAsync("web", "readyz", password: TlsFiles.Password));
@@ -105,7 +106,7 @@ public sealed class TlsChangeTests : IDisposable
 
     [LongFact]
     public Task Members_with_auto_tls_form_a_cluster() =>
-        CheckMembersAsync(["--auto-tls", "--peer-auto-tls"], "proves nothing", "data/fixtures/client/cert.pem", "^200 ");
+        CheckMembersAsync(["--auto-tls", "--peer-auto-tls"], "does not authenticate", "data/fixtures/client/cert.pem", "^200 ");
 
     private static GrpcChannel ToChannel(HttpClient http) =>
         GrpcChannel.ForAddress(http.BaseAddress!, new() { HttpClient = http, DisposeHttpClient = true });

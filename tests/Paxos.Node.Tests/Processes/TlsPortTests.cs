@@ -73,7 +73,7 @@ public sealed class TlsPortTests(TlsNode node) : IClassFixture<TlsNode>, IAsyncL
     public async Task A_caller_without_a_certificate_is_refused(string port)
     {
         Assert.Equal("closed", await node.GetAsync(port, "readyz"));
-        await node.WaitForLineAsync($"{port} port", "shows no certificate");
+        await node.WaitForLineAsync($"{port} port", "presented no certificate");
     }
 
     [Fact]
@@ -85,10 +85,10 @@ public sealed class TlsPortTests(TlsNode node) : IClassFixture<TlsNode>, IAsyncL
 
     [Theory]
     [MemberData(nameof(Ports))]
-    public async Task Plaintext_gets_no_answer(string port)
+    public async Task Plaintext_gets_no_response(string port)
     {
         Assert.Empty(await node.SendAsync(port, [.. "GET /readyz HTTP/1.0\r\n\r\n"u8]));
-        await node.WaitForLineAsync($"127.0.0.1 speaks plaintext to the {port} port, which takes TLS only");
+        await node.WaitForLineAsync($"127.0.0.1 speaks plaintext to the {port} port, which accepts TLS only");
         await node.WaitForMetricAsync($"paxos_tls_refused_total{{port=\"{port}\",reason=\"plaintext\"}}");
     }
 

@@ -54,12 +54,12 @@ public sealed class UsageTests : IAsyncLifetime, IAsyncDisposable
     }
 
     [Fact]
-    public async Task Events_and_logs_of_all_nodes_are_told_without_a_quorum()
+    public async Task Events_and_logs_of_all_nodes_are_served_without_a_quorum()
     {
         await cluster["acceptor1"].KillAsync();
 
         await cluster.UntilAsync("the death is an event", async () =>
-            (await RunAsync("events")).Lines.Count(line => line.EndsWith("acceptor1 is away", StringComparison.Ordinal)) == 1);
+            (await RunAsync("events")).Lines.Count(line => line.EndsWith("acceptor1 is unreachable", StringComparison.Ordinal)) == 1);
 
         await AssertRunsAsync(0, "(?s)learner1 Information: learner1 starts.*lacks what acceptor1", "logs", "--since", "1h");
         Assert.Equal(2, (await RunAsync("logs", "proposer1", "--tail", "2")).Lines.Length);

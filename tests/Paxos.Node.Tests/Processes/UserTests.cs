@@ -36,7 +36,7 @@ public sealed class UserTests
         CallRules.ByMethod.Keys.Where(name => !name.StartsWith("/grpc.", StringComparison.Ordinal)).Order());
 
     [Fact]
-    public async Task Every_method_refuses_strangers_and_a_user_without_roles_reaches_no_key()
+    public async Task Every_method_refuses_anonymous_callers_and_a_user_without_roles_reaches_no_key()
     {
         await using var cluster = await StartAsync();
         using GrpcChannel first = Connect(cluster, 0), second = Connect(cluster, 1);
@@ -89,7 +89,7 @@ public sealed class UserTests
     }
 
     [Fact]
-    public async Task A_revocation_at_one_client_node_ends_a_watch_at_another()
+    public async Task A_revocation_at_one_client_node_cancels_a_watch_at_another()
     {
         await using var cluster = await StartAsync();
         using GrpcChannel first = Connect(cluster, 0), second = Connect(cluster, 1);

@@ -7,7 +7,7 @@ namespace Paxos.Node.Tests.Released;
 /// <summary>Leases with a key each, renewed as an application with all endpoints does: at the next client node when one fails.</summary>
 internal sealed class HeldLeases : IAsyncDisposable
 {
-    // Much shorter than an upgrade, so that only renewals keep them, and longer than a busy machine stands still.
+    // Much shorter than an upgrade, so that only renewals keep them, and longer than a busy machine stalls.
     private const int Seconds = 10;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);

@@ -70,7 +70,7 @@ internal static partial class PublicInterface
         }
     }
 
-    // Numbers and types matter to programs that were built with the files of then, names to JSON and to those that are built anew.
+    // Numbers and types matter to programs that were built with the files of then, names to JSON and to those that are built again.
     private static IEnumerable<string> Messages() => typeof(Protos.Store).Assembly.GetTypes()
         .Where(type => type.Name.EndsWith("Reflection", StringComparison.Ordinal))
         .Select(type => type.GetProperty("Descriptor", BindingFlags.Public | BindingFlags.Static)?.GetValue(null))
@@ -108,7 +108,7 @@ internal static partial class PublicInterface
         return [.. Paths(web.Routes).Select(path => $"web port {path}"), .. Paths(client.Routes).Select(path => $"client port {path}")];
     }
 
-    // Those with a parameter answer what no other path does.
+    // Those with a parameter serve what no other path does.
     private static IEnumerable<string> Paths(IEndpointRouteBuilder routes) => routes.DataSources
         .SelectMany(source => source.Endpoints).OfType<RouteEndpoint>()
         .Select(endpoint => endpoint.RoutePattern.RawText!).Where(path => !path.Contains('{', StringComparison.Ordinal));

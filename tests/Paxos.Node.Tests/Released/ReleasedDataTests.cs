@@ -19,7 +19,7 @@ public sealed class ReleasedDataTests
 
     [Theory]
     [MemberData(nameof(Versions))]
-    public async Task Data_that_a_released_version_wrote_opens_whole_and_takes_writes(string version)
+    public async Task Data_that_a_released_version_wrote_opens_whole_and_accepts_writes(string version)
     {
         var tarFile = ReleasedVersion.PathOf(version, "data.tar.gz");
         var contents = ReleasedVersion.PathOf(version, "data.txt");

@@ -153,7 +153,7 @@ public sealed class NodeOptionsReaderTests
         Assert.Equal(expected, Valid($"--name p1 --role proposer --acceptors {Acceptors}{given}").Protocol.TrimsWithFewerCopiesWhenFull);
 
     [Fact]
-    public void An_IPv6_address_stands_in_brackets_before_a_port()
+    public void An_IPv6_address_is_in_brackets_before_a_port()
     {
         var options = Valid("--name p1 --role proposer --acceptors a1=[::1]:1 --listen-address [::] --advertise-address ::1");
 
@@ -167,22 +167,25 @@ public sealed class NodeOptionsReaderTests
     [InlineData("--name p1 --role proposer", "acceptors is missing")]
     [InlineData("--name P1 --role proposer --acceptors a1=h:1", "name must be 1 to 63 lower-case letters")]
     [InlineData("--name p1 --role boss --acceptors a1=h:1", "role must be proposer, acceptor, learner or client. It is \"boss\"")]
-    [InlineData("--name p1 --role proposer,proposer --acceptors a1=h:1", "role must not repeat itself")]
+    [InlineData("--name p1 --role proposer,proposer --acceptors a1=h:1", "role must not contain duplicates")]
     [InlineData("--name p1 --role proposer --acceptors a1", "acceptors must be name=host:port")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:70000", "acceptors must be name=host:port")]
     [InlineData("--name p1 --role proposer --acceptors a1=::1:70", "acceptors must be name=host:port")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1,a1=h:2", "'a1' has h:1 and h:2")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --peers a1=h:2", "'a1' has h:1 and h:2")]
     [InlineData("--name a1 --role proposer --acceptors a1=h:1", "acceptors must not name this node, 'a1'")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --web-port 80a", "web-port must be a whole number from 1 to 65535. It is \"80a\"")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --web-port 0", "web-port must be a whole number from 1 to 65535. It is \"0\"")]
+    [InlineData(
+        "--name p1 --role proposer --acceptors a1=h:1 --web-port 80a", "web-port must be a whole number from 1 to 65535. It is \"80a\"")]
+    [InlineData(
+        "--name p1 --role proposer --acceptors a1=h:1 --web-port 0", "web-port must be a whole number from 1 to 65535. It is \"0\"")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --web-port 7000", "web-port and peer-port must differ")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --web-port 1 --web-port 2", "--web-port must be given once")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --web-port", "--web-port needs a value")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --web-prt 1", "Unknown argument '--web-prt' (command line). Did you mean '--web-port'?")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --web-prt 1",
+        "Unknown argument '--web-prt' (command line). Did you mean '--web-port'?")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 extra", "Unknown argument 'extra'")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --data d", "data must not be given")]
-    [InlineData("--name l1 --role learner --acceptors a1=h:1", "data is missing: the roles acceptor and learner keep a disk")]
+    [InlineData("--name l1 --role learner --acceptors a1=h:1", "data is missing: the roles acceptor and learner store data")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --client-ports 1", "client-ports must not be given")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --listen-address here", "listen-address must be an IPv4 or IPv6 address")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --listen-address 0.0.0.0", "advertise-address is missing")]
@@ -190,21 +193,32 @@ public sealed class NodeOptionsReaderTests
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --cluster-id 12", "cluster-id must be 16 hexadecimal digits")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --cluster-id 0000000000000000", "that are not all 0")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --heartbeat-milliseconds 200", "at least four times heartbeat-milliseconds")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --election-maximum-milliseconds 500", "must be above election-minimum-milliseconds. They are 500 and 500")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --journal-segment-mebibytes 1", "journal-segment-mebibytes must be a whole number from 4")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-probe-interval-milliseconds 49", "gossip-probe-interval-milliseconds must be a whole number from 50 to 10000. It is \"49\"")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-ack-timeout-milliseconds 500", "must be below gossip-probe-interval-milliseconds, so that others can still try within the interval. They are 500 and 500")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-indirect-probes 17", "gossip-indirect-probes must be a whole number from 0 to 16")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-suspicion-multiplier 0", "gossip-suspicion-multiplier must be a whole number from 1 to 20")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --election-maximum-milliseconds 500",
+        "must be above election-minimum-milliseconds. They are 500 and 500")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --journal-segment-mebibytes 1",
+        "journal-segment-mebibytes must be a whole number from 4")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-probe-interval-milliseconds 49",
+        "gossip-probe-interval-milliseconds must be a whole number from 50 to 10000. It is \"49\"")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-ack-timeout-milliseconds 500",
+        "must be below gossip-probe-interval-milliseconds, so that others can still try within the interval. They are 500 and 500")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-indirect-probes 17",
+        "gossip-indirect-probes must be a whole number from 0 to 16")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --gossip-suspicion-multiplier 0",
+        "gossip-suspicion-multiplier must be a whole number from 1 to 20")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --quota-compaction never", "quota-compaction must be true or false")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-mode hourly", "auto-compaction-mode must be periodic or revision")]
+    [InlineData(
+        "--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-mode hourly", "auto-compaction-mode must be periodic or revision")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention 1d", "such as 30m or 1h30m. It is \"1d\"")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention -1", "auto-compaction-retention must be a whole number from 0")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention -1",
+        "auto-compaction-retention must be a whole number from 0")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention 10ms", "a duration from 1s to 87600h")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention 1h30", "a duration from 1s to 87600h")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention 90000", "at most 87600 hours while auto-compaction-mode is periodic")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-mode revision --auto-compaction-retention 1h", "a number of revisions while auto-compaction-mode is revision. It is \"1h\"")]
-    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --log-level loud", "log-level must be trace, debug, information, warning, error or critical")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-retention 90000",
+        "at most 87600 hours while auto-compaction-mode is periodic")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --auto-compaction-mode revision --auto-compaction-retention 1h",
+        "a number of revisions while auto-compaction-mode is revision. It is \"1h\"")]
+    [InlineData("--name p1 --role proposer --acceptors a1=h:1 --log-level loud",
+        "log-level must be trace, debug, information, warning, error or critical")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --log-format xml", "log-format must be text or json")]
     [InlineData("--name p1 --role proposer --acceptors a1=h:1 --config /nowhere/at-all.yaml", "config must be a file that can be read")]
     public void A_wrong_setting_is_named_with_its_value_and_its_rule(string arguments, string expected)
@@ -225,7 +239,7 @@ public sealed class NodeOptionsReaderTests
     [InlineData("- a\n- b", "line 1, column 1", "one mapping of settings", "")]
     [InlineData("webPort: 1\nwebPort: 2", "line 2", "must be given once", "")]
     [InlineData("a: [", "column", "this is not YAML", "")]
-    public void A_mistake_in_the_file_is_reported_with_its_place(string text, string place, string problem, string hint)
+    public void An_error_in_the_file_is_reported_with_its_place(string text, string place, string problem, string hint)
     {
         using var file = new SettingsFile(text);
 
@@ -240,7 +254,7 @@ public sealed class NodeOptionsReaderTests
     }
 
     [Fact]
-    public void An_unknown_variable_with_our_prefix_is_a_mistake()
+    public void An_unknown_variable_with_our_prefix_is_an_error()
     {
         var environment = new Dictionary<string, string> { ["PAXOS_WEBPORT"] = "1" };
 
@@ -250,7 +264,7 @@ public sealed class NodeOptionsReaderTests
     }
 
     [Fact]
-    public void All_mistakes_are_reported_at_once()
+    public void All_errors_are_reported_at_once()
     {
         NodeOptionsReader.Read(Split("--name P --role x --web-port y"), Nothing, out var mistakes);
 

@@ -43,7 +43,7 @@ public sealed class SpellingTests : IDisposable
     [InlineData("\u00A0webPort: 1\n", "Unknown key '<no-break space>webPort'")]
     [InlineData("name: c2\n", "line 84, column 1: 'name' must be given once")]
     [InlineData("maxTxnOps: 1.5\n", "It is \"1.5\"")]
-    public void A_bad_line_is_told_at_its_place_and_alone(string line, string mistake)
+    public void A_bad_line_is_reported_at_its_place_and_alone(string line, string mistake)
     {
         Read(Needed + string.Concat(Enumerable.Repeat("# a comment\n", 80)) + line, out var mistakes);
 

@@ -17,7 +17,7 @@ public sealed class TlsOptionsReaderTests
     [InlineData("--peer-auto-tls", "paxosctl tls create")]
     [InlineData("--peer-client-cert-auth=false", "always demand")]
     [InlineData("--peer-cert-allowed-cn a", "paxos://CLUSTER/ROLE/NODE")]
-    public void A_mistake_is_named_with_its_rule(string start, string expected)
+    public void An_error_is_named_with_its_rule(string start, string expected)
     {
         NodeOptionsReader.Read(
             $"--name=c --role=client --acceptors=a=a:1 {start}".Split(' '), new Dictionary<string, string>(), out var mistakes);

@@ -31,9 +31,14 @@ public sealed class CertificateChainTests : IDisposable
     [InlineData("namesake team", true)]
     [InlineData("team namesake", true)]
     [InlineData("namesake", false)]
-    public void Every_program_judges_a_chain_as_Go_does(string names, bool isTrusted)
+    public void Every_program_validates_a_chain_as_Go_does(string names, bool isTrusted)
     {
-        X509Certificate2Collection trusted = [.. names.Split(' ').Select(name => name == "root" ? Root : name == "team" ? Team : Namesake)];
+        X509Certificate2Collection trusted = [.. names.Split(' ').Select(name => name switch
+        {
+            "root" => Root,
+            "team" => Team,
+            _ => Namesake,
+        })];
         X509Certificate2Collection sent = names == "root" ? [Namesake, Team] : [];
         var pem = trusted.ExportCertificatePems();
         var kubernetes = new SslClientAuthenticationOptions();

@@ -134,7 +134,7 @@ public sealed class NodeCertificatesTests : IDisposable
         {
             change();
             Refresh(node);
-            connections.JudgeAgain();
+            connections.Revalidate();
             return open.Select(identity => identity.Distrusted.IsCancellationRequested);
         }
 
@@ -201,7 +201,7 @@ public sealed class NodeCertificatesTests : IDisposable
     [InlineData("localhost", "--peer-client-cert-auth", true, false)]
     [InlineData("127.0.0.2", "--peer-client-cert-auth", false, false)]
     [InlineData("127.0.0.2", "--peer-skip-client-san-verification", true, false)]
-    public async Task A_member_without_our_URIs_is_judged_by_etcds_rules(string host, string flag, bool mayCall, bool mayBeDialled)
+    public async Task A_member_without_our_URIs_is_validated_by_etcds_rules(string host, string flag, bool mayCall, bool mayBeDialled)
     {
         var pair = files.Nodes.Issue(new CertificateProfile("member", CertificateUsages.Both) { Hosts = [host] }, Valid);
         files.Write("peer", pair);

@@ -57,7 +57,7 @@ public sealed class AuthServiceTests
     }
 
     [Fact]
-    public async Task A_fixed_token_expires_by_cluster_time_and_its_stream_goes_on()
+    public async Task A_fixed_token_expires_by_cluster_time_and_its_stream_continues()
     {
         await using var port = await StartPortAsync("--auth-token-fixed");
         var users = await EnableAsync(port.Channel);
@@ -111,10 +111,10 @@ public sealed class AuthServiceTests
         var logins = new LoginCheck(hasher, TimeProvider.System);
         var hash = await hasher.HashAsync(Password, string.Empty);
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, 1_000).Select(_ => logins.IsRightAsync("a", Password, hash, null)));
+        var answers = await Task.WhenAll(Enumerable.Range(0, 1_000).Select(_ => logins.IsCorrectAsync("a", Password, hash, null)));
 
         Assert.All(answers, Assert.True);
-        Assert.False(await logins.IsRightAsync("nobody", string.Empty, default, null));
+        Assert.False(await logins.IsCorrectAsync("nobody", string.Empty, default, null));
         Assert.Equal(3, hashes);
     }
 

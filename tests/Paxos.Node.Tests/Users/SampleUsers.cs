@@ -43,7 +43,8 @@ internal sealed class SampleUsers(ChannelBase channel)
         await users.Auth.UserGrantRoleAsync(new() { User = "alice", Role = "app" });
         await users.Auth.UserGrantRoleAsync(new() { User = "root", Role = "root" });
         await users.Auth.AuthEnableAsync(new());
-        (users.Root, users.Alice) = (await users.LogInAsync("root"), await users.LogInAsync("alice"));
+        users.Root = await users.LogInAsync("root");
+        users.Alice = await users.LogInAsync("alice");
         return users;
     }
 

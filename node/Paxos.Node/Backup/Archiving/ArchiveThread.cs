@@ -12,7 +12,7 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Backup.Archiving;
 
-/// <summary>Runs a learner's archiver and its retention, each on a thread of its own. Without the setting it does nothing.</summary>
+/// <summary>Runs continuous archiving and retention for a learner, each on its own thread. Idle if no archive is set.</summary>
 internal sealed partial class ArchiveThread(NodeOptions options, EventLog events, TimeProvider time, ILogger<ArchiveThread> logger)
     : IDisposable, ITickObserver, IStatusContributor
 {
@@ -20,7 +20,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan RetentionPause = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a node that stops waits for the rest of its log to be uploaded.</summary>
+    /// <summary>How long a shutdown waits for the rest of the log to be uploaded.</summary>
     private static readonly TimeSpan FinishTimeout = TimeSpan.FromSeconds(3);
 
     private readonly CancellationTokenSource stopping = new();
@@ -74,12 +74,12 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
         return status with { Archive = archive, Warnings = [.. status.Warnings, .. warnings.Where(sentence => sentence.Length > 0)] };
     }
 
-    /// <summary>Uploads the rest of the log, so that a stopped cluster is whole in the archive. The roles must still run.</summary>
+    /// <summary>Uploads the rest of the log, so that a stopped cluster's archive is complete. The roles must still be running.</summary>
     public async Task FinishAsync()
     {
         if (Archiver is not null)
         {
-            // Another tick shows the last slots.
+            // The archiver learns of the last slots at the next tick.
             await Task.Delay(2 * NodeHost.TickIntervalMax, time);
             isFinishing = true;
             await Task.WhenAny(ended.Task, Task.Delay(FinishTimeout, time));
@@ -124,7 +124,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
         }
         catch (OperationCanceledException)
         {
-            // The node stops.
+            // The node is shutting down.
         }
 
         archiver.Dispose();
@@ -142,11 +142,11 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
             }
             catch (BackupException failure)
             {
-                Warn($"Expired objects of the archive are not deleted, which is tried again in an hour. {failure.Message}");
+                Warn($"Expired objects could not be deleted from the archive; retrying in an hour. {failure.Message}");
             }
             catch (OperationCanceledException)
             {
-                // The node stops.
+                // The node is shutting down.
             }
         }
     }
@@ -174,7 +174,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
         }
         catch (BackupException)
         {
-            // The progress has the failure.
+            // The failure is recorded in the archiver's progress.
             return null;
         }
         finally
@@ -210,15 +210,16 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
     {
         if (deviceWarning.Length == 0 && location.Bucket is null && FolderDevice.IsSame(location.Path, disk!.Folder))
         {
-            deviceWarning = $"The archive {location} is on the device of the data folder, and would be lost with it. Use another one.";
+            deviceWarning =
+                $"The archive {location} is on the same device as the data folder, and would be lost with it. Use another device.";
             LogWarning(deviceWarning);
         }
     }
 
-    [LoggerMessage(3701, LogLevel.Warning, "The archive fails. Writes go on, and the learner tries again: {Reason}")]
+    [LoggerMessage(3701, LogLevel.Warning, "Archiving failed. Writes continue, and the learner retries: {Reason}")]
     private partial void LogFailed(string reason);
 
-    [LoggerMessage(3702, LogLevel.Information, "The archive works again, and has the log up to slot {Slot}.")]
+    [LoggerMessage(3702, LogLevel.Information, "Archiving has recovered, and the archive has the log up to slot {Slot}.")]
     private partial void LogRecovered(Slot slot);
 
     [LoggerMessage(3703, LogLevel.Warning, "{Warning}")]

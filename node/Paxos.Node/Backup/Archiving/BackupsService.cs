@@ -7,25 +7,25 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Backup.Archiving;
 
-/// <summary>The service Backups of backups.proto.</summary>
+/// <summary>The gRPC service Backups (backups.proto): reports the archive's state, and starts base backups.</summary>
 internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INodeStatusSource status) : Backups.BackupsBase
 {
     private const int BackupsMax = 100;
 
-    /// <summary>Marks a call that a learner has passed on to the uploader, so that it goes no further.</summary>
+    /// <summary>Marks a call that a learner has forwarded to the uploader, so that it is not forwarded again.</summary>
     private const string UploaderHeader = "paxos-to-uploader";
 
     public override Task<ArchiveState> GetArchive(GetArchiveRequest request, ServerCallContext context) =>
-        AskLearnersAsync(context, Describe, (learner, options) => learner.GetArchiveAsync(request, options));
+        CallLearnersAsync(context, Describe, (learner, options) => learner.GetArchiveAsync(request, options));
 
     public override async Task<ArchiveState> BackUp(BackUpRequest request, ServerCallContext context)
     {
-        // The uploader may be behind the learner that has answered the caller's writes. The slot after those asks for a new backup in any
-        // case, because the last one may have damage that nobody knows of.
+        // The uploader may lag behind the learner that served the caller's writes. Requesting the slot after those always forces a new
+        // backup, because the last one may have undetected damage.
         var current = await status.ReadFreshAsync(context.CancellationToken);
         var slot = request.Slot > 0 ? request.Slot : Math.Max(1, current.ChosenSlot + (current.Leader is null ? 0UL : 1));
         var forwarded = new BackUpRequest { Slot = slot, Reinitialize = request.Reinitialize };
-        return await AskLearnersAsync(context, Begin, (learner, options) => learner.BackUpAsync(forwarded, options));
+        return await CallLearnersAsync(context, Begin, (learner, options) => learner.BackUpAsync(forwarded, options));
 
         ArchiveState Begin(Archiver archiver)
         {
@@ -73,10 +73,10 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
         return state;
     }
 
-    // Only the uploader knows the backups. A learner responds by itself while none does, and takes over soon.
-    private async Task<ArchiveState?> AskUploaderAsync(
+    // Only the uploader knows the backups. If there is no uploader, this learner responds itself, and soon takes over.
+    private async Task<ArchiveState?> CallUploaderAsync(
         ServerCallContext context,
-        Func<Archiver, ArchiveState> answer,
+        Func<Archiver, ArchiveState> respond,
         Func<Backups.BackupsClient, CallOptions, AsyncUnaryCall<ArchiveState>> call)
     {
         if (thread.Archiver is not { } own)
@@ -95,16 +95,16 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
             }
             catch (RpcException)
             {
-                return answer(own);
+                return respond(own);
             }
         }
 
-        return answer(own);
+        return respond(own);
     }
 
-    private async Task<ArchiveState> AskLearnersAsync(
+    private async Task<ArchiveState> CallLearnersAsync(
         ServerCallContext context,
-        Func<Archiver, ArchiveState> answer,
+        Func<Archiver, ArchiveState> respond,
         Func<Backups.BackupsClient, CallOptions, AsyncUnaryCall<ArchiveState>> call)
     {
         var current = status.Current;
@@ -117,7 +117,7 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
         {
             try
             {
-                var state = name == current.Name ? await AskUploaderAsync(context, answer, call)
+                var state = name == current.Name ? await CallUploaderAsync(context, respond, call)
                     : await relay.CallAsync(name, (channel, it) => call(new(channel), it.WithHeaders(headers)), context.CancellationToken);
                 if (state is { Failure: "" })
                 {

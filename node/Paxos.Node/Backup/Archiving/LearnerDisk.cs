@@ -10,14 +10,14 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Node.Backup.Archiving;
 
-/// <summary>Lets the archiver read a learner's journal and snapshots, so that nothing waits in memory and no write waits for it.</summary>
+/// <summary>Lets the archiver read a learner's journal and snapshots from disk, so archiving neither buffers nor delays writes.</summary>
 /// <param name="backlogBytes">How much of the journal is kept for the archive alone.</param>
 internal sealed class LearnerDisk(Learner learner, string folder, JournalIndex index, long backlogBytes, TimeProvider time) : ILearnerDisk
 {
-    // The objects around a small batch take more memory than it does.
+    // Bounds memory: for small batches, the object overhead exceeds the data.
     private const ulong SlotsPerReadMax = 20_000;
 
-    // Beside room for two snapshots: a learner that cannot write them blocks the trimming of the acceptors.
+    // In addition to space for two snapshots: a learner that cannot write them blocks trimming on the acceptors.
     private const long FreeBytesMin = 256 << 20;
 
     private static readonly TimeSpan HoldInterval = TimeSpan.FromSeconds(1);
@@ -50,7 +50,7 @@ internal sealed class LearnerDisk(Learner learner, string folder, JournalIndex i
 
     public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax)
     {
-        // Asked before the read, or a slot that is written in between would seem to be lost.
+        // Checked before the read, or a slot that is written in between would seem to be lost.
         var hasPassed = index.Find(From(first)).Count > 0;
         try
         {

@@ -7,15 +7,18 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Backup.Archiving;
 
-/// <summary>Shows the archiver its learner, and carries its notes to and from the log. Only the owner of the event loop uses it.</summary>
+/// <summary>
+/// Passes the learner's position to the archiver, and carries the archivers' coordination records (notes) to and from the replicated log.
+/// Runs on the event loop only.
+/// </summary>
 internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvider time)
 {
     private static readonly Version NotesSince = new(0, 6, 0);
 
-    // Stands for the way through the log, on which a learner that lags would have caught up.
+    // Imitates the round trip through the log, during which a lagging learner would have caught up.
     private static readonly TimeSpan EchoDelay = TimeSpan.FromSeconds(1);
 
-    // An older leader takes no notes. Until it is upgraded, each archiver hears only its own.
+    // An older leader does not accept notes. Until it is upgraded, each archiver receives only its own.
     private readonly Queue<(ArchiveNote Note, long SentAt)> echoes = new();
     private bool hasSeenOthers;
 

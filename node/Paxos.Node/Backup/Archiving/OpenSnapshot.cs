@@ -7,10 +7,13 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Node.Backup.Archiving;
 
-/// <summary>A learner's snapshot with all its values, as a backup has them. Its files stay open, so the learner may delete them.</summary>
+/// <summary>
+/// Reads a learner's snapshot for a base backup, with the separated values inlined. The files stay open, so the learner may delete them
+/// meanwhile.
+/// </summary>
 internal sealed class OpenSnapshot : IOpenSnapshot
 {
-    // Less than a second, for which the log is not uploaded.
+    // Keeps a step under a second, because the log is not uploaded during it.
     private const int ChunksPerStep = 64;
 
     private readonly SnapshotFile file;

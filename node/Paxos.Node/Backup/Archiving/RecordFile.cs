@@ -3,7 +3,10 @@ using Paxos.Node.Disk;
 
 namespace Paxos.Node.Backup.Archiving;
 
-/// <summary>The archive's record in a learner's folder. A lost one is repeated by another learner, or found again in the archive.</summary>
+/// <summary>
+/// Persists the archiver's state in the learner's data folder. If the file is lost, the state is recovered from another learner or from
+/// the archive.
+/// </summary>
 internal static class RecordFile
 {
     private const string Name = "archive-record";

@@ -6,7 +6,9 @@ namespace Paxos.Node.Backup.Restore;
 /// <summary>Files in the data folder whose existence records a fact across restarts.</summary>
 internal static class MarkerFiles
 {
-    /// <summary>Puts a file where etcd wants its folder. Otherwise an etcd that is started here by mistake serves an empty store.</summary>
+    /// <summary>
+    /// Puts a file at the path of etcd's folder. Otherwise an etcd that is started here by mistake serves an empty store.
+    /// </summary>
     /// <exception cref="DataFolderException">It cannot be written.</exception>
     public static void BlockEtcd(string data)
     {
@@ -19,7 +21,7 @@ internal static class MarkerFiles
         }
     }
 
-    /// <summary>Writes a file whose existence is what counts, with a sentence for whoever finds it.</summary>
+    /// <summary>Writes a marker file. Its text only explains it to whoever finds it.</summary>
     /// <exception cref="DataFolderException">It cannot be written.</exception>
     public static void Write(string data, string name, string sentence)
     {

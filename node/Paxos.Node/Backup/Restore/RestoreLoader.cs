@@ -11,7 +11,10 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.Backup.Restore;
 
-/// <summary>Loads the state that a blank store begins from, when the learner asks: a restored folder, or <c>restore-from</c>.</summary>
+/// <summary>
+/// Loads the restore source when a learner with an empty store requests it: a folder from <c>etcdutl snapshot restore</c>, or the setting
+/// <c>restore-from</c>.
+/// </summary>
 internal sealed partial class RestoreLoader(
     NodeOptions options, Inbox inbox, RoleReader reader, SystemdNotifier systemd, TimeProvider time, ILogger<RestoreLoader> logger)
     : IHostMessageHandler, IStatusContributor
@@ -38,7 +41,8 @@ internal sealed partial class RestoreLoader(
         if (Folder is not null && options.RestoreFrom is { } other)
         {
             throw new DataFolderException(
-                $"{options.Data} is a restored folder, and restore-from is {other.Access.Location}. A store begins once: leave out one.");
+                $"{options.Data} is a restored folder, and restore-from is {other.Access.Location}. Only one restore source is allowed: "
+                + "remove the other.");
         }
     }
 
@@ -56,8 +60,8 @@ internal sealed partial class RestoreLoader(
 
     public NodeStatus AddTo(NodeStatus status) => progress is { } text ? status with { Reason = text } : status;
 
-    /// <summary>Ends when the store has begun and is durable, and at once without a source.</summary>
-    /// <exception cref="DataFolderException">The cluster has not begun from the restored folder.</exception>
+    /// <summary>Completes when the restored store is durable, or immediately if there is no restore source.</summary>
+    /// <exception cref="DataFolderException">The cluster was not restored from this folder.</exception>
     public async Task WaitAsync(CancellationToken cancellationToken)
     {
         if (!HasSource)
@@ -134,7 +138,7 @@ internal sealed partial class RestoreLoader(
     [LoggerMessage(3217, LogLevel.Information, "The cluster has the {Keys} restored keys of revision {Revision}. {Folder} may be deleted.")]
     private partial void LogLoaded(int keys, long revision, string folder);
 
-    [LoggerMessage(3222, LogLevel.Error, "The state to begin from cannot be loaded. Nothing is served, and it is tried again: {Reason}")]
+    [LoggerMessage(3222, LogLevel.Error, "The restore source cannot be loaded. The node serves nothing, and retries: {Reason}")]
     private partial void LogFailed(string reason);
 
     [LoggerMessage(3223, LogLevel.Warning, "{Warning}")]

@@ -15,7 +15,7 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Node.Backup.Restore;
 
-/// <summary>What <c>etcdutl snapshot restore</c> has left in the data folder, as the state that the cluster begins from.</summary>
+/// <summary>The output of <c>etcdutl snapshot restore</c> in the data folder, used as a new cluster's restore source.</summary>
 internal sealed class RestoredFolder
 {
     private const string ClaimName = $"{EtcdFolder.Name}/loading";
@@ -39,12 +39,12 @@ internal sealed class RestoredFolder
 
     public IReadOnlyList<string> Warnings { get; }
 
-    /// <summary>Whether a node has begun to load it into the data beside it.</summary>
+    /// <summary>Whether a node has already started to import it into this data folder.</summary>
     public bool IsClaimed => File.Exists($"{Data}/{ClaimName}");
 
     private string Data => options.Data!;
 
-    /// <summary>Reads and checks all of it. After a restart the learner may have the state, so it is loaded only if asked for.</summary>
+    /// <summary>Reads and validates the folder. After a restart the learner may have the state, so it is loaded only on request.</summary>
     /// <returns>Null if there is none, or etcd has run on it: its WAL may then have newer writes, and its members may differ.</returns>
     /// <exception cref="DataFolderException">It cannot be loaded as it is.</exception>
     public static RestoredFolder? Open(NodeOptions options, WorkProgress progress) => !options.IsEtcd ? null : Guard(options, () =>
@@ -59,17 +59,18 @@ internal sealed class RestoredFolder
 
     public void Claim() => MarkerFiles.Write(Data, ClaimName, "paxos-node loads this folder into the data beside it.");
 
-    /// <summary>Hands the state over.</summary>
-    /// <exception cref="DataFolderException">It cannot be read, or the log names another one.</exception>
+    /// <summary>Returns the restored state for the learner.</summary>
+    /// <exception cref="DataFolderException">It cannot be read, or the log names another restore source.</exception>
     public OriginLoaded Take(LoadOrigin request, WorkProgress progress)
     {
         var own = Interlocked.Exchange(ref loaded, null)
             ?? Guard(options, () => Read(options, progress, index => Import(index, progress, request.Spill)));
-        return request.Decided is not { } decided || decided == own.Command.Origin ? own : throw Mismatch($"it begins from {decided}");
+        return request.Decided is not { } decided || decided == own.Command.Origin ? own : throw Mismatch(
+            $"it was restored from {decided}");
     }
 
     /// <summary>Checks a store that may have come from another learner's snapshot.</summary>
-    /// <returns>Why it has not begun from this folder; null if nothing says so.</returns>
+    /// <returns>An error if the store was evidently not restored from this folder; otherwise null.</returns>
     public DataFolderException? Check(KeyValueStore store)
     {
         var all = new RangeOperation(new byte[] { 0 }, KeyRange.Unbounded, Limit: 0, Revision, 0) { HasCountOnly = true };
@@ -130,12 +131,13 @@ internal sealed class RestoredFolder
         return largest <= Math.Max(options.MaxRequestBytes, NodeOptions.DefaultMaxRequestBytes)
             ? OriginSource.Offer(store, new Origin(0, Slot.None, Revision, hash, Revision))
             : throw new DataFolderException(
-                $"The store in {Data}/member has a key with its value of {largest} bytes, and --max-request-bytes is "
-                + $"{options.MaxRequestBytes}. Raise that on all members, to {StoreLimits.EntryBytesMax} at most.");
+                $"The store in {Data}/member has a key-value pair of {largest} bytes, "
+                + $"and --max-request-bytes is {options.MaxRequestBytes}. Raise that on all members, "
+                + $"to {StoreLimits.EntryBytesMax} at most.");
     }
 
     private DataFolderException Mismatch(string instead) => new(
-        $"member/ has {KeyCount} keys of revision {Revision}, but the cluster did not begin with them or with its users; {instead}. To "
-        + "restore, stop all members and give each a new folder from the same snapshot. To go on with the cluster's data, move member/ "
-        + "away.");
+        $"member/ has {KeyCount} keys of revision {Revision}, but the cluster did not start with them or with its users; {instead}. "
+        + "To restore, stop all members and give each a new folder from the same snapshot. To continue with the cluster's data, "
+        + "move member/ away.");
 }

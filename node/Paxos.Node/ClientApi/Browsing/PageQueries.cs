@@ -12,7 +12,7 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi.Browsing;
 
-/// <summary>Answers what the page asks of the store, with the rights of its user. None of the questions changes anything.</summary>
+/// <summary>Serves the web UI's read-only queries of the store, with the permissions of the logged-in user.</summary>
 internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthService auth)
 {
     public const string LogIn = "login";
@@ -20,16 +20,16 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
     /// <summary>The paths below <c>/api/</c>.</summary>
     public static IReadOnlyList<string> Names { get; } = [LogIn, "keys", "versions", "usage", "top", "quotas"];
 
-    /// <returns>The answer as JSON.</returns>
-    /// <exception cref="RpcException">The question is malformed or refused, or the store does not answer.</exception>
-    public async Task<string> AnswerAsync(PageQuestion question, ServerCallContext context)
+    /// <returns>The response as JSON.</returns>
+    /// <exception cref="RpcException">The query is malformed or refused, or the store does not respond.</exception>
+    public async Task<string> RespondAsync(PageQuestion query, ServerCallContext context)
     {
-        if (question.Name != LogIn)
+        if (query.Name != LogIn)
         {
-            await CheckCallerAsync(question, context);
+            await CheckCallerAsync(query, context);
         }
 
-        return JsonMessages.Format(question.Name switch
+        return JsonMessages.Format(query.Name switch
         {
             LogIn => await auth.Authenticate(Parse<AuthenticateRequest>(), context),
             "keys" => await usage.ListKeys(Parse<ListKeysRequest>(), context),
@@ -37,16 +37,16 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
             "usage" => await usage.GetUsage(Parse<GetUsageRequest>(), context),
             "top" => await usage.GetTop(Parse<GetTopRequest>(), context),
             "quotas" => (IMessage)await usage.ListQuotas(Parse<ListQuotasRequest>(), context),
-            _ => throw new RpcException(new Status(StatusCode.Unimplemented, "The client node does not know this question. Upgrade it.")),
+            _ => throw new RpcException(new Status(StatusCode.Unimplemented, "The client node does not support this query. Upgrade it.")),
         });
 
         T Parse<T>()
             where T : IMessage, new() =>
-            (T)JsonMessages.Parse(new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(question.Json)), new T().Descriptor);
+            (T)JsonMessages.Parse(new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(query.Json)), new T().Descriptor);
     }
 
-    // Only a token counts: a certificate is that of the node which passes the question on, or one that a browser shows unasked.
-    private async Task CheckCallerAsync(PageQuestion question, ServerCallContext context)
+    // Only a token counts: a certificate belongs to the forwarding node, or was sent by a browser without the user's intent.
+    private async Task CheckCallerAsync(PageQuestion query, ServerCallContext context)
     {
         var users = await store.ReadSecretsAsync(
             string.Empty, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken);
@@ -55,12 +55,12 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
             throw new RpcException(new Status(StatusCode.Unauthenticated, "Log in to see the keys that your user may read."));
         }
 
-        if (!users.State.IsEnabled && !question.WithoutUsers)
+        if (!users.State.IsEnabled && !query.WithoutUsers)
         {
             throw new RpcException(new Status(
                 StatusCode.PermissionDenied,
-                $"The cluster has no users, so the page shows keys only with the setting {SecuritySettings.ShowKeys.Name}, and only at "
-                + "localhost or an IP address. Set it, or switch users on."));
+                $"The cluster has no users, so the web UI shows keys only with the setting {SecuritySettings.ShowKeys.Name}, "
+                + "and only at localhost or an IP address. Set it, or enable authentication."));
         }
     }
 }

@@ -2,24 +2,25 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Browsing;
 
-/// <summary>What a person should know before a quota is changed.</summary>
+/// <summary>The warnings to show before a prefix quota is changed.</summary>
 internal static class QuotaWarnings
 {
     private const int OverlapsMax = 5;
 
-    /// <param name="usedBytes">Of the present keys under its prefix.</param>
+    /// <param name="usedBytes">The size of the current keys under the prefix.</param>
     public static IEnumerable<string> For(PrefixQuota wanted, long usedBytes, IReadOnlyList<PrefixQuota> present)
     {
         var same = present.FirstOrDefault(other => other.Prefix.Span.SequenceEqual(wanted.Prefix.Span));
         if (same is { IsManaged: true } && !wanted.IsManaged)
         {
-            yield return $"The quota of {NameOf(same)} comes from spec.quotas of a PaxosCluster, which sets it back. Change it there.";
+            yield return $"The quota of {NameOf(same)} comes from spec.quotas of a PaxosCluster, which will revert this change. "
+                + "Change it there.";
         }
 
         if (wanted.BytesMax > 0 && wanted.BytesMax < usedBytes)
         {
-            yield return $"{NameOf(wanted)} takes {usedBytes} bytes, which is more than {wanted.BytesMax}. Nothing is deleted, and writes "
-                + "that enlarge it are refused until it is below the quota.";
+            yield return $"{NameOf(wanted)} uses {usedBytes} bytes, which is more than {wanted.BytesMax}. Nothing is deleted, "
+                + "and writes that enlarge it are refused until it is below the quota.";
         }
 
         var overlapping = present.Where(other => same is null && wanted.BytesMax > 0 && (Lies(other, wanted) || Lies(wanted, other)));

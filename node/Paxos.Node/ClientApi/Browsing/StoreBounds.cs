@@ -8,7 +8,7 @@ namespace Paxos.Node.ClientApi.Browsing;
 /// <summary>The limits of the whole store, for a caller that wants to know whether many writes will fit.</summary>
 internal static class StoreBounds
 {
-    /// <param name="liveBytes">The size without history; null if this node does not compact to make room.</param>
+    /// <param name="liveBytes">The size without history; null if this node does not compact to stay below the quota.</param>
     public static IEnumerable<StoreBound> List(long quotaBytes, StoreCapacity capacity, StatisticsResult store, long? liveBytes)
     {
         if (quotaBytes > 0)

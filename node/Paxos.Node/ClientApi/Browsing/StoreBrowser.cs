@@ -9,13 +9,13 @@ using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Node.ClientApi.Browsing;
 
-/// <summary>Walks the store step by step, for people who look at it. May be used from any thread.</summary>
+/// <summary>Lists keys, versions and usage for the web UI and paxosctl, in small steps. Thread-safe.</summary>
 internal sealed class StoreBrowser(EtcdStore store) : IDisposable
 {
     private const int DefaultLimit = 100;
 
-    // However many look, a learner's thread for views has at most two steps of this node before a list of an application.
-    private readonly SemaphoreSlim turns = new(2);
+    // Limits browsing, so that an application's range read waits behind at most two steps from this node on a learner's view thread.
+    private readonly SemaphoreSlim permits = new(2);
 
     public async Task<ListKeysResponse> ListAsync(ListKeysRequest request, Credentials caller, CancellationToken cancellationToken)
     {
@@ -32,7 +32,7 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
             response.Rows.Add(step.Rows.Select(ToWire));
             survey = survey with { From = step.Next, Limit = limit - response.Rows.Count };
 
-            // A step's own next may be a key of a megabyte.
+            // The step's own cursor could be a key of a megabyte.
             response.Next = ByteString.CopyFrom(step is { Next.IsEmpty: false, Rows: [.., var last] } ? last.End.Span : []);
         }
         while (!survey.From.IsEmpty && survey.Limit > 0);
@@ -73,7 +73,7 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
         return new() { Rows = { tally.Largest.Select(ToWire) }, Total = ToWire(tally.Total) };
     }
 
-    public void Dispose() => turns.Dispose();
+    public void Dispose() => permits.Dispose();
 
     private static KeyGroup ToWire(SurveyRow row) => new()
     {
@@ -92,19 +92,20 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
     private async Task<TResult> StepAsync<TResult>(ViewOperation operation, Credentials caller, CancellationToken cancellationToken)
         where TResult : OperationResult
     {
-        await turns.WaitAsync(cancellationToken);
+        await permits.WaitAsync(cancellationToken);
         try
         {
-            // Whoever has just written expects to see it. That costs little beside a step.
+            // Linearizable, because users expect to see their own writes. That costs little compared with a step.
             return await store.RunAsync<TResult>(caller, operation, RequestKind.LinearizableRead, cancellationToken);
         }
         catch (RpcException failure) when (EtcdStatus.IsUnknownOperation(failure.Status))
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition, "This needs version 0.5.0 on the learners. Upgrade them."));
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                "Browsing the store needs version 0.5.0 on the learners. Upgrade them."));
         }
         finally
         {
-            turns.Release();
+            permits.Release();
         }
     }
 }

@@ -12,7 +12,7 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Browsing;
 
-/// <summary>The service Usage of usage.proto.</summary>
+/// <summary>The gRPC service Usage (usage.proto): key browsing, space usage, top callers and prefix quotas.</summary>
 internal sealed class UsageService(
     EtcdStore store, StoreBrowser browser, MemberCalls members, CallAudit audit, WriteGate writes, NodeOptions options)
     : Usage.UsageBase
@@ -32,16 +32,16 @@ internal sealed class UsageService(
     {
         var caller = Credentials.Of(context);
 
-        // Asking for root's right would put a refusal into the audit for every other user.
-        var asked = new AuthorizeOperation(Right.AnyUser);
+        // Checking for root's permission directly would write a refusal to the audit log for every other user.
+        var check = new AuthorizeOperation(Right.AnyUser);
         var users = store.Cast<AccessResult>(
-            await store.AuthorizeAsync(caller, asked, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
+            await store.AuthorizeAsync(caller, check, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
         var isRoot = !users.State.IsEnabled || (await store.RunAsync<AccessResult>(
             caller, new GetUserOperation(caller.User), RequestKind.LinearizableRead, context.CancellationToken))
             .Names.Contains(AccessTable.Root);
-        var (answers, missing) = await members.AskAllAsync(
+        var (responses, missing) = await members.CallAllAsync(
             member => member.Roles.Contains("client"), store.Traffic.ReadTop, (node, options) => node.GetNodeTopAsync(request, options));
-        var top = TopSummary.Of([.. answers.Select(answer => answer.Answer)], isRoot ? null : caller.User);
+        var top = TopSummary.Of([.. responses.Select(response => response.Response)], isRoot ? null : caller.User);
         top.Missing.Add(missing);
         return top;
     }

@@ -3,21 +3,21 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.ClientApi.Etcd;
 
-/// <summary>The cluster in etcd's terms. Its members are the processes that vote or answer clients.</summary>
+/// <summary>The cluster in etcd's terms. Its members are the processes that vote or serve clients.</summary>
 /// <param name="Self">This node's id.</param>
 /// <param name="Term">The round of the highest ballot known.</param>
 /// <param name="Leader">
 /// The client node in the leading proposer's process; without one the first by name that is not dead, so that exactly one member leads. 0
 /// while there is no leader.
 /// </param>
-/// <param name="Members">Those that answer clients by name, then the other acceptors, then the expected ones.</param>
+/// <param name="Members">Those that serve clients by name, then the other acceptors, then the expected ones.</param>
 internal sealed record EtcdCluster(ulong Id, ulong Self, ulong Term, ulong Leader, IReadOnlyList<Member> Members)
 {
     public static EtcdCluster FromStatus(NodeStatus status)
     {
         var voters = status.Acceptors.Select(acceptor => acceptor.Name).ToHashSet();
 
-        // A process whose acceptor was removed, or is not admitted yet, is no member although it answers clients.
+        // A process whose acceptor was removed, or is not admitted yet, is no member although it serves clients.
         var clients = status.Members
             .Where(member => member.ClientAddress.Length > 0 && member.State != "Left")
             .Where(member => voters.Count == 0 || !member.Roles.Contains("acceptor"))

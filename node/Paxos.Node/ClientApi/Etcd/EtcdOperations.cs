@@ -104,5 +104,5 @@ internal static class EtcdOperations
     };
 
     private static RpcException Unknown(string field, int number) => new(new Status(
-        StatusCode.InvalidArgument, $"etcdserver: a comparison's {field} must be one of those known. It is {number}."));
+        StatusCode.InvalidArgument, $"etcdserver: a comparison's {field} must be a value that the API defines. It is {number}."));
 }

@@ -33,7 +33,7 @@ internal static class EtcdStatus
     /// <summary>The node stops; clients open their streams again at another one.</summary>
     public static Status Stopped { get; } = new(StatusCode.Unavailable, "etcdserver: server stopped");
 
-    /// <summary>Not etcd's, which lets watches of callers without a user go on. Clients open their streams again after this code.</summary>
+    /// <summary>Not an etcd status: etcd keeps anonymous watches open. Clients reopen their streams after this code.</summary>
     public static Status LoginNeeded { get; } =
         new(StatusCode.Unavailable, "etcdserver: user name is empty: authentication has been enabled, so log in and watch again");
 
@@ -53,10 +53,10 @@ internal static class EtcdStatus
 
     public static Status NotEnoughStartedMembers { get; } = Precondition("re-configuration failed due to not enough started members");
 
-    /// <summary>No blank acceptor answers at the member's address.</summary>
+    /// <summary>No blank acceptor responds at the member's address.</summary>
     public static Status LearnerNotReady { get; } = Precondition("can only promote a learner member which is in sync with leader");
 
-    /// <summary>Not etcd's: a client node without an acceptor joins and leaves by itself.</summary>
+    /// <summary>Not an etcd status: a client node without an acceptor joins and leaves by itself.</summary>
     public static Status MemberWithoutVote { get; } = Precondition(
         "only members that vote are removed by this call, and this one is a client node: stop it, and it leaves the list");
 
@@ -124,7 +124,7 @@ internal static class EtcdStatus
         StoreError.ValueLost => new Status(StatusCode.DataLoss, $"etcdserver: {failed.Message}"),
         StoreError.NoRoomToSort => Exhausted(failed.Message),
 
-        // The operation was done, but its result is no longer known: to the caller this is a write without an answer.
+        // The operation was done, but its result is no longer known: to the caller this is a write without a response.
         StoreError.ResultForgotten => Timeout,
 
         // etcd has no such limits, so there is no text that its clients would recognise.

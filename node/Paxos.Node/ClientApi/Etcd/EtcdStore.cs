@@ -10,7 +10,7 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Etcd;
 
-/// <summary>The store as etcd's services see it: with etcd's statuses and headers. May be used from any thread.</summary>
+/// <summary>The store as etcd's services see it: with etcd's statuses and headers. Thread-safe.</summary>
 internal sealed class EtcdStore(
     ClientRequests requests,
     ResponseLog responses,
@@ -23,7 +23,7 @@ internal sealed class EtcdStore(
 {
     private static readonly Version FullLimitsSince = new(0, 3, 0);
 
-    /// <summary>A heartbeat: no node knows more recently than that whether there is a leader.</summary>
+    /// <summary>One heartbeat interval: no node has fresher knowledge of the leader than that.</summary>
     private static readonly TimeSpan RecentTime = TimeSpan.FromMilliseconds(100);
 
     private readonly TimeProvider clock = timeProvider;
@@ -36,7 +36,7 @@ internal sealed class EtcdStore(
     private CachedCluster? cached;
     private long lastPutAt;
 
-    /// <summary>Whether a put has just succeeded, which takes a leader, a quorum, a learner and a store without alarms.</summary>
+    /// <summary>Whether a put has just succeeded, which requires a leader, a quorum, a learner and a store without alarms.</summary>
     public bool HasRecentPut => Volatile.Read(ref lastPutAt) is not 0 and var at && clock.GetElapsedTime(at) < RecentTime;
 
     /// <summary>The cluster according to the newest status.</summary>
@@ -60,12 +60,12 @@ internal sealed class EtcdStore(
     /// <summary>A header for a response at a revision.</summary>
     public ResponseHeader HeaderAt(long revision) => Cluster.HeaderAt(revision);
 
-    /// <summary>The members before a version. Those that are down count too, because they read the log when they return.</summary>
+    /// <summary>The members older than a version, including those that are down, because they read the log when they return.</summary>
     public IEnumerable<ClusterMember> FindOlderMembers(Version version) =>
         status.Current.Members.Where(member => ProgramVersion.IsOlder(member.Version, version));
 
     /// <summary>The quotas that a caller may see. A learner that does not know the operation has none.</summary>
-    /// <exception cref="RpcException">The store does not answer, or refuses the caller.</exception>
+    /// <exception cref="RpcException">The store does not respond, or refuses the caller.</exception>
     public async Task<IReadOnlyList<QuotaUse>> ReadQuotasAsync(Credentials credentials, CancellationToken cancellationToken) =>
         await TryRunAsync(credentials, new QuotasOperation(), RequestKind.LinearizableRead, DeadlineMaximum, cancellationToken)
             is not FailedResult { Error: StoreError.Malformed } and var result ? Cast<QuotasResult>(result).Quotas : [];

@@ -3,8 +3,8 @@ using Grpc.Core;
 namespace Paxos.Node.ClientApi.Etcd;
 
 /// <summary>
-/// Refuses and ends the calls of clients that require a leader (metadata <c>hasleader</c>) while there is none. A usual election is too
-/// short to count: requests wait for its end. It also ends all long calls when the node stops. May be used from any thread.
+/// Implements etcd's <c>hasleader</c> metadata: refuses and cancels such calls while there is no leader. A normal election is too short
+/// to count, and requests wait for it. Also cancels all long-running calls at shutdown. Thread-safe.
 /// </summary>
 internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvider) : IDisposable
 {
@@ -71,8 +71,8 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
         }
     }
 
-    /// <summary>Runs a stream until it ends by itself, its caller has gone, or the leader that it requires has.</summary>
-    /// <param name="endsWithConnection">Whether a node that stops leaves it open until it closes the connection.</param>
+    /// <summary>Runs a stream until it completes, its caller disconnects, or the leader that it requires is lost.</summary>
+    /// <param name="endsWithConnection">Whether a shutdown leaves the stream open until the connection closes.</param>
     public Task RunAsync(ServerCallContext context, Func<CancellationToken, Task> stream, bool endsWithConnection = false)
     {
         return RunAsync(context, RunUntilGoneAsync, endsWithConnection);
@@ -91,16 +91,14 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
             }
             catch (Exception end) when (end is OperationCanceledException or InvalidOperationException && HasGone(context))
             {
-                // gRPC's streams throw the second kind until the token has followed.
+                // gRPC's streams throw InvalidOperationException until the token is cancelled too.
             }
 
             return true;
         }
     }
 
-    /// <summary>
-    /// Runs a call with one response that may wait for long, until it ends by itself or the leader that it requires has gone.
-    /// </summary>
+    /// <summary>Runs a long-running unary call until it completes, or the leader that it requires is lost.</summary>
     public async Task<T> RunAsync<T>(ServerCallContext context, Func<CancellationToken, Task<T>> call, bool endsWithConnection = false)
     {
         Check(context);
@@ -123,7 +121,7 @@ internal sealed class LeaderRequirement(TimeSpan timeout, TimeProvider timeProvi
         }
     }
 
-    /// <summary>Ends the calls that would keep their connections open.</summary>
+    /// <summary>Cancels the calls that would keep their connections open.</summary>
     public Task StopAsync() => stopping.CancelAsync();
 
     public void Dispose()

@@ -15,7 +15,8 @@ internal sealed class CallGuard(
     StoreGateway store, ClientRequests requests, KnownAccess access, CallAudit audit, SlowCallLog slowCalls, NodeOptions options)
 {
     /// <summary>
-    /// A request header on calls that passed without a caller, as far as the client node knows. Whoever has the store itself looks again.
+    /// A request header on calls that passed unauthenticated because the client node knows of no users. A node that has the store checks
+    /// again.
     /// </summary>
     public const string UncheckedHeader = "paxos-unchecked";
 
@@ -43,9 +44,9 @@ internal sealed class CallGuard(
     }
 
     /// <summary>Whether the caller is root by what one learner knows, or there are no users.</summary>
-    /// <exception cref="RpcException">No learner answers.</exception>
+    /// <exception cref="RpcException">No learner responds.</exception>
     public async Task<bool> IsRootAsync(HttpContext http) =>
-        await AskOneLearnerAsync(Credentials.Of(http), new AuthorizeOperation(Right.Root), http.RequestAborted) is not FailedResult;
+        await AuthorizeAtOneLearnerAsync(Credentials.Of(http), new AuthorizeOperation(Right.Root), http.RequestAborted) is not FailedResult;
 
     /// <exception cref="RpcException">The call is refused.</exception>
     public async Task CheckAsync(HttpContext http, IMethod method)
@@ -62,10 +63,10 @@ internal sealed class CallGuard(
         }
 
         var credentials = Credentials.Of(http);
-        var question = new AuthorizeOperation(rule == CallRule.UserWithoutQuorum ? Right.AnyUser : Right.Root);
+        var check = new AuthorizeOperation(rule == CallRule.UserWithoutQuorum ? Right.AnyUser : Right.Root);
         var result = rule == CallRule.Root
-            ? await store.AuthorizeAsync(credentials, question, RequestKind.LinearizableRead, FindDeadline(http), http.RequestAborted)
-            : await AskOneLearnerAsync(credentials, question, http.RequestAborted);
+            ? await store.AuthorizeAsync(credentials, check, RequestKind.LinearizableRead, FindDeadline(http), http.RequestAborted)
+            : await AuthorizeAtOneLearnerAsync(credentials, check, http.RequestAborted);
         if (CallerStatus.Find(result) is { } refusal)
         {
             throw method.FullName == MemberList && result is FailedResult { Error: StoreError.NoCaller }
@@ -77,7 +78,7 @@ internal sealed class CallGuard(
         {
             http.Request.Headers[UncheckedHeader] = "true";
         }
-        else if (question.Right == Right.Root)
+        else if (check.Right == Right.Root)
         {
             audit.Record(credentials, "allowed as root");
         }
@@ -101,9 +102,9 @@ internal sealed class CallGuard(
             ? TimeSpan.FromSeconds(Math.Clamp(0.8 * timeout.TotalSeconds, 0.001, StoreGateway.DeadlineMaximum.TotalSeconds))
             : StoreGateway.DeadlineMaximum;
 
-    // Without a learner a valid signature is all that can be checked, and a node that has never heard of users must still say what ails it.
-    private async Task<OperationResult?> AskOneLearnerAsync(
-        Credentials credentials, AuthorizeOperation question, CancellationToken cancellationToken)
+    // Without a learner only the token's signature can be checked, and a node that knows of no users must still report its problems.
+    private async Task<OperationResult?> AuthorizeAtOneLearnerAsync(
+        Credentials credentials, AuthorizeOperation check, CancellationToken cancellationToken)
     {
         if (!requests.IsOpen && !access.IsEnabled)
         {
@@ -112,10 +113,10 @@ internal sealed class CallGuard(
 
         try
         {
-            var deadline = access.IsEnabled && question.Right == Right.Root ? StoreGateway.DeadlineMaximum : ProbeTimeout;
-            return await store.AuthorizeAsync(credentials, question, RequestKind.SerializableRead, deadline, cancellationToken);
+            var deadline = access.IsEnabled && check.Right == Right.Root ? StoreGateway.DeadlineMaximum : ProbeTimeout;
+            return await store.AuthorizeAsync(credentials, check, RequestKind.SerializableRead, deadline, cancellationToken);
         }
-        catch (RpcException) when (!access.IsEnabled || question.Right == Right.AnyUser)
+        catch (RpcException) when (!access.IsEnabled || check.Right == Right.AnyUser)
         {
             return access.IsEnabled && credentials.Identify(access) is null ? credentials.Refusal : null;
         }

@@ -12,7 +12,7 @@ internal enum CallRule
 
     Root,
 
-    /// <summary>Any user, by what one learner knows, because the call is needed most when there is no quorum.</summary>
+    /// <summary>Any user, checked against one learner's state, because the call is needed most when there is no quorum.</summary>
     UserWithoutQuorum,
 
     /// <summary>The same for root. Such a call changes nothing.</summary>

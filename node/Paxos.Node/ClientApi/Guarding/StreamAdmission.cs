@@ -7,7 +7,9 @@ using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.ClientApi.Guarding;
 
-/// <summary>Counts the calls that stay open for as long as their callers like, and lets their limit follow the store's size.</summary>
+/// <summary>
+/// Charges long-lived calls (streams, locks, elections) to the callers' memory budget, and resizes it as the store grows.
+/// </summary>
 internal sealed class StreamAdmission(CallerLimits limits, INodeStatusSource status, TimeProvider timeProvider) : BackgroundService
 {
     /// <summary>Middleware for gRPC, after the routing.</summary>

@@ -150,7 +150,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
                 size.MaxRequestBodySize = readBytesMax;
             }
 
-            using var room = await admission.AdmitAsync(http, method, BodyBytesMax);
+            using var reservation = await admission.AdmitAsync(http, method, BodyBytesMax);
             await call(http, context, requestType);
         });
         foreach (var path in Paths.GetValueOrDefault(method.Name, []))
@@ -175,7 +175,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
     private static async Task RespondAsync(
         HttpContext http, CallMeter meter, Func<Status, string> formatError, Func<ServerCallContext, Task> call)
     {
-        var begunAt = meter.Begin();
+        var startedAt = meter.Begin();
         var code = StatusCode.Cancelled;
         http.Response.ContentType = "application/json";
         try
@@ -201,7 +201,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         }
         finally
         {
-            meter.End(begunAt, code);
+            meter.End(startedAt, code);
         }
     }
 

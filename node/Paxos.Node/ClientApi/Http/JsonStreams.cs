@@ -11,7 +11,7 @@ internal sealed class JsonStreamReader<TMessage>(PipeReader body, MessageDescrip
     where TMessage : class
 {
     /// <summary>Bytes of one message: the largest requests of etcd's streams have two keys.</summary>
-    public const int MessageBytesMax = 64 << 10;
+    public const int StreamMessageBytesMax = 64 << 10;
 
     private TMessage? current;
 
@@ -33,10 +33,11 @@ internal sealed class JsonStreamReader<TMessage>(PipeReader body, MessageDescrip
                     return true;
                 }
 
-                if (left.Length > MessageBytesMax)
+                if (left.Length > StreamMessageBytesMax)
                 {
                     throw new RpcException(new Status(
-                        StatusCode.InvalidArgument, $"A message of a stream has at most {MessageBytesMax} bytes. This one has more."));
+                        StatusCode.InvalidArgument,
+                        $"A message of a stream has at most {StreamMessageBytesMax} bytes. This one has more."));
                 }
             }
             finally

@@ -14,18 +14,15 @@ using Paxos.Node.Telemetry.Metering;
 namespace Paxos.Node.ClientApi.Http;
 
 /// <summary>
-/// Serves the usual calls of etcd's service KV on the web server's pipes, without routing and without gRPC's handler, its context and its
-/// timer. The service, and so every rule and right, is the same. A request is consumed only when it is one short, uncompressed and
-/// well-formed message. Any other goes on to gRPC's handler untouched, so that one place has the limits and errors of the protocol.
+/// A fast path for common calls of etcd's KV service, which bypasses routing and gRPC's handler, context and timer. It calls the same
+/// service, so all rules and permissions apply. It handles a request only if that is one short, uncompressed, well-formed message. Any
+/// other goes to gRPC's handler untouched, so the protocol's limits and errors stay in one place.
 /// </summary>
 internal sealed class KvFastPath(
     KvService service, RequestAdmission admission, NodeMeters meters, SlowCallLog slowCalls, TimeProvider timeProvider) : ServiceBinderBase
 {
-    // Whether the message is compressed, and its length.
-    private const int PrefixBytes = 5;
-
-    // With more, the bytes cost more than the handler.
-    private const int RequestBytesMax = 32 << 10;
+    // For larger requests, copying costs more than gRPC's handler.
+    private const int FastPathBytesMax = 32 << 10;
 
     private readonly Dictionary<string, Func<HttpContext, RequestDelegate, Task>> calls = new(StringComparer.Ordinal);
 
@@ -58,15 +55,15 @@ internal sealed class KvFastPath(
         http.Request is { Method: "POST", Protocol: "HTTP/2", ContentType: GrpcHeaders.ContentType or $"{GrpcHeaders.ContentType}+proto" }
         && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false && GrpcHeaders.CheckTimeout(http) is null;
 
-    // An admitted request has arrived whole, unless it is malformed.
-    private static IMessage? TryRead(PipeReader body, MessageParser parser, CallReservation room)
+    // An admitted request has arrived completely, unless it is malformed.
+    private static IMessage? TryRead(PipeReader body, MessageParser parser, CallReservation reservation)
     {
-        if (room.LargeBytes > 0 || room.SmallBytes > RequestBytesMax || !body.TryRead(out var read))
+        if (reservation.LargeBytes > 0 || reservation.SmallBytes > FastPathBytesMax || !body.TryRead(out var read))
         {
             return null;
         }
 
-        var message = read.IsCompleted && read.Buffer.Length <= RequestBytesMax ? TryParse(read.Buffer, parser) : null;
+        var message = read.IsCompleted && read.Buffer.Length <= FastPathBytesMax ? TryParse(read.Buffer, parser) : null;
 
         // The last byte stays unexamined, or the next reader would wait for more.
         body.AdvanceTo(
@@ -95,17 +92,17 @@ internal sealed class KvFastPath(
     {
         var body = response.BodyWriter;
         var length = message.CalculateSize();
-        var bytes = body.GetSpan(PrefixBytes + (length <= RequestBytesMax ? length : 0));
+        var bytes = body.GetSpan(GrpcHeaders.PrefixBytes + (length <= FastPathBytesMax ? length : 0));
         bytes[0] = 0;
         BinaryPrimitives.WriteInt32BigEndian(bytes[1..], length);
-        if (bytes.Length >= PrefixBytes + length)
+        if (bytes.Length >= GrpcHeaders.PrefixBytes + length)
         {
-            message.WriteTo(bytes.Slice(PrefixBytes, length));
-            body.Advance(PrefixBytes + length);
+            message.WriteTo(bytes.Slice(GrpcHeaders.PrefixBytes, length));
+            body.Advance(GrpcHeaders.PrefixBytes + length);
         }
         else
         {
-            body.Advance(PrefixBytes);
+            body.Advance(GrpcHeaders.PrefixBytes);
             message.WriteTo(body);
         }
     }
@@ -128,17 +125,17 @@ internal sealed class KvFastPath(
             return;
         }
 
-        using var room = admitted;
-        if (TryRead(http.Request.BodyReader, parser, room) is not TRequest request)
+        using var reservation = admitted;
+        if (TryRead(http.Request.BodyReader, parser, reservation) is not TRequest request)
         {
-            http.Features.Set(room);
+            http.Features.Set(reservation);
             await next(http);
             return;
         }
 
         // No timer is needed: the client role ends each request at its deadline.
         var deadline = GrpcHeaders.FindTimeout(http) is { } timeout ? timeProvider.GetUtcNow().UtcDateTime + timeout : DateTime.MaxValue;
-        var begunAt = meter.Begin();
+        var startedAt = meter.Begin();
         var code = StatusCode.Unknown;
         try
         {
@@ -164,7 +161,7 @@ internal sealed class KvFastPath(
         }
         finally
         {
-            meter.End(begunAt, code);
+            meter.End(startedAt, code);
         }
     }
 }

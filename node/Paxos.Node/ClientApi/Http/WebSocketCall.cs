@@ -43,7 +43,7 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
         http.Response.StatusCode = StatusCodes.Status405MethodNotAllowed;
         http.Response.Headers.Allow = HttpMethods.Post;
         http.Response.ContentType = "text/plain; charset=utf-8";
-        return http.Response.WriteAsync("This path takes POST, or a WebSocket. The request was a plain GET.\n", http.RequestAborted);
+        return http.Response.WriteAsync("This path accepts POST, or a WebSocket. The request was a plain GET.\n", http.RequestAborted);
     }
 
     private static async Task ServeAsync(HttpContext http, RequestDelegate call, bool hasOneRequest)
@@ -61,7 +61,7 @@ internal sealed class WebSocketCall(HttpContext http, WebSocket socket, Cancella
         }
         finally
         {
-            ending.CancelAfter(SendDeadline.Patience);
+            ending.CancelAfter(SendDeadline.StallTimeout);
             await UntilBrokenAsync(body.CloseAsync(), ending);
             await receiving;
         }

@@ -12,7 +12,7 @@ using Wire = Paxos.Node.Protos.KeyValue;
 
 namespace Paxos.Node.ClientApi.OwnApi;
 
-/// <summary>The service Store of client.proto, which documents its statuses.</summary>
+/// <summary>The gRPC service Store, the node's own key-value API. client.proto documents its statuses.</summary>
 internal sealed class StoreService(
     ClientRequests requests,
     ResponseLog responses,
@@ -79,16 +79,16 @@ internal sealed class StoreService(
         };
         var operation = new RangeOperation(
             request.Key.Memory, request.RangeEnd.Memory, request.Limit, request.Revision, request.MinModRevision);
-        using var room = await budget.ReserveBufferedAsync(operation, StoreLimits.ResponseBytesMax, gateway, context);
+        using var reservation = await budget.ReserveBufferedAsync(operation, StoreLimits.ResponseBytesMax, gateway, context);
         var result = await gateway.RunAsync<RangeResult>(operation, kind, new RequestSummary("read", request.Key.Memory), context);
         var response = new RangeResponse { Revision = result.Revision, More = result.More, Count = result.Count };
         response.Kvs.AddRange(result.KeyValues.Select(ToWire));
-        if (room is null)
+        if (reservation is null)
         {
             return response;
         }
 
-        budget.Settle(room, result);
+        budget.Settle(reservation, result);
         return await new ResponseWriter(context, callers, context.CancellationToken).WriteIfLargeAsync(response);
     }
 
@@ -114,11 +114,11 @@ internal sealed class StoreService(
             new Status(StatusCode.ResourceExhausted, $"Too many requests: {response.Reason}. Nothing was stored."),
         ClientResponseKind.NoSpace => new Status(
             StatusCode.ResourceExhausted, $"Too few acceptors have disk space: {response.Reason}. Nothing was stored."),
-        ClientResponseKind.Unavailable => new Status(StatusCode.Unavailable, $"Not in time: {response.Reason}. Nothing was stored."),
+        ClientResponseKind.Unavailable => new Status(StatusCode.Unavailable, $"Timed out: {response.Reason}. Nothing was stored."),
         ClientResponseKind.ResultUnknown => new Status(
-            StatusCode.DeadlineExceeded, $"Not answered in time: {response.Reason}. It may or may not have happened."),
+            StatusCode.DeadlineExceeded, $"No response in time: {response.Reason}. The request may or may not have been applied."),
         ClientResponseKind.SessionExpired => new Status(
-            StatusCode.Aborted, $"The session expired: {response.Reason}. It may or may not have happened."),
+            StatusCode.Aborted, $"The session expired: {response.Reason}. The request may or may not have been applied."),
         _ => throw new UnreachableException($"A response of kind {response.Kind}."),
     };
 
@@ -128,7 +128,7 @@ internal sealed class StoreService(
         StoreError.ResultForgotten => new Status(StatusCode.Aborted, failed.Message),
         StoreError.QuotaExceeded => new Status(StatusCode.ResourceExhausted, $"The cluster {failed.Message}. Nothing was stored."),
         StoreError.ValueLost => new Status(StatusCode.DataLoss, failed.Message),
-        StoreError.PrefixFull => new Status(StatusCode.ResourceExhausted, "A prefix is full. Nothing was stored."),
+        StoreError.PrefixFull => new Status(StatusCode.ResourceExhausted, "A prefix has reached its quota. Nothing was stored."),
         StoreError.Corrupt => new Status(StatusCode.DataLoss, $"The cluster {HealthEvaluator.CorruptSentence}."),
         _ => new Status(StatusCode.InvalidArgument, failed.Message),
     };

@@ -5,7 +5,7 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi.Reconfiguring;
 
-/// <summary>Brings requests about the acceptors to this process's proposer, and its responses back. Any thread may use it.</summary>
+/// <summary>Passes requests about the set of acceptors to this process's proposer, and returns its responses. Thread-safe.</summary>
 /// <param name="proposer">Its address; null where this process holds no proposer.</param>
 internal sealed class AcceptorsRequests(Inbox inbox, NodeId? proposer) : IHostMessageHandler
 {
@@ -14,7 +14,7 @@ internal sealed class AcceptorsRequests(Inbox inbox, NodeId? proposer) : IHostMe
     private ulong lastId;
 
     /// <summary>The proposer's response; one without a report if this process does not lead, or is too busy to be asked.</summary>
-    public async Task<AcceptorsResponse> AskAsync(AcceptorsRequest request, CancellationToken cancellationToken)
+    public async Task<AcceptorsResponse> RequestAsync(AcceptorsRequest request, CancellationToken cancellationToken)
     {
         var id = Interlocked.Increment(ref lastId);
         var response = pending[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);

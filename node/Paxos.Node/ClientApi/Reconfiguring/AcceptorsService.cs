@@ -5,22 +5,22 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi.Reconfiguring;
 
-/// <summary>The service of acceptors.proto. The leader answers; any other node passes the call on to it, once.</summary>
+/// <summary>The gRPC service that lists and changes the acceptors. The leader serves it; other nodes forward the call once.</summary>
 internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay relay, INodeStatusSource status, TimeProvider timeProvider)
     : Acceptors.AcceptorsBase
 {
-    /// <summary>Below <see cref="AdminRelay.Timeout"/>, so that a node that passes the call on gets the leader's own answer.</summary>
+    /// <summary>Below <see cref="AdminRelay.Timeout"/>, so that a node that passes the call on gets the leader's own response.</summary>
     private static readonly TimeSpan DecisionTimeout = TimeSpan.FromMilliseconds(1_500);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     public override async Task<AcceptorsState> GetAcceptors(GetAcceptorsRequest request, ServerCallContext context) =>
-        await AskAsync(new AcceptorsRequest(0), context)
+        await RequestAsync(new AcceptorsRequest(0), context)
         ?? await ForwardAsync((leader, options) => leader.GetAcceptorsAsync(request, options), context);
 
     public override async Task<AcceptorsState> ChangeAcceptors(ChangeAcceptorsRequest request, ServerCallContext context)
     {
-        if (await AskAsync(AcceptorsMapping.ToRequest(request), context) is not { } proposed)
+        if (await RequestAsync(AcceptorsMapping.ToRequest(request), context) is not { } proposed)
         {
             return await ForwardAsync((leader, options) => leader.ChangeAcceptorsAsync(request, options), context);
         }
@@ -34,13 +34,13 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
     }
 
     public override async Task<AcceptorsState> SetExpectedMembers(ExpectedMemberList request, ServerCallContext context) =>
-        await AskAsync(AcceptorsMapping.ToRequest(request), context) is null
+        await RequestAsync(AcceptorsMapping.ToRequest(request), context) is null
             ? await ForwardAsync((leader, options) => leader.SetExpectedMembersAsync(request, options), context)
             : await UntilDecidedAsync(state => state.Expected.Version > request.Version || state.Expected.Equals(request), context);
 
     // Null if this process does not lead.
-    private async Task<AcceptorsState?> AskAsync(AcceptorsRequest request, ServerCallContext context) =>
-        await proposer.AskAsync(request, context.CancellationToken) switch
+    private async Task<AcceptorsState?> RequestAsync(AcceptorsRequest request, ServerCallContext context) =>
+        await proposer.RequestAsync(request, context.CancellationToken) switch
         {
             { Refusal: { } refusal } => throw AcceptorsMapping.ToException(refusal),
             { Report: { } report } => AcceptorsMapping.ToWire(report, status.Current.Name),
@@ -53,13 +53,13 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
         while (timeProvider.GetElapsedTime(start) < DecisionTimeout)
         {
             await Task.Delay(PollInterval, timeProvider, context.CancellationToken);
-            if (await AskAsync(new AcceptorsRequest(0), context) is { } state && isDecided(state))
+            if (await RequestAsync(new AcceptorsRequest(0), context) is { } state && isDecided(state))
             {
                 return state;
             }
         }
 
-        throw Unavailable("The change was proposed, and is not known to be decided. See paxosctl acceptors, and ask again if need be.");
+        throw Unavailable("The change was proposed, but its outcome is unknown. Check 'paxosctl acceptors', and retry if needed.");
     }
 
     private async Task<AcceptorsState> ForwardAsync(
@@ -69,7 +69,7 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
         if (current.Leader is not { } leader || leader == current.Name
             || context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null)
         {
-            throw Unavailable($"{current.Name} finds no leader to ask at the moment: the cluster {current.Service.Sentence}.");
+            throw Unavailable($"{current.Name} knows no leader to forward the request to: the cluster {current.Service.Sentence}.");
         }
 
         try
@@ -80,11 +80,19 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
         }
         catch (RpcException failure)
         {
-            // Made anew, because the trailers of a failed call also hold the other node's HTTP headers.
-            throw AcceptorsMapping.FindRule(failure) is { } rule ? AcceptorsMapping.ToException(new(rule, failure.Status.Detail))
-                : failure.StatusCode == StatusCode.Unimplemented ? AcceptorsMapping.ToException(new(
-                    ChangeRule.AllUpgraded, $"The leader {leader} has a version that cannot change acceptors. Finish the upgrade first."))
-                : Unavailable(failure.Status.Detail);
+            // A new exception, because the trailers of a failed call also hold the other node's HTTP headers.
+            if (AcceptorsMapping.FindRule(failure) is { } rule)
+            {
+                throw AcceptorsMapping.ToException(new(rule, failure.Status.Detail));
+            }
+
+            if (failure.StatusCode == StatusCode.Unimplemented)
+            {
+                throw AcceptorsMapping.ToException(new(
+                    ChangeRule.AllUpgraded, $"The leader {leader} has a version that cannot change acceptors. Finish the upgrade first."));
+            }
+
+            throw Unavailable(failure.Status.Detail);
         }
     }
 

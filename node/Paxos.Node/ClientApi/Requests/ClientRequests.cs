@@ -49,7 +49,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     private volatile bool isHeld;
     private volatile bool isStopping;
 
-    /// <summary>The credit of the writes that enlarge the store.</summary>
+    /// <summary>Reserves store capacity for writes that enlarge the store.</summary>
     public WriteGate Writes { get; init; } = new(timeProvider);
 
     /// <summary>The configured time after which a silent leader is replaced.</summary>
@@ -64,13 +64,13 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         + Math.Max(0, (long)(2 * (ElectionTimeout.TotalSeconds - 1))));
 
     /// <summary>
-    /// The same for writes. Until one has been measured, a cluster that serves is taken for a slow one: otherwise a limit that is too short
-    /// for the first write would stay so.
+    /// The same for writes. Until one has been measured, a serving cluster is assumed to be slow: otherwise a timeout that is too short
+    /// for the first write would never grow.
     /// </summary>
     public TimeSpan WriteAllowance => Allowance
         + (scheduler.WriteTime == TimeSpan.Zero && Health?.State < ClusterHealthState.ReadsOnly ? UnmeasuredAllowance : TimeSpan.Zero);
 
-    /// <summary>How long requests under way may take when the process stops. The whole stop must fit into a pod's grace period.</summary>
+    /// <summary>How long requests in flight may take when the process stops. The whole stop must fit into a pod's grace period.</summary>
     public TimeSpan DrainTimeout => TimeSpan.FromSeconds(Math.Min(2 + Allowance.TotalSeconds, 6));
 
     /// <summary>The recent load.</summary>
@@ -83,10 +83,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
 
     public long FailedWrites => Interlocked.Read(ref failedWrites);
 
-    /// <summary>Whether the role has ever found a leader and a learner.</summary>
-    public bool HasJoined => hasJoined;
-
-    /// <summary>Whether applications are kept away as at a start, because the node fills the store.</summary>
+    /// <summary>Whether requests are refused as during startup, for example while the store is being restored.</summary>
     public bool IsHeld { get => isHeld; set => isHeld = value; }
 
     public bool IsOpen => hasJoined && !isHeld;
@@ -94,7 +91,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     /// <summary>Requests since the start.</summary>
     public long Total => Interlocked.Read(ref total);
 
-    /// <summary>Requests since the start that were not done.</summary>
+    /// <summary>Requests since the start that failed.</summary>
     public long Failures => Interlocked.Read(ref failures);
 
     /// <summary>The cluster's health, which callers get as the reason of a failure. Null before the first report.</summary>
@@ -104,7 +101,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         set => health = value;
     }
 
-    /// <summary>Sends an encoded operation of the store to the client role, when its turn has come.</summary>
+    /// <summary>Sends an encoded store operation to the client role, subject to fair queueing.</summary>
     /// <param name="deadline">How long the request may wait, and the role may try.</param>
     /// <param name="cancellationToken">Ends the wait; the operation may still happen.</param>
     public Task<ClientResponse> SendAsync(
@@ -116,12 +113,12 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         }
 
         Writes.End(requester.Growth);
-        return Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node loads restored data"));
+        return Task.FromResult(new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node is loading restored data"));
     }
 
     /// <summary>
     /// Accepts requests from now on, because the role has found a leader and a learner. Before that each request is rejected at once,
-    /// because another client node would answer it sooner. Later the role lets requests wait, because an election is soon over.
+    /// because another client node would serve it sooner. Later the role lets requests wait, because an election is soon over.
     /// </summary>
     public void Open()
     {
@@ -132,7 +129,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         }
     }
 
-    /// <summary>Begins the <see cref="StartTime"/>, of which reading the disks is no part.</summary>
+    /// <summary>Restarts the <see cref="StartTime"/>, so that it excludes recovery from the disks.</summary>
     public void OnDisksRead() => startedAt = timeProvider.GetTimestamp();
 
     /// <summary>Waits until the node accepts requests or stops, but not beyond the <see cref="StartTime"/>.</summary>
@@ -166,8 +163,8 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     }
 
     /// <summary>
-    /// Rejects new requests, and waits at most <paramref name="timeout"/> for those under way. It does not wait for watches, which wait for
-    /// changes and continue at another node.
+    /// Rejects new requests, and waits at most <paramref name="timeout"/> for those in flight. It does not wait for watches, which wait
+    /// for changes and continue at another node.
     /// </summary>
     public async Task DrainAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -181,12 +178,12 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
 
         foreach (var request in scheduler.FindWaiting().Where(scheduler.TryWithdraw))
         {
-            request.TrySetResult(Reject(request, ClientResponseKind.Unavailable, "this node stops"));
+            request.TrySetResult(Reject(request, ClientResponseKind.Unavailable, "this node is shutting down"));
         }
 
         foreach (var id in pending.Keys)
         {
-            Complete(new ClientResponse(id, ClientResponseKind.ResultUnknown, default, "this node stops"));
+            Complete(new ClientResponse(id, ClientResponseKind.ResultUnknown, default, "this node is shutting down"));
         }
     }
 
@@ -230,13 +227,13 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         }
     }
 
-    /// <returns>Whether the request waits for its turn.</returns>
+    /// <returns>Whether the request was queued.</returns>
     private bool Begin(ScheduledRequest request, int count)
     {
         // The request was counted before this check: either the drain waits for it, or it is rejected here.
         if (!hasJoined || isStopping)
         {
-            var reason = hasJoined ? "this node stops" : "this node starts and has not found leader and learner";
+            var reason = hasJoined ? "this node is shutting down" : "this node is starting and has not found a leader and a learner yet";
             request.SetResult(Reject(request, ClientResponseKind.Unavailable, reason));
             return false;
         }
@@ -244,7 +241,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         var arrival = scheduler.Add(request, isNodeFull: count > PendingMax);
         if (arrival == Arrival.Refused)
         {
-            request.SetResult(Reject(request, ClientResponseKind.Overloaded, $"{PendingMax} requests wait at this node"));
+            request.SetResult(Reject(request, ClientResponseKind.Overloaded, $"{PendingMax} requests are pending at this node"));
         }
         else if (arrival == Arrival.Sent && !TryPost(request))
         {
@@ -256,29 +253,29 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
         }
         else if (arrival == Arrival.Sent)
         {
-            // A lone request must not pay for another turn of the thread pool.
+            // A lone request must not pay for another pass through the thread pool.
             inbox.Announce();
         }
 
         return arrival == Arrival.Waits;
     }
 
-    // A write that left just before its deadline would end with an unknown result, so a quarter of the time is kept for the cluster.
+    // A write sent just before its deadline would end with an unknown result, so a quarter of the time is kept for the cluster.
     private ITimer LimitWait(ScheduledRequest request, TimeSpan deadline) =>
         timeProvider.CreateTimer(_ => EndWait(request, deadline * 0.75), state: null, deadline * 0.75, Timeout.InfiniteTimeSpan);
 
-    // If nothing was answered meanwhile, the cluster is the reason and not the load.
+    // If no request completed meanwhile, the cause is the cluster and not the load.
     private void EndWait(ScheduledRequest request, TimeSpan waited)
     {
         if (scheduler.TryWithdraw(request))
         {
             request.TrySetResult(request.Lane!.AnsweredAt > request.Since
-                ? Reject(request, ClientResponseKind.Overloaded, $"its turn did not come within {(long)waited.TotalMilliseconds} ms")
-                : Reject(request, ClientResponseKind.Unavailable, "no answer in time to the requests before it"));
+                ? Reject(request, ClientResponseKind.Overloaded, $"the request was still queued after {(long)waited.TotalMilliseconds} ms")
+                : Reject(request, ClientResponseKind.Unavailable, "the requests queued before this one got no response in time"));
         }
     }
 
-    // A request that was sent keeps its part of the window until the role responds, or callers could pass others by cancelling.
+    // A request that was sent keeps its share of the window until the role responds, or callers could jump the queue by cancelling.
     private void Forget(ScheduledRequest request)
     {
         if (!scheduler.TryWithdraw(request) && request.Lane is null)

@@ -14,7 +14,7 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Requests;
 
-/// <summary>How one API of the client port treats its callers. The store behind the APIs is the same.</summary>
+/// <summary>The default deadline and the error mapping of one client API. All APIs share the same store.</summary>
 /// <param name="DefaultDeadline">How long a call without a deadline may take.</param>
 /// <param name="ResponseStatus">The status of a request that the client role could not finish.</param>
 /// <param name="FailureStatus">The status of an operation that the store refuses.</param>
@@ -26,8 +26,8 @@ internal sealed record ApiConventions(
 }
 
 /// <summary>
-/// The way from every API of the client port to the store: checks an operation, gives it a caller and a deadline, passes it to the client
-/// role, and turns the result or the failure into what the API's callers expect. May be used from any thread.
+/// The common path from every client API to the store: validates an operation, attaches its caller and deadline, passes it to the client
+/// role, and maps the result or failure to the API's statuses. Thread-safe.
 /// </summary>
 internal class StoreGateway(
     ClientRequests requests,
@@ -44,7 +44,7 @@ internal class StoreGateway(
     public static readonly TimeSpan DeadlineMaximum = TimeSpan.FromSeconds(7);
 
     /// <summary>
-    /// How long before the caller's deadline the node answers, but at most a fifth of the caller's time. Otherwise the caller would see
+    /// How long before the caller's deadline the node responds, but at most a fifth of the caller's time. Otherwise the caller would see
     /// only that its time is up, and no reason: its time began before the connection was made.
     /// </summary>
     public static readonly TimeSpan ResponseMargin = TimeSpan.FromSeconds(1);
@@ -80,7 +80,7 @@ internal class StoreGateway(
         catch (OperationCanceledException)
         {
             outcome = "the caller cancelled";
-            throw new RpcException(new Status(StatusCode.Cancelled, "The caller cancelled. It may or may not have happened."));
+            throw new RpcException(new Status(StatusCode.Cancelled, "The caller cancelled. The request may or may not have been applied."));
         }
         finally
         {
@@ -147,16 +147,16 @@ internal class StoreGateway(
         return result;
     }
 
-    /// <summary>Asks whether a caller has a right. Any result but a <see cref="FailedResult"/> means yes.</summary>
+    /// <summary>Checks whether a caller has a permission. Any result but a <see cref="FailedResult"/> means yes.</summary>
     /// <exception cref="RpcException">The client role could not finish the request.</exception>
     public async Task<OperationResult> AuthorizeAsync(
-        Credentials credentials, AuthorizeOperation question, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
+        Credentials credentials, AuthorizeOperation check, RequestKind kind, TimeSpan deadline, CancellationToken cancellationToken)
     {
         using var inCluster = credentials.Trace?.Measure(CallWait.Cluster);
 
-        // Older learners do not know the question.
+        // Older learners do not support this operation.
         var state = KnowsUsers ? null : await ReadSecretsAsync(string.Empty, kind, deadline, cancellationToken);
-        return state is { State.IsEnabled: false } ? state : await TryRunAsync(credentials, question, kind, deadline, cancellationToken);
+        return state is { State.IsEnabled: false } ? state : await TryRunAsync(credentials, check, kind, deadline, cancellationToken);
     }
 
     /// <summary>Reads the state of authentication with its key, and the user with this name.</summary>
@@ -180,8 +180,8 @@ internal class StoreGateway(
         return new AccessResult(statistics.Revision, AccessState.Initial, ClusterTime: 0);
     }
 
-    /// <summary>Counts an answer that flows from a view, and so was not in its request's result.</summary>
-    public void CountAnswer(ServerCallContext context, Operation operation, long bytes)
+    /// <summary>Counts the bytes of a streamed response, which were not in the request's result.</summary>
+    public void CountStreamedBytes(ServerCallContext context, Operation operation, long bytes)
     {
         var credentials = Credentials.Of(context);
         credentials.User = audit.NameOf(credentials);
@@ -208,7 +208,7 @@ internal class StoreGateway(
             throw new RpcException(GrpcHeaders.Expired);
         }
 
-        // In a cluster that serves, a caller with little time left needs all of it, and no reason but its own deadline.
+        // While the cluster serves, a caller with little time left gets all of it, because there is no reason to report.
         var left = given < ResponseMargin && requests.Health?.State < ClusterHealthState.ReadsOnly ? given + ResponseMargin
             : given - (given / 5 < ResponseMargin ? given / 5 : ResponseMargin);
         var minimum = TimeSpan.FromMilliseconds(1);
@@ -296,7 +296,7 @@ internal class StoreGateway(
         return await requests.SendAsync(operation, kind, LeftOf(deadline, start), requester, cancellationToken);
     }
 
-    // Null if a caller is needed and there is none: strangers get nothing into the log.
+    // Null if authentication is required and missing, so that anonymous callers get nothing into the log.
     private Operation? TryAddCaller(Credentials credentials, Operation operation)
     {
         var isEnabled = access.IsEnabled;
@@ -306,7 +306,7 @@ internal class StoreGateway(
         return caller is null && isEnabled ? null : Caller.Wrap(caller, operation);
     }
 
-    // Some failures come before anybody has looked at the caller.
+    // Some failures occur before the caller is authenticated, so only a success admits it.
     private OperationResult Admit(Credentials credentials, Operation called, ClientResponse response)
     {
         var result = ToResult(response);
@@ -354,7 +354,7 @@ internal class StoreGateway(
             ? ToException(conventions.ResponseStatus(response with { Reason = $"the cluster {sentence}" }), sentence)
             : ToException(conventions.ResponseStatus(response), response.Kind == ClientResponseKind.Overloaded ? Advice(response) : null);
 
-    private static string Advice(ClientResponse overload) => $"{overload.Reason}; send fewer requests at once, or repeat them later";
+    private static string Advice(ClientResponse overload) => $"{overload.Reason}; send fewer requests at once, or retry later";
 
     private static RpcException ToException(Status status, string? health) => health is not null
         ? new RpcException(status, new Metadata { { GrpcHeaders.ServiceTrailer, health } })

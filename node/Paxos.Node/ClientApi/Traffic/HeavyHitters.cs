@@ -5,8 +5,8 @@ using Paxos.Node.Telemetry.Logging;
 namespace Paxos.Node.ClientApi.Traffic;
 
 /// <summary>
-/// Counts the requests of the present ten seconds and of the ten before, by their source. When there are too many sources, it forgets the
-/// lighter half. May be used from any thread.
+/// Finds the heaviest sources of requests in the current and the previous ten-second window. When there are too many sources, it drops
+/// the lighter half. Thread-safe.
 /// </summary>
 internal sealed class HeavyHitters(DateTimeOffset start)
 {
@@ -23,7 +23,7 @@ internal sealed class HeavyHitters(DateTimeOffset start)
     private Window current = new(0);
     private Window last = new(0);
 
-    /// <param name="verb">Null for more bytes of a request that was counted.</param>
+    /// <param name="verb">Null to add bytes to a request that was already counted.</param>
     public void Add(DateTimeOffset now, RequestSource source, string? verb, long bytes, TimeSpan duration)
     {
         lock (gate)
@@ -31,7 +31,7 @@ internal sealed class HeavyHitters(DateTimeOffset start)
             MoveTo(now);
             if (!current.Sums.TryGetValue(source, out var sum))
             {
-                current.MakeRoom();
+                current.EvictIfFull();
                 current.Sums.Add(source.Detach(), sum = new Load());
             }
 
@@ -94,7 +94,7 @@ internal sealed class HeavyHitters(DateTimeOffset start)
 
         public List<Delay> Slow { get; set; } = [];
 
-        public void MakeRoom()
+        public void EvictIfFull()
         {
             if (Sums.Count == SourcesMax)
             {

@@ -3,14 +3,14 @@ using Paxos.Node.Protos;
 namespace Paxos.Node.ClientApi.Traffic;
 
 /// <summary>
-/// The last ten minutes of this node, in periods of five seconds. They follow the time of day, so those of several nodes can be added. May
-/// be used from any thread.
+/// This node's request counts and latencies for the last ten minutes, in five-second periods. Periods are aligned to the wall clock, so
+/// those of several nodes can be summed. Thread-safe.
 /// </summary>
 internal sealed class PeriodHistory
 {
     public const int PeriodSeconds = 5;
 
-    /// <summary>The whole periods that are shown.</summary>
+    /// <summary>The complete periods that are shown.</summary>
     public const int Count = 120;
 
     private const int Buckets = 32;

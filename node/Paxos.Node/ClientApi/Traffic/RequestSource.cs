@@ -11,17 +11,22 @@ namespace Paxos.Node.ClientApi.Traffic;
 /// <param name="Prefix">The first key up to its second slash, without a leading one; empty if it has none.</param>
 internal readonly record struct RequestSource(string User, IPAddress? Address, ReadOnlyMemory<byte> Prefix)
 {
-    private const int PrefixBytesMax = 128;
+    private const int TrackedPrefixBytesMax = 128;
 
     public static RequestSource Of(Credentials caller, Operation operation) => Of(caller, KeyOf(operation));
 
     public static RequestSource Of(Credentials caller, ReadOnlyMemory<byte> key)
     {
-        var bytes = key.Span[..Math.Min(key.Length, PrefixBytesMax)];
+        var bytes = key.Span[..Math.Min(key.Length, TrackedPrefixBytesMax)];
         var end = 0;
-        for (var (index, slashes) = (1, 0); index < bytes.Length && slashes < 2; index++)
+        var slashes = 0;
+        for (var index = 1; index < bytes.Length && slashes < 2; index++)
         {
-            (end, slashes) = bytes[index] == '/' ? (index + 1, slashes + 1) : (end, slashes);
+            if (bytes[index] == '/')
+            {
+                end = index + 1;
+                slashes++;
+            }
         }
 
         return new(caller.User, caller.Address, key[..end]);
@@ -37,7 +42,7 @@ internal readonly record struct RequestSource(string User, IPAddress? Address, R
         _ => 0,
     };
 
-    /// <summary>The keys and values that were read, unless they flow from a view.</summary>
+    /// <summary>The keys and values that were read, unless they are streamed from a view.</summary>
     public static long BytesOf(OperationResult? result) => result switch
     {
         RangeResult it => it.KeyValues.Sum(pair => (long)pair.Key.Length + pair.Value.Length),

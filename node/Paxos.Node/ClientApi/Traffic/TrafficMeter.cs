@@ -3,7 +3,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Node.ClientApi.Traffic;
 
-/// <summary>What a node keeps of its recent load, for the page and for <c>paxosctl top</c>. May be used from any thread.</summary>
+/// <summary>What a node keeps of its recent load, for the web UI and for <c>paxosctl top</c>. Thread-safe.</summary>
 internal sealed class TrafficMeter(TimeProvider timeProvider)
 {
     private static readonly TimeSpan LaggingTime = TimeSpan.FromSeconds(1);
@@ -16,10 +16,10 @@ internal sealed class TrafficMeter(TimeProvider timeProvider)
     public void Add(DateTimeOffset now, RequestSource source, string verb, long bytes, TimeSpan duration) =>
         hitters.Add(now, source, verb, bytes, duration);
 
-    /// <summary>Counts an answer that flows after its request has ended.</summary>
+    /// <summary>Counts a response that is streamed after its request has completed.</summary>
     public void AddBytes(RequestSource source, long bytes) => hitters.Add(timeProvider.GetUtcNow(), source, null, bytes, TimeSpan.Zero);
 
-    /// <summary>Counts a watch as behind from now on; without a source, no longer.</summary>
+    /// <summary>Marks a watch as lagging; a null source clears the mark.</summary>
     public void SetLagging(object watch, RequestSource? source)
     {
         if (source is { } lagging)

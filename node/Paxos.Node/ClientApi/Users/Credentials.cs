@@ -7,7 +7,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Users;
 
-/// <summary>What one call shows to say who makes it. This is no record, so that no log line can print the token.</summary>
+/// <summary>The token or certificate that identifies a call's user. Not a record, so that no log line can print the token.</summary>
 internal sealed class Credentials
 {
     public const string TokenHeader = "token";
@@ -37,7 +37,7 @@ internal sealed class Credentials
     /// <summary>The request's path.</summary>
     public string Call { get; private init; } = string.Empty;
 
-    /// <summary>The answer to a call for which <see cref="Identify"/> finds nobody.</summary>
+    /// <summary>The response to a call for which <see cref="Identify"/> finds nobody.</summary>
     public FailedResult Refusal => token is null ? AccessFailures.NoCaller : AccessFailures.InvalidToken;
 
     public static Credentials Of(ServerCallContext context) => Of(context.GetHttpContext());
@@ -45,9 +45,8 @@ internal sealed class Credentials
     public static Credentials Of(HttpContext http)
     {
         var headers = http.Request.Headers;
-        var given = headers[TokenHeader] is [{ Length: > 0 } first, ..] ? first
-            : headers.Authorization is [{ Length: > 0 } second, ..] ? second
-            : null;
+        var given = headers[TokenHeader] is [{ Length: > 0 } first, ..] ? first : null;
+        given ??= headers.Authorization is [{ Length: > 0 } second, ..] ? second : null;
         return new Credentials
         {
             token = given?.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase) == true ? given[Bearer.Length..] : given,
@@ -99,8 +98,8 @@ internal sealed class Credentials
     }
 
     /// <summary>
-    /// Notes that the store has taken the caller. The rest of the call then lasts as long as the user's rights, whatever becomes of the
-    /// token or the password, because etcd's clients take the refusal of a stream for final.
+    /// Records that the store has authenticated the caller. The call then stays valid as long as the user's permissions do, even if the
+    /// token or the password changes, because etcd's clients treat the refusal of a stream as final.
     /// </summary>
     public void Admit(Caller? caller, TokenUses uses)
     {

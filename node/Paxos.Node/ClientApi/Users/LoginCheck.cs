@@ -5,8 +5,8 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Node.ClientApi.Users;
 
 /// <summary>
-/// Checks passwords, and limits guessing. Equal logins share one comparison, and a right one is remembered by a keyed hash, so that all
-/// instances of an application can log in at once. May be used from any thread.
+/// Checks passwords, and rate-limits guessing. Identical logins share one bcrypt comparison, and a correct one is cached by a keyed hash,
+/// so that all instances of an application can log in at once. Thread-safe.
 /// </summary>
 internal sealed class LoginCheck(PasswordHasher hasher, TimeProvider timeProvider)
 {
@@ -22,7 +22,7 @@ internal sealed class LoginCheck(PasswordHasher hasher, TimeProvider timeProvide
 
     /// <param name="hash">The user's; empty if there is no such user.</param>
     /// <exception cref="Grpc.Core.RpcException">There were too many attempts, or too many wait.</exception>
-    public async Task<bool> IsRightAsync(string name, string password, ReadOnlyMemory<byte> hash, IPAddress? address)
+    public async Task<bool> IsCorrectAsync(string name, string password, ReadOnlyMemory<byte> hash, IPAddress? address)
     {
         var login = new ByteWriter().Text(name).Text(password).Bytes(hash.Span).Finish();
         var key = Convert.ToBase64String(HMACSHA256.HashData(secret.Value, login));
@@ -41,7 +41,8 @@ internal sealed class LoginCheck(PasswordHasher hasher, TimeProvider timeProvide
         }
     }
 
-    // An attempt counts before it is compared, and also if it finds no room: remembered passwords could be guessed without limit otherwise.
+    // An attempt counts before the comparison, even if the hasher's queue is full. Otherwise cached passwords could be guessed without
+    // limit.
     private (Task<bool> Comparison, bool IsOwn) Begin(string key, (string, IPAddress?) source, Func<Task<bool>> compare)
     {
         lock (gate)

@@ -1,8 +1,8 @@
 namespace Paxos.Node.ClientApi.Users;
 
 /// <summary>
-/// Counts events by keys that callers choose, for a minute from each key's first one. Keys share a fixed number of counters by a hash that
-/// differs in each process, so that no flood of keys takes memory or pushes another key out. May be used from any thread.
+/// Counts events by keys that callers choose, for a minute from each key's first one. Keys share a fixed number of counters by a hash
+/// that differs in each process, so that no flood of keys takes memory or pushes another key out. Thread-safe.
 /// </summary>
 internal sealed class MinuteCounters(TimeProvider timeProvider)
 {

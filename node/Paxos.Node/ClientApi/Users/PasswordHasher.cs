@@ -6,7 +6,7 @@ using Bcrypt = BCrypt.Net.BCrypt;
 
 namespace Paxos.Node.ClientApi.Users;
 
-/// <summary>Computes bcrypt on threads of its own, within bounds that keep the store fast. May be used from any thread.</summary>
+/// <summary>Computes bcrypt on threads of its own, within bounds that keep the store fast. Thread-safe.</summary>
 /// <param name="isBusy">Whether applications keep the node busy.</param>
 #pragma warning disable CA1001 // A semaphore whose wait handle is not used holds nothing to dispose of.
 internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimeProvider timeProvider)
@@ -20,12 +20,12 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
     /// <summary>A comparison at this cost takes seconds, and each step doubles that.</summary>
     private const int GivenCostMax = 15;
 
-    /// <summary>So many times the hashes that may run are a crowd, which gets this share of a busy node's processors.</summary>
-    private const int CrowdFactor = 4;
-    private const double CrowdShare = 0.02;
+    /// <summary>Once this many times RunningMax hashes are pending on a busy node, hashing is throttled to the CPU share below.</summary>
+    private const int BacklogFactor = 4;
+    private const double ThrottledCpuShare = 0.02;
 
     /// <summary>A quarter of the processors, so that logins leave the others to the store.</summary>
-    private static readonly int RunningMax = Math.Clamp(Environment.ProcessorCount / 4, 2, WaitingMax / CrowdFactor);
+    private static readonly int RunningMax = Math.Clamp(Environment.ProcessorCount / 4, 2, WaitingMax / BacklogFactor);
 
     private static readonly TimeSpan WaitTimeMax = TimeSpan.FromSeconds(7);
 
@@ -50,7 +50,7 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
             : throw Invalid($"a password must have at most {PasswordBytesMax} bytes. It has {length}: choose a shorter one");
     }
 
-    /// <summary>Whether the password has this hash. Without a hash it takes as long, so that the time gives no name away.</summary>
+    /// <summary>Whether the password has this hash. It takes as long without a hash, so timing does not reveal user names.</summary>
     /// <exception cref="RpcException">Too many wait.</exception>
     public Task<bool> VerifyAsync(string password, ReadOnlyMemory<byte> hash) => RunAsync(() =>
     {
@@ -109,12 +109,12 @@ internal sealed partial class PasswordHasher(int cost, Func<bool> isBusy, TimePr
         }
     }
 
-    // A pause instead of a low priority: a collection would wait for a thread that gets no processor.
+    // A pause instead of a low priority: garbage collection would wait for a thread that gets no CPU.
     private async Task ReleaseAsync(TimeSpan took, bool wasBusy)
     {
-        if (wasBusy && Volatile.Read(ref count) >= CrowdFactor * RunningMax)
+        if (wasBusy && Volatile.Read(ref count) >= BacklogFactor * RunningMax)
         {
-            var pause = took * Math.Max(0, (RunningMax / (CrowdShare * Environment.ProcessorCount)) - 1);
+            var pause = took * Math.Max(0, (RunningMax / (ThrottledCpuShare * Environment.ProcessorCount)) - 1);
             await Task.Delay(pause < WaitTimeMax ? pause : WaitTimeMax, timeProvider);
         }
 

@@ -8,7 +8,7 @@ namespace Paxos.Node.ClientApi.Users;
 
 /// <summary>
 /// Signs and verifies tokens with the key of one <see cref="AccessState"/>. A token is <c>paxos1.</c> and, in base64, the user's name and
-/// stamp, its end, and their HMAC-SHA256. Whether those still hold is for the learner to say. May be used from any thread.
+/// stamp, its expiry, and their HMAC-SHA256. The learner checks whether they are still valid. Thread-safe.
 /// </summary>
 internal sealed class TokenSigner(AccessState state)
 {
@@ -74,7 +74,7 @@ internal sealed class TokenSigner(AccessState state)
 
 /// <summary>
 /// The newest state of authentication that this client node has seen. It may be old: the learner then refuses the caller, and the node
-/// reads the state again. May be used from any thread.
+/// reads the state again. Thread-safe.
 /// </summary>
 internal sealed class KnownAccess(TokenUses? uses = null)
 {

@@ -4,13 +4,13 @@ using System.Runtime.CompilerServices;
 namespace Paxos.Node.ClientApi.Users;
 
 /// <summary>
-/// When the store last took each token from this node. As in etcd, a token in use does not expire, and each node knows only its own uses.
-/// May be used from any thread.
+/// Tracks when each token was last used at this node. As in etcd, a token in use does not expire, and each node knows only its own uses.
+/// Thread-safe.
 /// </summary>
 /// <param name="life">How long a use extends a token.</param>
 internal sealed class TokenUses(TimeSpan life, TimeProvider timeProvider)
 {
-    /// <summary>Beyond it, the half that was unused for longest is forgotten.</summary>
+    /// <summary>Beyond this, the least recently used half is dropped.</summary>
     public const int TokensMax = 20_000;
 
     private readonly ConcurrentDictionary<string, StrongBox<long>> usedAt = new(StringComparer.Ordinal);

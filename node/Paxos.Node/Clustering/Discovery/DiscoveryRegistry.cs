@@ -34,7 +34,7 @@ internal sealed class DiscoveryRegistry(KV.KVClient keys, string token)
         if (members.FirstOrDefault(member => member != own && Overlaps(member, name, url)) is { } other)
         {
             throw new DiscoveryException($"Each member needs its own --name and peer URL. This one is {own}, and {other} is registered. "
-                + "Change this member's flags, or begin again with a new --discovery-token.");
+                + "Change this member's flags, or start over with a new --discovery-token.");
         }
 
         return members.Contains(own) ? (size, members) : throw new DiscoveryException(

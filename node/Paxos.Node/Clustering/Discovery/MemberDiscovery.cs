@@ -21,9 +21,9 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
     private string reported = string.Empty;
     private int failures;
 
-    /// <summary>Registers this member and waits for the others, as long as the service answers.</summary>
+    /// <summary>Registers this member and waits for the others, as long as the service responds.</summary>
     /// <returns>A value for <c>--initial-cluster</c>.</returns>
-    /// <exception cref="DiscoveryException">The service refuses, or does not answer.</exception>
+    /// <exception cref="DiscoveryException">The service refuses, or does not respond.</exception>
     /// <exception cref="TlsFileException">A file for TLS cannot be used.</exception>
     public async Task<string> FindAsync(string name, string url, CancellationToken cancellationToken)
     {

@@ -6,7 +6,7 @@ using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Clustering.Rescuing;
 
-/// <summary>What one node has told a rescue; nothing, if it did not answer.</summary>
+/// <summary>What one node reported about its disks for a rescue; empty if it did not respond.</summary>
 internal sealed record Inspection(string Name, bool IsLearner, InspectResponse Response)
 {
     public IdentityResponse? AcceptorIdentity { get; } = Decode<IdentityResponse>(Response.Acceptor);
@@ -21,7 +21,10 @@ internal sealed record Inspection(string Name, bool IsLearner, InspectResponse R
         where T : Message => bytes.IsEmpty ? null : MessageCodec.Decode(bytes.Memory) as T;
 }
 
-/// <summary>Finds what is left of a cluster, and whether a rescue may begin. A function of the nodes' answers alone.</summary>
+/// <summary>
+/// Plans disaster recovery after a quorum is lost: finds what is left of the cluster, and whether a rescue is allowed. A pure function of
+/// the nodes' responses.
+/// </summary>
 internal static class RescuePlanner
 {
     /// <summary>The plan for the cluster of the learner that has applied most; null if no node knows a cluster.</summary>
@@ -56,7 +59,7 @@ internal static class RescuePlanner
         };
     }
 
-    /// <summary>Why this rescue must not begin, for users; null if it may.</summary>
+    /// <summary>The reason to refuse this rescue, for users; null if it is allowed.</summary>
     public static string? FindObjection(RescuePlan plan, RescueExportRequest request)
     {
         var lost = plan.Acceptors.Where(acceptor => acceptor.Lost).Select(acceptor => $"{acceptor.Name}={acceptor.DiskId}").ToList();
@@ -74,12 +77,12 @@ internal static class RescuePlanner
 
         if (!lost.ToHashSet(StringComparer.OrdinalIgnoreCase).SetEquals(request.Lost))
         {
-            return $"--lost must name exactly the disks that do not answer: {string.Join(", ", lost)}. Make sure that each is gone.";
+            return $"--lost must name exactly the disks that do not respond: {string.Join(", ", lost)}. Make sure that each is gone.";
         }
 
         return plan.Learners.FirstOrDefault(learner => learner.Name == request.Learner) switch
         {
-            null => $"--from must name a learner that answers, and {request.Learner} is none. Take one from paxosctl rescue plan.",
+            null => $"--from must name a learner that responds, and {request.Learner} is not one. Choose one from paxosctl rescue plan.",
             var chosen when plan.Learners[0] is var best && best.AppliedSlot > chosen.AppliedSlot =>
                 $"{best.Name} has applied slot {best.AppliedSlot}, and {chosen.Name} only {chosen.AppliedSlot}. Use --from {best.Name}.",
             _ => null,

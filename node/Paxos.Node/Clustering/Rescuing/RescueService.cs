@@ -15,11 +15,14 @@ using Paxos.Protocol.Store.Values;
 
 namespace Paxos.Node.Clustering.Rescuing;
 
-/// <summary>The service Rescue of rescue.proto. The chosen learner's process makes the export; any other node passes it on.</summary>
+/// <summary>
+/// The gRPC service Rescue (rescue.proto), which exports a snapshot from a cluster that has lost its quorum. The chosen learner makes the
+/// export; other nodes forward the call.
+/// </summary>
 internal sealed class RescueService(
     AdminRelay relay, RoleReader reader, INodeStatusSource status, NodeOptions options, TimeProvider timeProvider) : Rescue.RescueBase
 {
-    /// <summary>Longer than a process takes to start again, so that a restart is not taken for a loss.</summary>
+    /// <summary>Longer than a process takes to start again, so that a restart is not mistaken for a loss.</summary>
     private static readonly TimeSpan SearchTime = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan SearchInterval = TimeSpan.FromSeconds(1);
@@ -62,7 +65,7 @@ internal sealed class RescueService(
         {
             if (Interlocked.Increment(ref exports) > 1)
             {
-                throw Refusal($"Another rescue from {request.Learner} is under way. Wait for it.");
+                throw Refusal($"Another rescue from {request.Learner} is in progress. Wait for it.");
             }
 
             await ExportHereAsync(request, responseStream, context);
@@ -95,14 +98,14 @@ internal sealed class RescueService(
         while (timeProvider.GetElapsedTime(start) < SearchTime);
 
         using var state = await reader.ReadAsync(roles => roles.OfType<Learner>().FirstOrDefault()?.Salvage(), context.CancellationToken)
-            ?? throw Refusal($"{request.Learner} has no state to begin from. Take another learner, or restore a backup.");
+            ?? throw Refusal($"{request.Learner} has no state to export. Choose another learner, or restore a backup.");
         try
         {
             await SendAsync(state, plan, request, target, context);
         }
         catch (ValueUnreadableException failure)
         {
-            throw Refusal($"{request.Learner} lacks a value. {failure.Message} Take another learner, or restore a backup.");
+            throw Refusal($"{request.Learner} lacks a value. {failure.Message} Choose another learner, or restore a backup.");
         }
     }
 
@@ -124,7 +127,7 @@ internal sealed class RescueService(
         await SnapshotSender.SendAsync(state.ReadStore(), head, target, context.CancellationToken);
     }
 
-    // An acceptor that fails meanwhile fails the rescue, because going on without its votes would lose writes silently.
+    // An acceptor that fails meanwhile fails the rescue, because continuing without its votes would lose writes silently.
     private async Task AddVotesAsync(SalvagedState state, RescuePlan plan, CancellationToken cancellationToken)
     {
         IReadOnlyList<Vote>[] pages;
@@ -135,7 +138,7 @@ internal sealed class RescueService(
                 var node = new Inspection(acceptor.Name, false, await InspectAsync(acceptor.Name, state.AppliedTo.Next, cancellationToken));
                 return node.Votes is { } page && page.Acceptor.ToString() == acceptor.DiskId
                     ? page.Votes
-                    : throw Refusal($"The disk of {acceptor.Name} has changed meanwhile. Begin again with paxosctl rescue plan.");
+                    : throw Refusal($"The disk of {acceptor.Name} has changed meanwhile. Start over with paxosctl rescue plan.");
             }));
         }
         while (state.Apply(pages));
@@ -178,12 +181,12 @@ internal sealed class RescueService(
         }
         catch (PeerRefusedException refusal) when (!refusal.IsOtherNode)
         {
-            // Expired certificates look like a lost quorum, and a rescue would give up the votes on disks that are well.
+            // Expired certificates look like a lost quorum, and a rescue would give up the votes on healthy disks.
             throw Refusal($"{name} may not be lost. Correct the certificates, or stop that process. {refusal.Status.Detail}");
         }
         catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
         {
-            throw Refusal($"{name} runs a version that cannot tell what its disk holds. Start it with version {ProgramVersion.Text}.");
+            throw Refusal($"{name} runs a version that cannot report what its disk holds. Start it with version {ProgramVersion.Text}.");
         }
         catch (RpcException failure) when (failure.StatusCode is StatusCode.Unavailable or StatusCode.NotFound)
         {

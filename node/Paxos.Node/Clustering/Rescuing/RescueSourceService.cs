@@ -10,7 +10,7 @@ using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Clustering.Rescuing;
 
-/// <summary>Tells a rescue what this process's disks hold, although no quorum is left to confirm them.</summary>
+/// <summary>Reports the contents of this node's disks to a rescue, although no quorum is left to confirm them.</summary>
 internal sealed class RescueSourceService(RoleReader reader) : RescueSource.RescueSourceBase
 {
     public override async Task<InspectResponse> Inspect(InspectRequest request, ServerCallContext context)

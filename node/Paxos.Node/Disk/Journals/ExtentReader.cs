@@ -2,9 +2,7 @@ using Paxos.Node.Disk.Segments;
 
 namespace Paxos.Node.Disk.Journals;
 
-/// <summary>
-/// Reads groups that are known to have been written, one at a time. Whatever cannot be read of them is damaged, and never passed over.
-/// </summary>
+/// <summary>Reads journal groups that are known to have been written. An unreadable group is reported as damaged, never skipped.</summary>
 internal static class ExtentReader
 {
     /// <summary>The groups of some extents, in order.</summary>
@@ -64,7 +62,7 @@ internal static class ExtentReader
         return null;
     }
 
-    // A trim may have deleted the segment meanwhile. The acceptor knows that, and tells it from damage.
+    // A trim may have deleted the segment meanwhile. The acceptor knows that, and distinguishes it from damage.
     private static SegmentFile? TryOpen(IDisk disk, string name)
     {
         try

@@ -5,7 +5,7 @@ using Paxos.Protocol.Log;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// An append-only log of groups of records in segments that are prepared in advance. One append is one write and one fdatasync. After any
+/// The write-ahead log: groups of records, appended to preallocated segment files. One append is one write and one fdatasync. After any
 /// crash a group whose append has returned is found again, or known to be damaged. The format and the rules are in
 /// docs/internals/disk-format.md.
 /// </summary>
@@ -37,7 +37,7 @@ internal sealed class Journal : IDisposable
     /// <summary>The number of the last group written or found, seals included; 0 for none.</summary>
     public ulong LastSequence => tail.Chain.Sequence;
 
-    /// <summary>The number of the last group of records written or found, whole or damaged; seals do not count. 0 for none.</summary>
+    /// <summary>The number of the last group of records written or found, intact or damaged; seals do not count. 0 for none.</summary>
     public ulong JournalPosition { get; private set; }
 
     /// <summary>Bytes of all segments in use.</summary>
@@ -57,9 +57,9 @@ internal sealed class Journal : IDisposable
     /// </summary>
     public DiskException? SpaceError => tail.WriteError ?? (preparer.ReadyCount < SegmentsWanted ? preparer.NoSpace : null);
 
-    /// <summary>Whether <see cref="PrepareStep"/> has something to do that is not known to be in vain.</summary>
+    /// <summary>Whether <see cref="PrepareStep"/> has work that is not known to fail.</summary>
     public bool IsPreparationDue =>
-        tail.WriteError is null && preparer.ReadyCount < SegmentsWanted && (preparer.NoSpace is null || preparer.IsUnderWay);
+        tail.WriteError is null && preparer.ReadyCount < SegmentsWanted && (preparer.NoSpace is null || preparer.IsPreparing);
 
     /// <summary>Whether the last group lacks a successor that would prove it complete.</summary>
     public bool NeedsSeal => options.SyncEachGroup && !tail.Chain.IsSealed;
@@ -71,7 +71,7 @@ internal sealed class Journal : IDisposable
     /// The folder; the files <c>segment-*</c>, <c>prepared-*</c>, <c>preparing</c> and <c>rewriting</c> in it.
     /// </param>
     /// <exception cref="DataFolderException">A later version of this program has written a segment.</exception>
-    /// <exception cref="DiskException">The disk fails, or a new journal finds no room.</exception>
+    /// <exception cref="DiskException">The disk fails, or a new journal finds no space.</exception>
     public static JournalOpenResult Open(IDisk disk, JournalOptions options)
     {
         options.Validate();
@@ -99,7 +99,7 @@ internal sealed class Journal : IDisposable
     /// <param name="records">At least one, at most <see cref="BodyBytesMax"/> together.</param>
     /// <param name="summary">What the next header repeats about them.</param>
     /// <param name="essential">Whether the group may use the spare segment when the disk is full.</param>
-    /// <returns>False, and nothing was written, when there is no room that this group may use.</returns>
+    /// <returns>False, and nothing was written, when there is no space that this group may use.</returns>
     /// <exception cref="ArgumentException">There is no record, or the group is too large.</exception>
     public bool TryAppend(IReadOnlyList<ReadOnlyMemory<byte>> records, GroupSummary summary, bool essential)
     {
@@ -112,7 +112,7 @@ internal sealed class Journal : IDisposable
         }
 
         EnterWriting();
-        var isWritten = MakeRoom(Blocks.RoundUp(GroupHeader.Size + (int)bodyLength), essential) && tail.TryAppend(records, summary);
+        var isWritten = EnsureSpace(Blocks.RoundUp(GroupHeader.Size + (int)bodyLength), essential) && tail.TryAppend(records, summary);
         if (isWritten)
         {
             JournalPosition = LastSequence;
@@ -142,14 +142,14 @@ internal sealed class Journal : IDisposable
 
     /// <summary>
     /// Writes a seal if the last group has none: an empty group, which proves that the one before it was complete. It does nothing when
-    /// there is no room, because a seal protects only against two faults at once.
+    /// there is no space, because a seal protects only against two faults at once.
     /// </summary>
     public void AppendSeal()
     {
         EnterWriting();
 
-        // The second look is for the case that MakeRoom has begun a new segment, which is as good as a seal.
-        if (NeedsSeal && MakeRoom(Blocks.Size, essential: false) && NeedsSeal)
+        // Checked twice because EnsureSpace may have started a new segment, which is as good as a seal.
+        if (NeedsSeal && EnsureSpace(Blocks.Size, essential: false) && NeedsSeal)
         {
             tail.AppendSeal();
         }
@@ -162,7 +162,7 @@ internal sealed class Journal : IDisposable
     /// <see cref="SpaceError"/>. To be called between groups while <see cref="IsPreparationDue"/>, and now and then while there is no
     /// space.
     /// </summary>
-    /// <exception cref="DiskException">The disk fails otherwise: the process must end.</exception>
+    /// <exception cref="DiskException">The disk fails otherwise: the process must exit.</exception>
     public void PrepareStep()
     {
         EnterWriting();
@@ -219,7 +219,7 @@ internal sealed class Journal : IDisposable
     /// Whether the group may be written, in a new segment if need be. An ordinary group must leave a whole prepared segment behind, so that
     /// promises stay possible on a disk that is full.
     /// </summary>
-    private bool MakeRoom(int groupBytes, bool essential)
+    private bool EnsureSpace(int groupBytes, bool essential)
     {
         if (tail.WriteError is not null)
         {
@@ -238,7 +238,7 @@ internal sealed class Journal : IDisposable
     }
 }
 
-/// <summary>How opening a journal ended.</summary>
+/// <summary>The result of opening a journal.</summary>
 internal abstract record JournalOpenResult
 {
     private JournalOpenResult()

@@ -72,7 +72,7 @@ internal sealed class JournalEntry
 /// <summary>The entries that are written at once.</summary>
 /// <param name="Entries">The oldest entries that wait, as many as fit.</param>
 /// <param name="IsEssential">
-/// Whether an essential entry waits, in the group or behind it. The order is kept, so that one cannot become durable before the others.
+/// Whether an essential entry is queued, in or after this group. Order is preserved, so it needs this group written first.
 /// </param>
 internal sealed record JournalGroup(IReadOnlyList<JournalEntry> Entries, bool IsEssential)
 {

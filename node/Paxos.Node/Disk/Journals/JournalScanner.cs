@@ -3,9 +3,8 @@ using Paxos.Node.Disk.Segments;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// Follows a journal's groups by number and hash, and tells a write that a crash cut short from damage (after Alagappan et al.,
-/// "Protocol-Aware Recovery for Consensus-Based Storage", 2018). The rules are in docs/internals/disk-format.md. It changes nothing on
-/// disk.
+/// Follows a journal's groups by number and hash, and distinguishes a torn write from corruption (after Alagappan et al., "Protocol-Aware
+/// Recovery for Consensus-Based Storage", 2018). The rules are in docs/internals/disk-format.md. It changes nothing on disk.
 /// </summary>
 /// <param name="index">Gets the place of each group. No group is kept in memory.</param>
 internal sealed class JournalScanner(IDisk disk, JournalOptions options, JournalIndex index)
@@ -35,7 +34,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
             var damage = CheckFirst(segment);
             for (var number = 1; damage is null && number < names.Count; number++)
             {
-                // Behind a synced group stands the next segment, so damage in its body changes nothing here. Whoever reads it finds that.
+                // A later segment follows these synced groups, so a damaged body is no torn write. It is detected when the group is read.
                 var next = new SegmentFile(disk, names[number]);
                 damage = ScanSegment(segment, checksBodies: !options.SyncEachGroup) ?? Check(next) ?? EndSegment(next);
                 EndContent(segment);
@@ -158,7 +157,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
             return null;
         }
 
-        // A header further on was written after the fdatasync of the group that stood here: the disk has damaged that one.
+        // A later header was written after the fdatasync of the group at this offset, so that group is corrupt, not torn.
         Confirm();
         damage = AddFaulty(segment.Name, found.Header.Sequence, found.Header.PreviousHash, found.Header.PreviousSummary);
         tailEnd = found.Offset;
@@ -183,7 +182,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
             : $"{next.Name} does not follow group {chain.Sequence}.";
     }
 
-    /// <summary>Reads the last segment. A crash cut short what cannot be read at its end, unless something was written behind it.</summary>
+    /// <summary>Reads the last segment. Unreadable data at its end is a torn write, unless something was written after it.</summary>
     private string? ScanTail(SegmentFile segment)
     {
         if (ScanSegment(segment, checksBodies: true) is { } damage)
@@ -226,7 +225,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         }
     }
 
-    /// <summary>Notes the group that is missing before the group <paramref name="nextSequence"/>.</summary>
+    /// <summary>Records the group that is missing before the group <paramref name="nextSequence"/>.</summary>
     /// <returns>Why the journal cannot be trusted when more than one is missing; otherwise null.</returns>
     private string? AddFaulty(string segment, ulong nextSequence, UInt128 hash, GroupSummary summary)
     {
@@ -240,7 +239,7 @@ internal sealed class JournalScanner(IDisk disk, JournalOptions options, Journal
         if (first < last)
         {
             return $"The groups from {first} to {last} before group {nextSequence} of {segment} are damaged, "
-                + "and no intact header tells what they held.";
+                + "and no intact header records what they held.";
         }
 
         content = content.Union(summary);
@@ -286,7 +285,7 @@ internal sealed record JournalScan
 
     public ChainEnd Chain { get; init; }
 
-    /// <summary>The number of the last group of records, whole or damaged; 0 for none.</summary>
+    /// <summary>The number of the last group of records, intact or damaged; 0 for none.</summary>
     public ulong JournalPosition { get; init; }
 
     /// <summary>Bytes cut off behind the last group.</summary>

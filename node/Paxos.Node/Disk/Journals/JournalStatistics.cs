@@ -11,12 +11,10 @@ internal sealed record JournalStatistics
     /// <summary>The longest such time since the start.</summary>
     public TimeSpan MaxSync { get; init; }
 
-    /// <summary>
-    /// How long the disk has not answered the call that is under way; zero while none is. The two above know only syncs that have ended.
-    /// </summary>
-    public TimeSpan SyncUnderWay { get; init; }
+    /// <summary>The duration so far of the disk call in flight; zero if none is. The two above cover only completed syncs.</summary>
+    public TimeSpan SyncInFlight { get; init; }
 
-    /// <summary>Why the disk has no room for the journal to grow; empty while it has.</summary>
+    /// <summary>Why the disk has no space for the journal to grow; empty while it has.</summary>
     public string SpaceError { get; init; } = string.Empty;
 
     /// <summary>The number of the newest durable group of records.</summary>

@@ -5,9 +5,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// Makes a role's records durable in the order in which it gets them, and lets the messages that rest on them leave afterwards (rule D1).
-/// One group is written while the next one gathers, so that groups grow with the load and no timer delays a lone record. A journal that is
-/// not synced gathers for a while instead.
+/// Group commit: makes a role's records durable in order, and then releases the messages that depend on them (rule D1). The next group
+/// accumulates while one is written, so groups grow with the load and no timer delays a single record. An unsynced journal accumulates
+/// for a fixed time instead.
 /// </summary>
 /// <remarks>
 /// The role calls <see cref="Pass"/>, and one other thread writes: it does what <see cref="PlanWork"/> returns. This class has neither a
@@ -15,7 +15,7 @@ namespace Paxos.Node.Disk.Journals;
 /// </remarks>
 /// <param name="journal">The open journal, which only this object writes.</param>
 /// <param name="writeSuperblockRecord">Makes a record durable that is kept in the superblock. The writing thread calls it.</param>
-/// <param name="deliver">Takes messages that may leave. Either thread calls it.</param>
+/// <param name="deliver">Takes messages that are ready to send. Either thread calls it.</param>
 /// <param name="onReleased">The writing thread calls it when it has delivered messages.</param>
 internal sealed class JournalWriter(
     Journal journal,
@@ -50,7 +50,7 @@ internal sealed class JournalWriter(
     /// <summary>How the journal is doing. Any thread may read it.</summary>
     public JournalStatistics Statistics => statistics;
 
-    public bool HasRoom
+    public bool HasCapacity
     {
         get
         {
@@ -62,8 +62,8 @@ internal sealed class JournalWriter(
     }
 
     /// <summary>
-    /// Whether the entries that wait may wait for more: a journal that is not synced promises nothing to other nodes, so that only the
-    /// number of writes counts.
+    /// Whether to delay the write to batch more entries. An unsynced journal promises nothing to other nodes, so only the number of
+    /// writes matters.
     /// </summary>
     private bool IsGathering =>
         !journal.IsSynced && !isStopping && essentialCount == 0 && waitingBytes < options.GatherBytesMax;
@@ -82,7 +82,7 @@ internal sealed class JournalWriter(
         }
     }
 
-    /// <summary>From now on <see cref="PlanWork"/> lets everything that waits be written, and then ends the work.</summary>
+    /// <summary>Makes <see cref="PlanWork"/> flush the queue and then finish.</summary>
     public void Stop()
     {
         lock (gate)
@@ -113,9 +113,17 @@ internal sealed class JournalWriter(
                 return (JournalWork.End, TimeSpan.Zero);
             }
 
-            return (JournalWork.Prepare, journal.IsPreparationDue ? TimeSpan.Zero
-                : journal.SpaceError is null ? Timeout.InfiniteTimeSpan
-                : RemainingPause(lastPreparationAt, options.SpaceRetryInterval));
+            if (journal.IsPreparationDue)
+            {
+                return (JournalWork.Prepare, TimeSpan.Zero);
+            }
+
+            if (journal.SpaceError is null)
+            {
+                return (JournalWork.Prepare, Timeout.InfiniteTimeSpan);
+            }
+
+            return (JournalWork.Prepare, RemainingPause(lastPreparationAt, options.SpaceRetryInterval));
         }
     }
 
@@ -163,7 +171,7 @@ internal sealed class JournalWriter(
     }
 
     /// <summary>Makes the journal's part of a group durable.</summary>
-    /// <returns>False, and nothing has happened, when the disk has no room.</returns>
+    /// <returns>False, and nothing has happened, when the disk has no space.</returns>
     public bool TryWrite(JournalGroup group)
     {
         var encoded = group.Entries.SelectMany(entry => entry.Encoded).ToList();
@@ -197,10 +205,8 @@ internal sealed class JournalWriter(
         return true;
     }
 
-    /// <summary>
-    /// Takes a group out of the queue that <see cref="TryWrite"/> has written, and lets the messages leave that rest on it.
-    /// </summary>
-    /// <exception cref="DiskException">The superblock cannot be written: the process must end.</exception>
+    /// <summary>Dequeues a group that <see cref="TryWrite"/> has written, and releases the messages that depend on it.</summary>
+    /// <exception cref="DiskException">The superblock cannot be written: the process must exit.</exception>
     public void Release(JournalGroup group)
     {
         foreach (var entry in Dequeue(group.Entries.Count))
@@ -273,9 +279,9 @@ internal sealed class JournalWriter(
     {
         lock (gate)
         {
-            // Nobody repeats a request to the host, and the role has few under way.
-            var hasRoom = newest?.Messages.Count < options.WaitingMessagesMax;
-            newest?.Messages.AddRange(hasRoom ? afterDurable : afterDurable.Where(envelope => envelope.To == NodeId.Host));
+            // Requests to the host are never retried and there are few, so they are not dropped.
+            var hasCapacity = newest?.Messages.Count < options.WaitingMessagesMax;
+            newest?.Messages.AddRange(hasCapacity ? afterDurable : afterDurable.Where(envelope => envelope.To == NodeId.Host));
             return newest is not null;
         }
     }

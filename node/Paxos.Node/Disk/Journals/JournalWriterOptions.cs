@@ -4,8 +4,8 @@ namespace Paxos.Node.Disk.Journals;
 internal sealed record JournalWriterOptions
 {
     /// <summary>
-    /// Bytes of records that are not yet durable, from which on the role gets no more work. They are in memory twice, as batches and
-    /// encoded. Default: 24 MiB, more than the largest group, so that a disk that is behind the quorum's still writes whole ones.
+    /// The backlog of records, in bytes, at which the role gets no more work. They are in memory twice, as batches and encoded. Default:
+    /// 24 MiB, more than the largest group, so that a disk that is behind the quorum's still writes full groups.
     /// </summary>
     public long WaitingBytesMax { get; init; } = 24 * 1024 * 1024;
 

@@ -3,8 +3,8 @@ using Paxos.Node.Disk.Segments;
 namespace Paxos.Node.Disk.Journals;
 
 /// <summary>
-/// Writes the last segment anew before the journal is used. An fdatasync of an earlier incarnation may have failed after the kernel had
-/// marked the pages as clean. What this start has read may then exist in the page cache only, and votes must not rest on it.
+/// Rewrites the last segment before the journal is used. An fdatasync of an earlier incarnation may have failed after the kernel had
+/// marked the pages as clean. What this start has read may then exist in the page cache only, and votes must not depend on it.
 /// </summary>
 /// <param name="preparer">Its spare segment becomes the new file, so that a node can start on a full disk.</param>
 internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
@@ -20,7 +20,7 @@ internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
     {
         using var tail = new SegmentFile(disk, scan.Segments[^1].Name);
 
-        // Without room for a second file the same bytes are written in place. A power loss at this moment could lose a vote only if the
+        // Without space for a second file the same bytes are written in place. A power loss at this moment could lose a vote only if the
         // disk damages a sector while it writes the bytes that are in it already.
         return TryReplace(tail, scan) ?? Copy(tail, tail.Writable, isZeroed: false, scan);
     }
@@ -45,7 +45,7 @@ internal sealed class TailRewriter(IDisk disk, SegmentPreparer preparer)
         }
         catch (DiskException failure) when (failure.IsTransient)
         {
-            // The file system takes the space only when it is written. Nothing rests on the copy yet.
+            // The file system takes the space only when it is written. Nothing depends on the copy yet.
             disk.DeleteIfPossible(TargetName);
             return null;
         }

@@ -27,7 +27,7 @@ internal sealed class VoteReader
     }
 
     /// <returns>A <see cref="JournalReadResponse"/>, or <see cref="JournalReadFailed"/>.</returns>
-    /// <exception cref="DiskException">The disk fails other than by single blocks: the process must end.</exception>
+    /// <exception cref="DiskException">The disk fails other than by single blocks: the process must exit.</exception>
     public Message Read(IDisk disk)
     {
         try

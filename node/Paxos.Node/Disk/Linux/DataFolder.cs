@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Paxos.Node.Disk.Linux;
 
-/// <summary>A folder that one process keeps one role's durable state in, locked for as long as it is open.</summary>
+/// <summary>The folder with one role's durable state, locked against other processes while it is open.</summary>
 internal sealed class DataFolder : IDisposable
 {
     private const string LockName = "lock";
@@ -61,8 +61,8 @@ internal sealed class DataFolder : IDisposable
         lockFile.Dispose();
     }
 
-    // Whether a person has made the folder read-only. If a process has had it open before and it is not mounted for reading, the kernel has
-    // done it after an error: the disk has failed.
+    // Whether an administrator has made the folder read-only. If a process has had it open before and it is not mounted for reading, the
+    // kernel has done it after an error: the disk has failed.
     private static bool IsSetReadOnly(DiskException failure, string folder) => failure.Errno is Errno.EROFS
         && (!File.Exists(Path.Combine(folder, LockName))
             || MountTable.IsMountedReadOnly(File.ReadLines("/proc/self/mountinfo"), folder));

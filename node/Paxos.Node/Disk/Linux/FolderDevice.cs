@@ -6,7 +6,7 @@ namespace Paxos.Node.Disk.Linux;
 /// <summary>The device that a folder is on.</summary>
 internal static class FolderDevice
 {
-    // Of the major and minor number in struct statx, which every call fills in.
+    // The offset of the major and minor device number in struct statx, which every call fills in.
     private const int DeviceOffset = 136;
 
     /// <summary>False also where that cannot be found out.</summary>

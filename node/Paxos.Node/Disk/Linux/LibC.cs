@@ -4,8 +4,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Paxos.Node.Disk.Linux;
 
 /// <summary>
-/// The C library's calls that the disk needs. .NET's own flush is not used: it takes EROFS, EINVAL and ENOTSUP for
-/// success, and ext4 answers EROFS when an aborted journal made the file system read-only.
+/// The C library's calls that the disk needs. .NET's own flush is not used: it treats EROFS, EINVAL and ENOTSUP as success, and ext4
+/// returns EROFS when an aborted journal made the file system read-only.
 /// </summary>
 /// <remarks>Flag values are those that x86-64 and arm64 share.</remarks>
 internal static partial class LibC
@@ -111,7 +111,7 @@ internal static partial class LibC
     [LibraryImport("libc", EntryPoint = "flock", SetLastError = true)]
     public static partial int Lock(SafeFileHandle file, int operation);
 
-    /// <summary><c>_exit(2)</c>: ends the process without running anything else of it.</summary>
+    /// <summary><c>_exit(2)</c>: terminates the process without running anything else of it.</summary>
     [LibraryImport("libc", EntryPoint = "_exit")]
     public static partial void Exit(int status);
 

@@ -11,7 +11,7 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
     private const uint BeginWriteback = 2;
 
     /// <summary>
-    /// After this much, the kernel is told to begin writing. It would otherwise gather a snapshot, or half a minute of a learner's log,
+    /// Writeback is started after this many bytes. Otherwise the kernel would accumulate a snapshot, or half a minute of a learner's log,
     /// and an acceptor's sync on the same device would wait behind all of it.
     /// </summary>
     private const int DirtyBytesMax = 1 << 20;

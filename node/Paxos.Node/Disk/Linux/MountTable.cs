@@ -7,8 +7,8 @@ internal static class MountTable
     private const int OptionsField = 5;
 
     /// <summary>
-    /// Whether a person mounted the place of <paramref name="path"/> for reading alone: the mount is, and the file system below is not.
-    /// Where both are, the kernel may have done it after an error.
+    /// Whether the mount that contains <paramref name="path"/> was made read-only on purpose: the mount is read-only and its file system
+    /// is not. If both are, the kernel may have remounted it after an error.
     /// </summary>
     /// <param name="mountInfo">The lines of <c>/proc/self/mountinfo</c>.</param>
     /// <param name="path">An absolute path.</param>

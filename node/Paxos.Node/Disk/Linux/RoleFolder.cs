@@ -34,11 +34,11 @@ internal static class RoleFolder
     }
 
     private static DataFolderException MisplacedDisk(string folder, string below, bool isAlone) => new(isAlone
-        ? $"The data folder {folder} is that of a node with several roles, whose acceptor keeps its disk in {below}; a blank one beside it "
-            + $"would have forgotten every vote. Give {below} as the data folder, or the node the roles that it had."
-        : $"The data folder {folder} is that of an acceptor alone; a node with several roles keeps the acceptor's disk in {below}, and a "
-            + "blank one there would have forgotten every vote. "
-            + $"Move the files of {folder} into {below}, or start the node as acceptor alone.");
+        ? $"The data folder {folder} belongs to a node with several roles, whose acceptor keeps its data in {below}; "
+            + $"starting with empty data would lose its votes. Give {below} as the data folder, or restore the node's former roles."
+        : $"The data folder {folder} belongs to an acceptor-only node; a node with several roles keeps the acceptor's data in {below}, "
+            + $"and starting with empty data there would lose its votes. Move the files of {folder} into {below}, "
+            + "or start the node as an acceptor only.");
 
     private static bool HoldsDisk(string folder) =>
         Directory.Exists(folder) && new LinuxDisk(folder).List().Any(name => name == SuperblockFile.Name || SegmentFile.IsSegment(name));

@@ -5,9 +5,9 @@ using Microsoft.Win32.SafeHandles;
 namespace Paxos.Node.Disk.Linux;
 
 /// <summary>
-/// Frees the blocks of deleted files a little at a time, on a thread of its own. Freeing a whole segment at once can hold up every sync on
-/// the device for a tenth of a second, and all acceptors trim at the same moment. A file has lost its name before it comes here, so if the
-/// process ends, the kernel frees the rest.
+/// Frees the blocks of deleted files a little at a time, on a thread of its own. Freeing a whole segment at once can hold up every sync
+/// on the device for a tenth of a second, and all acceptors trim at the same moment. Files are already unlinked, so if the process exits,
+/// the kernel frees the rest.
 /// </summary>
 internal sealed class SpaceReleaser : IDisposable
 {
@@ -26,7 +26,7 @@ internal sealed class SpaceReleaser : IDisposable
     private readonly Thread thread;
 
     /// <param name="folder">Where the files had their names.</param>
-    /// <param name="afterStep">Takes the place of the pause, and gets the bytes that the file has left.</param>
+    /// <param name="afterStep">Replaces the pause, and gets the bytes that the file has left.</param>
     public SpaceReleaser(string folder, Action<long>? afterStep = null)
     {
         this.folder = folder;
@@ -55,7 +55,7 @@ internal sealed class SpaceReleaser : IDisposable
         }
     }
 
-    // Somebody may have linked the file elsewhere as a backup, or be copying it. It must stay whole for them.
+    // Somebody may have linked the file elsewhere as a backup, or be copying it. It must stay intact for them.
     private static bool IsUnshared(SafeFileHandle file)
     {
         Span<byte> status = stackalloc byte[LibC.StatusBytes];
@@ -66,7 +66,7 @@ internal sealed class SpaceReleaser : IDisposable
         }
 
         // The kernel grants a write lease only for the sole descriptor of a file. Whoever opens it meanwhile causes a signal, which must
-        // not be the usual one, because that ends the process.
+        // not be the usual one, because that terminates the process.
         return LibC.Control(file, LibC.SetSignal, LibC.IgnoredSignal) == 0
             && LibC.Control(file, LibC.SetLease, LibC.WriteLease) == 0
             && LibC.Control(file, LibC.SetLease, LibC.NoLease) == 0;

@@ -4,7 +4,9 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Segments;
 
-/// <summary>What stands in front of a group's records. The layout is in docs/internals/disk-format.md.</summary>
+/// <summary>
+/// The header of a journal group, which is the unit of one write and sync. The layout is in docs/internals/disk-format.md.
+/// </summary>
 /// <param name="IsSeal">
 /// Whether the group is a seal: empty, written to prove that the group before it was complete.
 /// </param>
@@ -95,7 +97,7 @@ internal sealed record GroupHeader(
         var bodyLength = (int)reader.Fixed32();
         var bodyHash = FixedFields.ReadHash(ref reader);
 
-        // A hash that fits does not make the numbers possible, and these would be taken for sizes of arrays.
+        // A valid hash does not prove that the numbers are in range, and they are used as array sizes.
         if (recordCount < 0 || bodyLength is < 0 or > int.MaxValue - Size - Blocks.Size)
         {
             return null;

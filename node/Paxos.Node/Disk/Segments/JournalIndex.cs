@@ -15,16 +15,16 @@ internal readonly record struct JournalExtent(string Segment, int Offset, int By
 }
 
 /// <summary>
-/// A sparse index of a journal: which slots each extent is about. The headers of the groups tell the rest, so its size follows the bytes of
-/// the journal and not the number of slots. One thread adds and removes; any thread may search.
+/// A sparse index of a journal: which slots each extent covers. The headers of the groups have the details, so its size follows the bytes
+/// of the journal and not the number of slots. One thread adds and removes; any thread may search.
 /// </summary>
-/// <param name="extentBytes">The size from which on an extent takes no further group.</param>
+/// <param name="extentBytes">The size at which an extent is closed.</param>
 internal sealed class JournalIndex(int extentBytes)
 {
     private readonly Lock gate = new();
     private readonly List<JournalExtent> extents = [];
 
-    /// <summary>Notes an intact group behind all others.</summary>
+    /// <summary>Records an intact group behind all others.</summary>
     public void Add(string segment, long offset, GroupHeader header)
     {
         lock (gate)
@@ -40,7 +40,7 @@ internal sealed class JournalIndex(int extentBytes)
         }
     }
 
-    /// <summary>Notes a damaged group behind all others.</summary>
+    /// <summary>Records a damaged group behind all others.</summary>
     public void AddFaulty(ulong sequence, GroupSummary summary)
     {
         lock (gate)

@@ -4,8 +4,8 @@ namespace Paxos.Node.Disk.Segments;
 internal sealed record JournalOptions
 {
     /// <summary>
-    /// Bytes in a segment, a multiple of <see cref="Blocks.Size"/>. Larger ones mean fewer file changes, but more to
-    /// write anew at a start and more to keep spare. Existing segments keep their size. Default: 64 MiB.
+    /// Bytes in a segment, a multiple of <see cref="Blocks.Size"/>. Larger ones mean fewer file changes, but more to write again at a
+    /// start and more to keep spare. Existing segments keep their size. Default: 64 MiB.
     /// </summary>
     public long SegmentBytes { get; init; } = 64 * 1024 * 1024;
 

@@ -15,7 +15,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
     private long end;
     private byte[] buffer = [];
 
-    // The end of a write that has found no room. What it has left must not be taken for a group behind the next one.
+    // The end of a write that ran out of space. Its remains must not be mistaken for a group after the next one.
     private long partialWriteEnd;
 
     /// <summary>The last group.</summary>
@@ -25,8 +25,8 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
     public int LastGroupBytes { get; private set; }
 
     /// <summary>
-    /// Why the disk did not take the last group or segment, although the space was prepared: some file systems need new space for any
-    /// write. Null when it did, or when <see cref="Retry"/> has succeeded.
+    /// Why writing the last group or segment failed although its space was preallocated: some file systems need new space for any write.
+    /// Null after a successful write or <see cref="Retry"/>.
     /// </summary>
     public DiskException? WriteError { get; private set; }
 
@@ -37,7 +37,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
 
     public bool Fits(int groupBytes) => end + groupBytes <= length;
 
-    /// <summary>Begins before the first segment, or continues at the end of the last one.</summary>
+    /// <summary>Starts before the first segment, or continues at the end of the last one.</summary>
     /// <param name="chain">The last group.</param>
     /// <param name="name">The segment; null for none.</param>
     /// <param name="nextGroup">Where the next group belongs in it.</param>
@@ -52,7 +52,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
     }
 
     /// <summary>Continues in a prepared segment, of which there must be one.</summary>
-    /// <returns>False when the disk has no room for that; see <see cref="WriteError"/>.</returns>
+    /// <returns>False when the disk has no space for that; see <see cref="WriteError"/>.</returns>
     public bool TryStartSegment()
     {
         var prepared = preparer.Take();
@@ -90,7 +90,7 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
     }
 
     /// <summary>Writes records as one group, which must fit.</summary>
-    /// <returns>False when the disk has no room for it; see <see cref="WriteError"/>.</returns>
+    /// <returns>False when the disk has no space for it; see <see cref="WriteError"/>.</returns>
     public bool TryAppend(IReadOnlyList<ReadOnlyMemory<byte>> records, GroupSummary summary)
     {
         var bodyLength = (int)GroupBody.Length(records);
@@ -110,10 +110,10 @@ internal sealed class JournalTail(IDisk disk, JournalOptions options, SegmentPre
         return TryWrite(header, block);
     }
 
-    /// <summary>Writes a seal, which must fit, if the disk has room for it.</summary>
+    /// <summary>Writes a seal, which must fit, if the disk has space for it.</summary>
     public void AppendSeal() => TryWrite(GroupHeader.Seal(salt, Chain), GetBuffer(GroupHeader.Size));
 
-    /// <summary>Does what the disk had no room for the last time, or what must come before it.</summary>
+    /// <summary>Retries after the disk was full: zeroes a partial write, or starts the next segment.</summary>
     public void Retry()
     {
         if (partialWriteEnd <= end)

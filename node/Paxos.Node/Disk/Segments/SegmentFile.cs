@@ -7,7 +7,7 @@ namespace Paxos.Node.Disk.Segments;
 internal sealed class SegmentFile : IDisposable
 {
     private const string Prefix = "segment-";
-    private const int ChunkBytes = 1024 * 1024;
+    private const int ReadChunkBytes = 1024 * 1024;
 
     private readonly IDiskFile file;
     private readonly byte[] block = new byte[Blocks.Size];
@@ -104,7 +104,7 @@ internal sealed class SegmentFile : IDisposable
     /// </summary>
     public IEnumerable<(long Offset, ReadOnlyMemory<byte> Bytes)> Chunks(long start, long end)
     {
-        var buffer = new byte[(int)Math.Min(ChunkBytes, Math.Max(0, end - start))];
+        var buffer = new byte[(int)Math.Min(ReadChunkBytes, Math.Max(0, end - start))];
         for (var offset = start; offset < end; offset += buffer.Length)
         {
             var chunk = buffer.AsMemory(0, (int)Math.Min(buffer.Length, end - offset));

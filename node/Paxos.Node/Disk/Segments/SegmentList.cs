@@ -13,7 +13,7 @@ internal sealed class SegmentList(IDisk disk, JournalIndex index)
     /// <summary>Adds a segment behind the newest one.</summary>
     public void Add(SegmentContent segment) => segments.Add(segment);
 
-    /// <summary>Notes a group that was written into the newest one.</summary>
+    /// <summary>Records a group that was written into the newest one.</summary>
     public void AddGroup(long offset, GroupHeader header)
     {
         segments[^1] = segments[^1] with { Summary = segments[^1].Summary.Union(header.Summary) };

@@ -43,10 +43,10 @@ internal sealed class SegmentPreparer : IDisposable
 
     public int ReadyCount => ready.Count;
 
-    /// <summary>Whether one is begun and not finished.</summary>
-    public bool IsUnderWay => unfinished is not null;
+    /// <summary>Whether one is started and not finished.</summary>
+    public bool IsPreparing => unfinished is not null;
 
-    /// <summary>Why there was no room for the last try; null once a segment was finished after it.</summary>
+    /// <summary>Why there was no space for the last try; null once a segment was finished after it.</summary>
     public DiskException? NoSpace { get; private set; }
 
     /// <summary>
@@ -60,7 +60,7 @@ internal sealed class SegmentPreparer : IDisposable
         }
     }
 
-    /// <summary>Notes the size of a group. While most are large, segments are only allocated.</summary>
+    /// <summary>Records the size of a group. While most are large, segments are only allocated.</summary>
     public void CountGroup(int bytes) => usualGroupBytes += (bytes - usualGroupBytes) / 8;
 
     /// <summary>
@@ -128,7 +128,7 @@ internal sealed class SegmentPreparer : IDisposable
         return name;
     }
 
-    /// <summary>Takes back a segment of <see cref="Take"/>. At most its header was written, which the next user writes anew.</summary>
+    /// <summary>Returns a segment from <see cref="Take"/>. At most its header was written, which the next user overwrites.</summary>
     public void PutBack(string name) => ready.Add(name);
 
     /// <summary>

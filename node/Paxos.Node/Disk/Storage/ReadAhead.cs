@@ -1,6 +1,6 @@
 namespace Paxos.Node.Disk.Storage;
 
-/// <summary>Lets a start use a second core: what is read or hashed does not depend on the state that is being rebuilt.</summary>
+/// <summary>Prefetches on a second core during recovery: reading and hashing do not depend on the state being rebuilt.</summary>
 internal static class ReadAhead
 {
     /// <summary>

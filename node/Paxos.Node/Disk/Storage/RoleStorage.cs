@@ -31,7 +31,7 @@ internal sealed class RoleStorage
     /// <exception cref="DataFolderException">
     /// The folder is another node's, or another version of this program has written it.
     /// </exception>
-    /// <exception cref="DiskException">The disk fails, or a new folder finds no room: the process must end.</exception>
+    /// <exception cref="DiskException">The disk fails, or a new folder finds no space: the process must exit.</exception>
     public static RecoveredRole Open(IDisk disk, DataFolderOwner owner, JournalOptions options)
     {
         var file = new SuperblockFile(disk);
@@ -74,7 +74,7 @@ internal sealed class RoleStorage
     }
 
     /// <summary>Makes a record durable that is kept in the superblock.</summary>
-    /// <exception cref="DiskException">The disk fails: the process must end, unless the call can be tried again.</exception>
+    /// <exception cref="DiskException">The disk fails: the process must exit, unless the call can be tried again.</exception>
     public void WriteSuperblockRecord(DurableRecord record)
     {
         switch (record)
@@ -103,7 +103,7 @@ internal sealed class RoleStorage
     }
 
     /// <summary>Replaces the superblock, durably.</summary>
-    /// <exception cref="DiskException">The disk fails: the process must end, unless the call can be tried again.</exception>
+    /// <exception cref="DiskException">The disk fails: the process must exit, unless the call can be tried again.</exception>
     public void WriteSuperblock(Superblock superblock)
     {
         Invariant.Check(
@@ -117,7 +117,7 @@ internal sealed class RoleStorage
     /// Makes durable that nothing about slots up to <paramref name="trimmedTo"/> is needed any more, and only then deletes the segments
     /// that hold nothing else (rule T2).
     /// </summary>
-    /// <exception cref="DiskException">The disk fails: the process must end, unless the call can be tried again.</exception>
+    /// <exception cref="DiskException">The disk fails: the process must exit, unless the call can be tried again.</exception>
     public void Trim(Slot trimmedTo)
     {
         if (trimmedTo.Number <= Superblock.TrimmedTo)
@@ -238,7 +238,7 @@ internal sealed class RoleStorage
 /// <param name="RoleName">The role, such as <c>acceptor</c>.</param>
 internal sealed record DataFolderOwner(string NodeName, string RoleName);
 
-/// <summary>What a start finds in a role's folder.</summary>
+/// <summary>The state recovered from a role's folder at startup.</summary>
 /// <param name="Storage">The open state; null when it cannot be trusted.</param>
 /// <param name="Records">What an earlier incarnation has left in the superblock, the identity first.</param>
 /// <param name="QuarantineReason">Why the disk must not vote again, for a person; null when it may.</param>

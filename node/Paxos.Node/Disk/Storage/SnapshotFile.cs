@@ -7,7 +7,7 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Node.Disk.Storage;
 
-/// <summary>A finished snapshot on disk: its chunks, the addresses of values that it leaves apart, its manifest, and a trailer.</summary>
+/// <summary>A finished snapshot on disk: its chunks, the addresses of its separated values, its manifest, and a trailer.</summary>
 internal sealed class SnapshotFile : IDisposable
 {
     /// <summary>Bytes of the trailer: magic 8, length of the manifest 8, length of the file 8.</summary>
@@ -46,7 +46,9 @@ internal sealed class SnapshotFile : IDisposable
         return trailer;
     }
 
-    /// <summary>What stands between the chunks and the manifest, in parts: the next file's number, the addresses, and their hash.</summary>
+    /// <summary>
+    /// Encodes the section between the chunks and the manifest, in parts: the next file's number, the addresses, and their hash.
+    /// </summary>
     public static IEnumerable<byte[]> Encode(SnapshotAddresses addresses)
     {
         var hash = new XxHash128();
@@ -74,13 +76,13 @@ internal sealed class SnapshotFile : IDisposable
         {
             var trailer = new byte[TrailerBytes];
             var length = file.Length;
-            var isWhole = length >= TrailerBytes && file.TryRead(length - TrailerBytes, trailer)
+            var isComplete = length >= TrailerBytes && file.TryRead(length - TrailerBytes, trailer)
                 && BinaryPrimitives.ReadUInt64LittleEndian(trailer) == Magic
                 && BinaryPrimitives.ReadInt64LittleEndian(trailer.AsSpan(16)) == length;
-            var manifestBytes = isWhole ? BinaryPrimitives.ReadInt64LittleEndian(trailer.AsSpan(8)) : 0;
+            var manifestBytes = isComplete ? BinaryPrimitives.ReadInt64LittleEndian(trailer.AsSpan(8)) : 0;
             if (manifestBytes is <= 0 or > ManifestBytesMax || manifestBytes > length - TrailerBytes)
             {
-                throw new EncodingException($"{name} has {length} bytes and does not end as a snapshot: it is cut short or damaged.");
+                throw new EncodingException($"{name} has {length} bytes and no valid snapshot trailer: it is truncated or damaged.");
             }
 
             var manifest = new byte[manifestBytes];
@@ -114,7 +116,7 @@ internal sealed class SnapshotFile : IDisposable
         return chunk;
     }
 
-    /// <summary>Where the values are that the snapshot leaves apart; null if it leaves none.</summary>
+    /// <summary>The addresses of the snapshot's separated values; null if it has none.</summary>
     /// <exception cref="EncodingException">They are damaged.</exception>
     public SnapshotAddresses? ReadAddresses()
     {

@@ -20,7 +20,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
     private SnapshotFile? open;
 
     /// <summary>
-    /// Passes the newest whole snapshot to <paramref name="recover"/>, and the next older one if the learner does not use it. A damaged
+    /// Passes the newest intact snapshot to <paramref name="recover"/>, and the next older one if the learner does not use it. A damaged
     /// snapshot is reported and deleted, so that its space can be used.
     /// </summary>
     /// <param name="recover">Takes the records of a snapshot.</param>
@@ -43,7 +43,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         }
     }
 
-    /// <summary>Begins a new file in place of one that was begun and not sealed.</summary>
+    /// <summary>Starts a new file in place of one that was started and not sealed.</summary>
     /// <exception cref="DiskException">The disk fails, or is full.</exception>
     public void Begin(int bytesOfChunk)
     {
@@ -52,11 +52,11 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         unfinished = disk.Create(NewName);
     }
 
-    /// <summary>Writes a chunk of the file that was begun.</summary>
+    /// <summary>Writes a chunk of the file that was started.</summary>
     /// <exception cref="DiskException">The disk fails, or is full.</exception>
     public void Write(int index, ReadOnlySpan<byte> chunk) => unfinished?.Write((long)index * chunkBytes, chunk);
 
-    /// <summary>Makes the file that was begun durable under its name. Does nothing when none is.</summary>
+    /// <summary>Makes the file that was started durable under its name. Does nothing when none is.</summary>
     /// <returns>Whether there was one.</returns>
     /// <exception cref="DiskException">The disk fails, or is full.</exception>
     public bool Seal(SnapshotManifest manifest, SnapshotAddresses? addresses = null)
@@ -84,7 +84,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         return true;
     }
 
-    /// <summary>Deletes the file that was begun.</summary>
+    /// <summary>Deletes the file that was started.</summary>
     public void Abort()
     {
         if (unfinished is not null)
@@ -158,7 +158,7 @@ internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
         }
     }
 
-    /// <summary>Passes on a file up to its first damage, and returns what that is; null when the file is whole.</summary>
+    /// <summary>Passes on a file up to its first damage, and returns what that is; null when the file is intact.</summary>
     private string? Replay(string name, Action<DurableRecord> recover)
     {
         try

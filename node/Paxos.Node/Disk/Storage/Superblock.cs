@@ -2,9 +2,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Disk.Storage;
 
-/// <summary>
-/// The few facts about a data folder that are not in the journal: whose it is, and what the journal no longer has to hold.
-/// </summary>
+/// <summary>A data folder's metadata outside the journal: its owner, and the state that must survive trimming.</summary>
 internal sealed record Superblock
 {
     public const int IdentityBytesMax = 64 * 1024;

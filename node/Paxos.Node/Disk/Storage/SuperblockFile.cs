@@ -34,7 +34,7 @@ internal sealed class SuperblockFile(IDisk disk)
     private const ulong Magic = 0x3130_4253_5850_4150; // "PAPXSB01"
 
     // Magic 8, format version 4, body length 4, write number 8, copy number 8, hash 16.
-    private const int PrefixBytes = 48;
+    private const int CopyHeaderBytes = 48;
     private const int HashOffset = 32;
     private const int CopiesNeeded = 2;
 
@@ -105,10 +105,10 @@ internal sealed class SuperblockFile(IDisk disk)
     }
 
     /// <summary>
-    /// Replaces the state. When this returns, every later <see cref="Read"/> returns this state or a newer one. After a lack of room it may
-    /// be called again.
+    /// Replaces the state. When this returns, every later <see cref="Read"/> returns this state or a newer one. After a lack of space it
+    /// may be called again.
     /// </summary>
-    /// <exception cref="DiskException">The disk fails: the process must end, unless the call can be tried again.</exception>
+    /// <exception cref="DiskException">The disk fails: the process must exit, unless the call can be tried again.</exception>
     public void Write(Superblock superblock)
     {
         SyncWhatWasRead();
@@ -152,7 +152,7 @@ internal sealed class SuperblockFile(IDisk disk)
         writer.Fixed64(superblock.OldestSequence);
         writer.Bytes(superblock.JournalPositions.Span);
         writer.Text(superblock.QuarantineReason);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(writer.Length, CopyBytes - PrefixBytes, nameof(superblock));
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(writer.Length, CopyBytes - CopyHeaderBytes, nameof(superblock));
         return writer.Finish();
     }
 
@@ -186,7 +186,7 @@ internal sealed class SuperblockFile(IDisk disk)
         catch (EncodingException failure)
         {
             return new SuperblockReadResult.Quarantined(
-                $"The copies in {path} are intact but no superblock: {failure.Message}");
+                $"The copies in {path} are intact but cannot be decoded as a superblock: {failure.Message}");
         }
     }
 
@@ -198,10 +198,10 @@ internal sealed class SuperblockFile(IDisk disk)
             return null; // The other copies can replace a damaged one.
         }
 
-        var prefix = bytes.AsSpan(0, PrefixBytes);
+        var prefix = bytes.AsSpan(0, CopyHeaderBytes);
         var length = BinaryPrimitives.ReadUInt32LittleEndian(prefix[12..]);
         if (BinaryPrimitives.ReadUInt64LittleEndian(prefix) != Magic
-            || length > CopyBytes - PrefixBytes
+            || length > CopyBytes - CopyHeaderBytes
             || BinaryPrimitives.ReadUInt64LittleEndian(prefix[24..]) != (ulong)number
             || BinaryPrimitives.ReadUInt128LittleEndian(prefix[HashOffset..]) != HashOf(bytes, (int)length))
         {
@@ -212,14 +212,14 @@ internal sealed class SuperblockFile(IDisk disk)
             number,
             BinaryPrimitives.ReadUInt32LittleEndian(prefix[8..]),
             BinaryPrimitives.ReadUInt64LittleEndian(prefix[16..]),
-            bytes.AsMemory(PrefixBytes, (int)length));
+            bytes.AsMemory(CopyHeaderBytes, (int)length));
     }
 
     private static UInt128 HashOf(ReadOnlySpan<byte> copy, int bodyLength)
     {
         var hash = new XxHash128();
         hash.Append(copy[..HashOffset]);
-        hash.Append(copy.Slice(PrefixBytes, bodyLength));
+        hash.Append(copy.Slice(CopyHeaderBytes, bodyLength));
         return hash.GetCurrentHashAsUInt128();
     }
 
@@ -236,8 +236,8 @@ internal sealed class SuperblockFile(IDisk disk)
 
     private void WriteCopy(IDiskFile file, int number, ReadOnlySpan<byte> body, bool isReconfigured)
     {
-        var bytes = new byte[Blocks.RoundUp(PrefixBytes + body.Length)];
-        body.CopyTo(bytes.AsSpan(PrefixBytes));
+        var bytes = new byte[Blocks.RoundUp(CopyHeaderBytes + body.Length)];
+        body.CopyTo(bytes.AsSpan(CopyHeaderBytes));
         BinaryPrimitives.WriteUInt64LittleEndian(bytes, Magic);
         BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(8), isReconfigured ? FormatVersion : UnchangedFormatVersion);
         BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(12), (uint)body.Length);
@@ -250,7 +250,7 @@ internal sealed class SuperblockFile(IDisk disk)
     private sealed record Copy(int Number, uint Format, ulong Write, ReadOnlyMemory<byte> Body);
 }
 
-/// <summary>What was found where the superblock stands.</summary>
+/// <summary>The result of reading the superblock.</summary>
 internal abstract record SuperblockReadResult
 {
     private SuperblockReadResult()

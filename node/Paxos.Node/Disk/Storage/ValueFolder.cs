@@ -6,7 +6,7 @@ namespace Paxos.Node.Disk.Storage;
 
 /// <summary>
 /// The value files in a learner's data folder. Each stays open, so that a read is one system call, and a failed write is reported to the
-/// sync. A call throws <see cref="DiskException"/> when the disk fails, but a read only says no.
+/// sync. A call throws <see cref="DiskException"/> when the disk fails, but a read returns false.
 /// </summary>
 internal sealed class ValueFolder : IValueFiles, IDisposable
 {
@@ -59,7 +59,7 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
         }
         catch (Exception failure) when (failure is DiskException or ObjectDisposedException)
         {
-            // The second means that the file was deleted meanwhile.
+            // ObjectDisposedException means that the file was deleted meanwhile.
             return false;
         }
     }
@@ -131,11 +131,11 @@ internal sealed class ValueFolder : IValueFiles, IDisposable
                 var count = Math.Min(rest.Length, BufferBytes - filled);
                 rest[..count].CopyTo(buffer.AsMemory(filled));
                 rest = rest[count..];
-                filled = filled + count;
+                filled += count;
                 if (filled == BufferBytes)
                 {
                     file.Write(offset, buffer);
-                    offset = offset + BufferBytes;
+                    offset += BufferBytes;
                     filled = 0;
                 }
             }

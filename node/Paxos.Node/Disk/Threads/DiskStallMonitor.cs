@@ -4,18 +4,18 @@ using Paxos.Node.Telemetry.Metering;
 namespace Paxos.Node.Disk.Threads;
 
 /// <summary>
-/// Measures the call to the disk that is under way, and logs when it takes long. A measurement of finished calls alone would report a
-/// volume that hangs only when it is over. One thread at a time calls the disk; any thread may read how long it has waited.
+/// Times the disk call in flight, and logs when it stalls. Timing only completed calls would report a hung volume too late. One thread at
+/// a time calls the disk; any thread may read the elapsed time.
 /// </summary>
 internal sealed partial class DiskStallMonitor : IDisposable
 {
-    /// <summary>A healthy disk answers within milliseconds, a busy one within tenths of a second.</summary>
+    /// <summary>A healthy disk responds within milliseconds, a busy one within tenths of a second.</summary>
     public static readonly TimeSpan StallThreshold = TimeSpan.FromSeconds(1);
 
     /// <summary>A disk is stalled after this time, however slow it usually is.</summary>
     public static readonly TimeSpan StallThresholdMax = TimeSpan.FromSeconds(10);
 
-    /// <summary>A call that takes this many times as long as recent syncs is no longer only slow.</summary>
+    /// <summary>A call that takes this many times as long as recent syncs counts as stalled.</summary>
     private const int StallFactor = 3;
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(500);
@@ -46,7 +46,7 @@ internal sealed partial class DiskStallMonitor : IDisposable
         timer = timeProvider.CreateTimer(_ => CheckForStall(), null, CheckInterval, CheckInterval);
     }
 
-    /// <summary>How long the call under way has been waiting for the disk; zero when none is.</summary>
+    /// <summary>How long the call in flight has been waiting for the disk; zero when none is.</summary>
     public TimeSpan CallDuration
     {
         get
@@ -58,10 +58,10 @@ internal sealed partial class DiskStallMonitor : IDisposable
         }
     }
 
-    /// <summary>How long a call may take before the disk counts as stalled. One whose syncs are always slow works, and is not.</summary>
+    /// <summary>How long a call may take before the disk counts as stalled. The limit grows for a disk that is always slow.</summary>
     public TimeSpan StalledAfter => new(Math.Clamp(StallFactor * syncTime.Value.Ticks, StallThreshold.Ticks, StallThresholdMax.Ticks));
 
-    /// <summary>Begins a call, which ends when the result is disposed.</summary>
+    /// <summary>Starts a call, which ends when the result is disposed.</summary>
     /// <param name="call">Its name, such as <c>fdatasync</c>.</param>
     public Call Begin(string call)
     {
@@ -120,17 +120,17 @@ internal sealed partial class DiskStallMonitor : IDisposable
             }
         }
 
-        LogAnswered(folder, call, timeProvider.GetElapsedTime(startedAt).TotalSeconds);
+        LogRecovered(folder, call, timeProvider.GetElapsedTime(startedAt).TotalSeconds);
     }
 
     [LoggerMessage(
         3301,
         LogLevel.Warning,
-        "The disk of {Folder} has not answered for {Seconds:0.0} s ({Call}). Nothing is durable until it does: look at the volume.")]
+        "The disk of {Folder} has not responded for {Seconds:0.0} s ({Call}). Nothing is durable until it does: check the volume.")]
     private partial void LogWaiting(string folder, string call, double seconds);
 
-    [LoggerMessage(3302, LogLevel.Warning, "The disk of {Folder} answers again: {Call} took {Seconds:0.0} s.")]
-    private partial void LogAnswered(string folder, string call, double seconds);
+    [LoggerMessage(3302, LogLevel.Warning, "The disk of {Folder} responds again: {Call} took {Seconds:0.0} s.")]
+    private partial void LogRecovered(string folder, string call, double seconds);
 
     public readonly struct Call(DiskStallMonitor monitor) : IDisposable
     {

@@ -13,7 +13,7 @@ internal sealed class JournalThread : IDisposable
 
     /// <summary>A thread that does not run yet.</summary>
     /// <param name="onFailure">
-    /// Called on the thread when the disk has failed, and expected to end the process: what waits will never be durable.
+    /// Called on the thread when the disk has failed, and expected to terminate the process: what waits will never be durable.
     /// </param>
     public JournalThread(JournalWriter writer, Action<DiskException> onFailure)
     {
@@ -26,8 +26,8 @@ internal sealed class JournalThread : IDisposable
     public void Start() => thread.Start();
 
     /// <summary>
-    /// Writes what waits, seals the journal and waits for the thread's end. What a full disk does not take is lost: no message about it has
-    /// left.
+    /// Flushes the queue, seals the journal and joins the thread. Records that do not fit on a full disk are dropped; they were never
+    /// acknowledged.
     /// </summary>
     public void Dispose()
     {

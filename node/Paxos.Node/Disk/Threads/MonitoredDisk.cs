@@ -1,6 +1,6 @@
 namespace Paxos.Node.Disk.Threads;
 
-/// <summary>A disk whose calls are monitored while they are under way.</summary>
+/// <summary>A disk whose calls are monitored while they are in flight.</summary>
 /// <param name="monitor">The monitor of the one thread that uses this object.</param>
 internal sealed class MonitoredDisk(IDisk disk, DiskStallMonitor monitor) : IDisk
 {

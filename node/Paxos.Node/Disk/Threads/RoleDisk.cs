@@ -11,7 +11,7 @@ namespace Paxos.Node.Disk.Threads;
 /// <summary>A role's disk in a running process: the locked data folder, and the threads that write to it.</summary>
 internal sealed class RoleDisk : IDisposable
 {
-    /// <summary>How long a write of the superblock may wait for room on a full disk. The journal waits with it.</summary>
+    /// <summary>How long a write of the superblock may wait for space on a full disk. The journal waits with it.</summary>
     private static readonly TimeSpan SpaceRetryTimeout = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan SpaceRetryInterval = TimeSpan.FromMilliseconds(100);
@@ -76,7 +76,7 @@ internal sealed class RoleDisk : IDisposable
     /// <summary>How the disk is doing. Any thread may read it.</summary>
     public JournalStatistics Statistics => writer.Statistics with
     {
-        SyncUnderWay = journalMonitor.CallDuration > filesMonitor.CallDuration ? journalMonitor.CallDuration : filesMonitor.CallDuration,
+        SyncInFlight = journalMonitor.CallDuration > filesMonitor.CallDuration ? journalMonitor.CallDuration : filesMonitor.CallDuration,
     };
 
     /// <inheritdoc cref="DiskStallMonitor.StalledAfter"/>
@@ -86,9 +86,9 @@ internal sealed class RoleDisk : IDisposable
     /// <param name="owner">Whose folder it must be.</param>
     /// <param name="options">The journal's options; not synced for a log that can be fetched again from others.</param>
     /// <param name="newMonitor">Makes the monitor of one thread's calls to a folder.</param>
-    /// <param name="deliver">Takes messages that may leave; called on any thread.</param>
+    /// <param name="deliver">Takes messages that are ready to send; called on any thread.</param>
     /// <param name="onReleased">Called on the journal's thread when it has delivered messages.</param>
-    /// <param name="onFailure">Called when the disk fails; ends the process.</param>
+    /// <param name="onFailure">Called when the disk fails; terminates the process.</param>
     /// <returns>The open disk; null when it cannot be trusted.</returns>
     /// <exception cref="DataFolderException">The folder is another's, open elsewhere, or of a later version.</exception>
     public static RoleDisk? Open(
@@ -174,7 +174,7 @@ internal sealed class RoleDisk : IDisposable
     }
 
     /// <summary>
-    /// Without room the write is tried again for a while. Then the process ends, because what follows may rest on this record.
+    /// Without space the write is tried again for a while. Then the process exits, because what follows may depend on this record.
     /// </summary>
     private void WriteSuperblockRecord(DurableRecord record)
     {

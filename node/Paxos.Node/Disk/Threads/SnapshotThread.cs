@@ -21,7 +21,7 @@ internal sealed class SnapshotThread : IDisposable
 
     /// <summary>A thread that does not run yet.</summary>
     /// <param name="report">Takes the results for the learner; called on this thread.</param>
-    /// <param name="onFailure">Called when the disk fails; ends the process.</param>
+    /// <param name="onFailure">Called when the disk fails; terminates the process.</param>
     public SnapshotThread(SnapshotFolder folder, Action<Message> report, Action<DiskException> onFailure)
     {
         this.folder = folder;
@@ -42,7 +42,7 @@ internal sealed class SnapshotThread : IDisposable
         }
     }
 
-    /// <summary>Stops after the request under way. The next start ignores a snapshot that is not sealed by then.</summary>
+    /// <summary>Stops after the request in flight. The next start ignores a snapshot that is not sealed by then.</summary>
     public void Dispose()
     {
         lock (gate)
@@ -117,7 +117,7 @@ internal sealed class SnapshotThread : IDisposable
         }
     }
 
-    // A lack of room or of a descriptor ends only this snapshot: its file is deleted, and earlier ones stay as they are.
+    // A lack of space or of a descriptor ends only this snapshot: its file is deleted, and earlier ones stay as they are.
     private void Write(ulong attempt, Action write, Message? done)
     {
         if (attempt == failedAttempt)

@@ -5,14 +5,14 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Disk.Threads;
 
 /// <summary>
-/// Does a learner's work on its value files: reads on several threads, and the rest on one, in order. The learner bounds its requests. The
-/// threads start with the first work, so a store without such files has none.
+/// Does a learner's work on its value files: reads on several threads, and the depend on one, in order. The learner bounds its requests.
+/// The threads start with the first work, so a store without such files has none.
 /// </summary>
 /// <param name="report">Takes the results for the learner; called on these threads.</param>
-/// <param name="onFailure">Called when the disk fails; ends the process.</param>
+/// <param name="onFailure">Called when the disk fails; terminates the process.</param>
 internal sealed class ValueThreads(ValueFolder folder, Action<Message> report, Action<DiskException> onFailure) : IDisposable
 {
-    // An SSD answers about so many reads in the time of one.
+    // An SSD serves about this many parallel reads in the time of one.
     private const int ReadersMax = 8;
 
     private readonly Lane reads = new("value reads", ReadersMax);
@@ -35,7 +35,7 @@ internal sealed class ValueThreads(ValueFolder folder, Action<Message> report, A
         }
     }
 
-    /// <summary>Stops after the work under way. No snapshot names what is not written by then.</summary>
+    /// <summary>Stops after the work in flight. No snapshot refers to values that are unwritten by then.</summary>
     public void Dispose()
     {
         isStopping = true;

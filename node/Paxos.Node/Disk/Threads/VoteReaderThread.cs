@@ -7,8 +7,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Disk.Threads;
 
 /// <summary>
-/// Reads an acceptor's votes from its journal, on a thread of its own, so that neither the roles nor new votes wait for that. The acceptor
-/// has one request under way at a time.
+/// Reads an acceptor's votes from its journal, on a thread of its own, so that neither the roles nor new votes wait for that. The
+/// acceptor has one request in flight at a time.
 /// </summary>
 internal sealed class VoteReaderThread : IDisposable
 {
@@ -17,7 +17,7 @@ internal sealed class VoteReaderThread : IDisposable
 
     /// <summary>A thread that does not run yet.</summary>
     /// <param name="report">Takes the results for the acceptor; called on this thread.</param>
-    /// <param name="onFailure">Called when the disk fails; ends the process.</param>
+    /// <param name="onFailure">Called when the disk fails; terminates the process.</param>
     public VoteReaderThread(IDisk disk, JournalIndex index, Action<Message> report, Action<DiskException> onFailure)
     {
         thread = new Thread(Run) { Name = "votes", IsBackground = true };
@@ -43,7 +43,7 @@ internal sealed class VoteReaderThread : IDisposable
     /// <summary>Takes a request; never waits for the disk.</summary>
     public void Enqueue(JournalReadRequest request) => requests.Add(request);
 
-    /// <summary>Stops after the read under way. No request may follow.</summary>
+    /// <summary>Stops after the read in flight. No request may follow.</summary>
     public void Dispose()
     {
         requests.CompleteAdding();

@@ -4,7 +4,7 @@ using Paxos.Node.Network.Connections;
 
 namespace Paxos.Node.FlowControl.Admission;
 
-/// <summary>Lets the body of one request arrive in the web server's pipe, and consumes none of it.</summary>
+/// <summary>Waits for a request's body to arrive in the web server's pipe, without consuming it.</summary>
 internal sealed class ArrivingBody(PipeReader body)
 {
     /// <summary>Whether a message of gRPC is compressed, and its length.</summary>
@@ -16,17 +16,17 @@ internal sealed class ArrivingBody(PipeReader body)
 
     public (bool IsCompressed, long Length)? Prefix { get; private set; }
 
-    // With its prefix. Null for a message that has not begun, is compressed, or is longer than a window.
+    // The message's size with its prefix. Null if it has not started, is compressed, or exceeds the HTTP/2 window.
     private long? SmallBytes => Prefix is (false, <= NodePorts.CallWindowBytes - PrefixBytes and var length) ? PrefixBytes + length : null;
 
     /// <summary>
-    /// Takes the room of a small message of gRPC, and waits for it. Many clients send headers, message and end in a packet each, and an
+    /// Reserves memory for a small gRPC message, and waits for it. Many clients send headers, message and end in a packet each, and a
     /// <see cref="ReceiveDeadline"/> for every such call would cost a thirtieth of a put.
     /// </summary>
     /// <param name="tick">Ends the wait.</param>
     /// <returns>False if the message is not small, or has not arrived yet.</returns>
-    /// <exception cref="Grpc.Core.RpcException">There is no room.</exception>
-    public async ValueTask<bool> TryReceiveSmallAsync(CallReservation room, RequestBudget budget, CancellationToken tick)
+    /// <exception cref="Grpc.Core.RpcException">There is no memory.</exception>
+    public async ValueTask<bool> TryReceiveSmallAsync(CallReservation reservation, RequestBudget budget, CancellationToken tick)
     {
         var isOver = false;
 
@@ -36,11 +36,11 @@ internal sealed class ArrivingBody(PipeReader body)
             while (!isOver && !tick.IsCancellationRequested)
             {
                 var read = await body.ReadAsync(CancellationToken.None);
-                Look(read);
+                Inspect(read);
                 isOver = Advance(read, Prefix is null ? PrefixBytes : SmallBytes + 1 ?? 0);
-                if (SmallBytes is { } bytes && room.SmallBytes == 0)
+                if (SmallBytes is { } bytes && reservation.SmallBytes == 0)
                 {
-                    budget.Resize(room, bytes);
+                    budget.Resize(reservation, bytes);
                 }
             }
         }
@@ -62,7 +62,7 @@ internal sealed class ArrivingBody(PipeReader body)
         while (true)
         {
             var read = await clock.ReadAsync(body, Length, CancellationToken.None);
-            Look(read);
+            Inspect(read);
             if (Advance(read, length))
             {
                 return read.IsCompleted;
@@ -70,7 +70,7 @@ internal sealed class ArrivingBody(PipeReader body)
         }
     }
 
-    private void Look(ReadResult read)
+    private void Inspect(ReadResult read)
     {
         var reader = new SequenceReader<byte>(read.Buffer);
         Length = reader.Length;

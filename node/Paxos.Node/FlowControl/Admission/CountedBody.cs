@@ -5,11 +5,12 @@ using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.FlowControl.Admission;
 
-/// <summary>The requests of a stream, such as a watch. A message that has arrived in part takes its room from the budget.</summary>
+/// <summary>Reads the requests of a stream, such as a watch, and charges partly received messages to the request budget.</summary>
 /// <param name="isOpenEnded">
 /// Whether callers usually end the stream by cancelling it. That reads as its end then, so that no exception passes through all its layers.
 /// </param>
-internal sealed class CountedBody(HttpContext http, bool isOpenEnded, CallReservation room, RequestBudget budget, TimeProvider timeProvider)
+internal sealed class CountedBody(
+    HttpContext http, bool isOpenEnded, CallReservation reservation, RequestBudget budget, TimeProvider timeProvider)
     : PipeReader, IRequestBodyPipeFeature
 {
     private readonly PipeReader body = http.Request.BodyReader;
@@ -25,8 +26,8 @@ internal sealed class CountedBody(HttpContext http, bool isOpenEnded, CallReserv
     {
         if (partialBytes > RequestMemory.OwnBytes)
         {
-            budget.Resize(room, partialBytes);
-            clock ??= new ReceiveDeadline(room, budget, timeProvider);
+            budget.Resize(reservation, partialBytes);
+            clock ??= new ReceiveDeadline(reservation, budget, timeProvider);
         }
 
         try
@@ -74,10 +75,10 @@ internal sealed class CountedBody(HttpContext http, bool isOpenEnded, CallReserv
             Cancel();
         }
 
-        if (clock is not null && partialBytes < room.SmallBytes)
+        if (clock is not null && partialBytes < reservation.SmallBytes)
         {
             clock = null;
-            budget.Resize(room, 0);
+            budget.Resize(reservation, 0);
         }
     }
 

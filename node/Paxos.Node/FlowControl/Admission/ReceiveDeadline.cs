@@ -4,18 +4,18 @@ using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.FlowControl.Admission;
 
-/// <summary>Bounds the time for which a message that has not arrived holds its room.</summary>
-internal sealed class ReceiveDeadline(CallReservation room, RequestBudget budget, TimeProvider timeProvider)
+/// <summary>Limits how long a partly received request may hold its memory reservation.</summary>
+internal sealed class ReceiveDeadline(CallReservation reservation, RequestBudget budget, TimeProvider timeProvider)
 {
-    /// <summary>The largest request over a line of half a megabit.</summary>
+    /// <summary>Enough for the largest request at 0.5 Mbit/s.</summary>
     public static readonly TimeSpan ArrivalTimeMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>While others need the room, a message must grow by <see cref="BytesPerCheckMin"/> in this time.</summary>
+    /// <summary>While memory is contended, a message must grow by <see cref="BytesPerCheckMin"/> in this time.</summary>
     public static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
     private const int BytesPerCheckMin = 256 << 10;
 
-    private readonly long begunAt = timeProvider.GetTimestamp();
+    private readonly long startedAt = timeProvider.GetTimestamp();
     private (TimeSpan At, long Bytes) lastCheck;
 
     /// <summary>Reads once more.</summary>
@@ -26,16 +26,16 @@ internal sealed class ReceiveDeadline(CallReservation room, RequestBudget budget
         var reading = body.ReadAsync(cancellationToken).AsTask();
         while (true)
         {
-            var age = timeProvider.GetElapsedTime(begunAt);
+            var age = timeProvider.GetElapsedTime(startedAt);
             if (age - lastCheck.At >= CheckInterval)
             {
                 if (FindFault(age, arrived) is { } fault)
                 {
-                    // The web server must not find a read under way when the call ends.
+                    // The web server must not find a read in flight when the call ends.
                     body.CancelPendingRead();
                     var buffer = (await reading).Buffer;
                     body.AdvanceTo(buffer.End);
-                    throw RequestBudget.Refusal($"{fault}; send it faster, or repeat it later");
+                    throw RequestBudget.Refusal($"{fault}; send it faster, or retry later");
                 }
 
                 lastCheck = (age, arrived);
@@ -57,10 +57,10 @@ internal sealed class ReceiveDeadline(CallReservation room, RequestBudget budget
             return $"the request has not arrived within {ArrivalTimeMax.TotalSeconds} s";
         }
 
-        if (arrived - lastCheck.Bytes < BytesPerCheckMin && room.SmallBytes + room.LargeBytes > RequestMemory.OwnBytes
+        if (arrived - lastCheck.Bytes < BytesPerCheckMin && reservation.SmallBytes + reservation.LargeBytes > RequestMemory.OwnBytes
             && budget.IsContended)
         {
-            return $"the request arrives with less than {BytesPerCheckMin >> 10} KiB a second while others need its room";
+            return $"the request arrives at less than {BytesPerCheckMin >> 10} KiB/s while other requests wait for memory";
         }
 
         return null;

@@ -11,12 +11,13 @@ using Paxos.Protocol.FlowControl;
 namespace Paxos.Node.FlowControl.Admission;
 
 /// <summary>
-/// Takes the room of every call on a client port from the <see cref="RequestBudget"/>, and then lets its request arrive. Nothing is
-/// consumed: the handler finds the whole request in the web server's pipe, and has all errors of the protocol.
+/// Admission control for the client ports: reserves each call's memory in the <see cref="RequestBudget"/>, and then waits for its request
+/// to arrive. It consumes nothing, so the handler finds the complete request in the web server's pipe, and reports any protocol errors.
 /// </summary>
 internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCalls, NodeOptions options, TimeProvider timeProvider)
 {
-    // What a large request must send before it may wait. Less than half a window, because looking at more would open the window.
+    // Bytes that a large request must send before it may queue. Under half an HTTP/2 window, because reading more would reopen the
+    // window.
     private const int BytesBeforeQueueing = NodePorts.CallWindowBytes / 4;
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
@@ -33,50 +34,52 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
             ? next(http)
             : ServeAsync(http, method, next);
 
-    /// <summary>Returns when the request has arrived, or at once for a stream of requests. Dispose the room when the call ends.</summary>
+    /// <summary>
+    /// Returns when the request has arrived, or at once for a stream of requests. Dispose the reservation when the call ends.
+    /// </summary>
     /// <param name="jsonBytesMax">The longest body of the JSON gateway; null for gRPC.</param>
     /// <exception cref="RpcException">The call is refused.</exception>
     public async ValueTask<CallReservation> AdmitAsync(HttpContext http, IMethod method, int? jsonBytesMax = null)
     {
-        var room = new CallReservation(budget, CallerConnection.Of(http), ClassOf(method));
+        var reservation = new CallReservation(budget, CallerConnection.Of(http), ClassOf(method));
         if (method.Type is MethodType.DuplexStreaming or MethodType.ClientStreaming)
         {
             var isOpenEnded = method.Name is "Watch" or "LeaseKeepAlive";
-            http.Features.Set<IRequestBodyPipeFeature>(new CountedBody(http, isOpenEnded, room, budget, timeProvider));
-            return room;
+            http.Features.Set<IRequestBodyPipeFeature>(new CountedBody(http, isOpenEnded, reservation, budget, timeProvider));
+            return reservation;
         }
 
         try
         {
-            budget.Enter(room);
-            if (!TryTakeWhole(http.Request.BodyReader, room, isJson: jsonBytesMax is not null))
+            budget.Enter(reservation);
+            if (!TryAdmitComplete(http.Request.BodyReader, reservation, isJson: jsonBytesMax is not null))
             {
                 using var receiving = CallTrace.Of(http)?.Measure(CallWait.Receive);
                 var body = new ArrivingBody(http.Request.BodyReader);
-                if (jsonBytesMax is not null || !await body.TryReceiveSmallAsync(room, budget, NextTick()))
+                if (jsonBytesMax is not null || !await body.TryReceiveSmallAsync(reservation, budget, NextTick()))
                 {
-                    await ReceiveAsync(http, room, body, jsonBytesMax);
+                    await ReceiveAsync(http, reservation, body, jsonBytesMax);
                 }
             }
 
-            // These wait for others for as long as it takes, and must not keep out the call that they wait for.
+            // These calls can block indefinitely, and must not hold capacity that the call they wait for needs.
             if (method.Name is "Lock" or "Campaign" or "Observe" or "Watch")
             {
-                var bytes = room.SmallBytes + room.LargeBytes;
-                budget.Leave(room);
-                budget.Resize(room, bytes > RequestMemory.OwnBytes ? bytes : 0);
+                var bytes = reservation.SmallBytes + reservation.LargeBytes;
+                budget.Leave(reservation);
+                budget.Resize(reservation, bytes > RequestMemory.OwnBytes ? bytes : 0);
             }
 
-            return room;
+            return reservation;
         }
         catch (Exception broken) when (broken is (IOException and not BadHttpRequestException) or OperationCanceledException)
         {
-            room.Dispose();
+            reservation.Dispose();
             throw new RpcException(new Status(StatusCode.Cancelled, $"The request did not arrive: {broken.Message} Nothing was stored."));
         }
         catch
         {
-            room.Dispose();
+            reservation.Dispose();
             throw;
         }
     }
@@ -93,7 +96,7 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
         tick.IsCancellationRequested ? tick = new CancellationTokenSource(ReceiveDeadline.CheckInterval, timeProvider).Token : tick;
 
     // Most requests come in one packet with their headers.
-    private bool TryTakeWhole(PipeReader body, CallReservation room, bool isJson)
+    private bool TryAdmitComplete(PipeReader body, CallReservation reservation, bool isJson)
     {
         if (!body.TryRead(out var read))
         {
@@ -101,23 +104,23 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
         }
 
         var length = read.Buffer.Length;
-        var isWhole = read.IsCompleted && length <= NodePorts.CallWindowBytes && (isJson || read.Buffer.FirstSpan is [0, ..]);
+        var isComplete = read.IsCompleted && length <= NodePorts.CallWindowBytes && (isJson || read.Buffer.FirstSpan is [0, ..]);
         body.AdvanceTo(read.Buffer.Start);
-        if (isWhole)
+        if (isComplete)
         {
-            budget.Resize(room, length);
+            budget.Resize(reservation, length);
         }
 
-        return isWhole;
+        return isComplete;
     }
 
     private async Task ServeAsync(HttpContext http, IMethod method, RequestDelegate next)
     {
         using var traced = slowCalls.Begin(http, method);
-        CallReservation room;
+        CallReservation reservation;
         try
         {
-            room = await AdmitAsync(http, method);
+            reservation = await AdmitAsync(http, method);
         }
         catch (RpcException refusal)
         {
@@ -125,32 +128,32 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
             return;
         }
 
-        using (room)
+        using (reservation)
         {
             await next(http);
         }
     }
 
-    private async Task ReceiveAsync(HttpContext http, CallReservation room, ArrivingBody body, int? jsonBytesMax)
+    private async Task ReceiveAsync(HttpContext http, CallReservation reservation, ArrivingBody body, int? jsonBytesMax)
     {
         var bytes = jsonBytesMax is { } most
             ? Math.Min(most, http.Request.ContentLength ?? (await FillAsync(BytesBeforeQueueing) ? body.Length : most))
             : await ReadPrefixAsync();
         if (bytes <= NodePorts.CallWindowBytes)
         {
-            budget.Resize(room, bytes);
+            budget.Resize(reservation, bytes);
         }
-        else if (!budget.TryTakeLarge(room, bytes))
+        else if (!budget.TryTakeLarge(reservation, bytes))
         {
             await FillAsync(BytesBeforeQueueing);
             var timeout = GrpcHeaders.FindTimeout(http) * 0.75 is { } given && given < WaitMax ? given : WaitMax;
             using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
-            await budget.WaitAsync(room, bytes, timeout, http.RequestAborted);
+            await budget.WaitAsync(reservation, bytes, timeout, http.RequestAborted);
         }
 
         await FillAsync(bytes + 1);
 
-        Task<bool> FillAsync(long length) => body.FillAsync(length, new ReceiveDeadline(room, budget, timeProvider));
+        Task<bool> FillAsync(long length) => body.FillAsync(length, new ReceiveDeadline(reservation, budget, timeProvider));
 
         // The handler refuses a message that is too long by its prefix. A compressed one may grow to the limit.
         async Task<long> ReadPrefixAsync()

@@ -24,7 +24,7 @@ internal sealed class CallReservation(RequestBudget budget, CallerConnection con
     }
 }
 
-/// <summary>Gives the node's <see cref="RequestMemory"/> a lock, tasks and statuses. May be used from any thread.</summary>
+/// <summary>The memory budget for incoming requests: a thread-safe, asynchronous wrapper of <see cref="RequestMemory"/>.</summary>
 internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
 {
     /// <summary>etcd's status for an overloaded node. Nothing was stored.</summary>
@@ -32,7 +32,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
 
     /// <summary>
     /// Large requests of one connection that wait. The web server opens a connection's window when half of it is read, so more unread
-    /// bytes would stop the requests that have room.
+    /// bytes would stop the requests that have a reservation.
     /// </summary>
     public const int UnreadMax = (NodePorts.ConnectionWindowBytes / 2 / NodePorts.CallWindowBytes) - 2;
 
@@ -44,7 +44,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
 
     public int CallsMax => memory.CallsMax;
 
-    /// <summary>Whether requests wait for room, or one has just found none.</summary>
+    /// <summary>Whether requests are waiting for memory, or one was just refused.</summary>
     public bool IsContended
     {
         get
@@ -66,86 +66,91 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
 
     /// <summary>Counts a call.</summary>
     /// <exception cref="RpcException">There are too many.</exception>
-    public void Enter(CallReservation room)
+    public void Enter(CallReservation reservation)
     {
         lock (gate)
         {
-            if (!memory.TryEnter(room))
+            if (!memory.TryEnter(reservation))
             {
-                throw Full($"this connection has {room.Connection.Calls} of the {CallsMax} calls that the node takes at once");
+                throw Full($"this connection has {reservation.Connection.Calls} of the {CallsMax} calls that the node accepts at once");
             }
         }
     }
 
     /// <summary>Sets the bytes that a call holds without waiting for them.</summary>
-    /// <exception cref="RpcException">There is no room.</exception>
-    public void Resize(CallReservation room, long bytes)
+    /// <exception cref="RpcException">There is no memory.</exception>
+    public void Resize(CallReservation reservation, long bytes)
     {
         lock (gate)
         {
-            if (!memory.TryResize(room, bytes))
+            if (!memory.TryResize(reservation, bytes))
             {
-                throw RefuseBytes(room, bytes);
+                throw RefuseBytes(reservation, bytes);
             }
         }
     }
 
-    /// <summary>Takes room for a large request, or else for its window.</summary>
+    /// <summary>Reserves memory for a large request or, failing that, for its HTTP/2 window while it queues.</summary>
     /// <returns>False if it must <see cref="WaitAsync"/>.</returns>
-    /// <exception cref="RpcException">There is no room to wait either.</exception>
-    public bool TryTakeLarge(CallReservation room, long bytes)
+    /// <exception cref="RpcException">There is no memory for the window either.</exception>
+    public bool TryTakeLarge(CallReservation reservation, long bytes)
     {
         lock (gate)
         {
-            if (memory.TryTakeLarge(room, bytes))
+            if (memory.TryTakeLarge(reservation, bytes))
             {
                 return true;
             }
 
-            if (room.Connection.UnreadCalls >= UnreadMax)
+            if (reservation.Connection.UnreadCalls >= UnreadMax)
             {
-                throw Full($"{UnreadMax} large requests of this connection wait for room in {Limit}");
+                throw Full($"{UnreadMax} large requests of this connection are already waiting for {Limit}");
             }
 
-            return memory.TryHoldWindow(room, NodePorts.CallWindowBytes) ? false : throw RefuseBytes(room, NodePorts.CallWindowBytes);
+            if (!memory.TryHoldWindow(reservation, NodePorts.CallWindowBytes))
+            {
+                throw RefuseBytes(reservation, NodePorts.CallWindowBytes);
+            }
+
+            return false;
         }
     }
 
-    /// <summary>Waits for the turn of a large request. After a failure the room must be disposed.</summary>
-    /// <exception cref="RpcException">It has not come in time.</exception>
-    public async Task WaitAsync(CallReservation room, long bytes, TimeSpan timeout, CancellationToken cancellationToken)
+    /// <summary>Queues a large request for memory. After a failure the reservation must be disposed.</summary>
+    /// <exception cref="RpcException">The wait timed out.</exception>
+    public async Task WaitAsync(CallReservation reservation, long bytes, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var granted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (gate)
         {
-            memory.Wait(room, room.Connection.Number, bytes, turn.SetResult);
+            memory.Wait(reservation, reservation.Connection.Number, bytes, granted.SetResult);
         }
 
         try
         {
-            await turn.Task.WaitAsync(timeout, timeProvider, cancellationToken);
+            await granted.Task.WaitAsync(timeout, timeProvider, cancellationToken);
         }
         catch (TimeoutException)
         {
-            throw Full($"a request of {bytes} bytes found no room in {Limit} within {(long)timeout.TotalMilliseconds} ms");
+            throw Full($"a request of {bytes} bytes did not fit into {Limit} within {(long)timeout.TotalMilliseconds} ms");
         }
     }
 
     /// <summary>Gives back all that a call holds.</summary>
-    public void Leave(CallReservation room)
+    public void Leave(CallReservation reservation)
     {
         lock (gate)
         {
-            memory.Leave(room);
+            memory.Leave(reservation);
         }
     }
 
     private static RpcException Full(string reason) =>
-        Refusal($"{reason}; send fewer requests at once, repeat them later, or give the node more memory (--memory-mebibytes)");
+        Refusal($"{reason}; send fewer requests at once, retry later, or give the node more memory (--memory-mebibytes)");
 
     private RpcException RefuseBytes(CallReservation call, long bytes)
     {
         refusedAt = timeProvider.GetTimestamp();
-        return Full($"{Limit} have no room for {bytes} bytes more of this connection, which holds {call.Connection.Bytes}");
+        return Full($"{Limit} cannot fit {bytes} more bytes from this connection, which holds {call.Connection.Bytes}");
     }
 }

@@ -9,14 +9,14 @@ namespace Paxos.Node.FlowControl.Scheduling;
 internal sealed class ScheduledRequest(ClientRequest request, Requester requester)
     : TaskCompletionSource<ClientResponse>(TaskCreationOptions.RunContinuationsAsynchronously), ILaneRequest
 {
-    /// <summary>When its turn has come, with what is left of its deadline.</summary>
+    /// <summary>The request. Its deadline is reduced by the time spent in the queue.</summary>
     public ClientRequest Request { get; set; } = request;
 
     public Requester Requester { get; } = requester;
 
     public FlowId Flow => Requester.Flow;
 
-    /// <summary>Null for a kind that takes no turns.</summary>
+    /// <summary>Null for kinds that bypass fair queueing.</summary>
     public Lane? Lane { get; set; }
 
     public FairQueue<ILaneRequest>.Place? Place { get; set; }
@@ -28,11 +28,11 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
     public TimeSpan? Queued { get; set; } = TimeSpan.Zero;
 }
 
-/// <summary>Gives the node's <see cref="RequestLanes"/> a lock and a clock. May be used from any thread.</summary>
+/// <summary>Fair queueing of requests between callers: a thread-safe wrapper of <see cref="RequestLanes"/> with a clock.</summary>
 internal sealed class RequestScheduler(TimeProvider timeProvider)
 {
     // So that empty requests count too.
-    private const int OverheadBytes = 128;
+    private const int RequestOverheadBytes = 128;
 
     private readonly Lock gate = new();
     private readonly RequestLanes lanes = new();
@@ -40,7 +40,7 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
     private readonly RecentMinimum writeTime = new();
     private TimeSpan writeSampledAt;
 
-    /// <summary>How long the cluster has recently needed for a write, without the wait for its turn.</summary>
+    /// <summary>How long the cluster has recently needed for a write, excluding queueing.</summary>
     public TimeSpan WriteTime => writeTime.Value;
 
     private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
@@ -56,7 +56,8 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
             return isNodeFull ? Arrival.Refused : Arrival.Sent;
         }
 
-        added.Bytes = OverheadBytes + added.Request.Operation.Length + (kind == RequestKind.Write ? 0 : connection?.LastReadBytes ?? 0);
+        added.Bytes =
+            RequestOverheadBytes + added.Request.Operation.Length + (kind == RequestKind.Write ? 0 : connection?.LastReadBytes ?? 0);
         added.Since = Now;
         lock (gate)
         {
@@ -81,8 +82,8 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         }
     }
 
-    /// <summary>A request that was sent is over.</summary>
-    /// <returns>Those whose turn has come, which the caller must send; null for none.</returns>
+    /// <summary>Completes a request that was sent.</summary>
+    /// <returns>The requests dequeued as a result, which the caller must send; null for none.</returns>
     public List<ScheduledRequest>? Finish(ScheduledRequest request, ClientResponse response)
     {
         if (request.Lane is not { } lane)
@@ -104,7 +105,7 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
                 }
                 else if (request.Since >= writeSampledAt)
                 {
-                    // Writes that were under way together count once, because they may all have waited for the same election.
+                    // Writes that were in flight together count once, because they may all have waited for the same election.
                     writeSampledAt = now;
                     writeTime.Add(now - request.Since);
                 }
@@ -114,7 +115,7 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         }
     }
 
-    /// <summary>How long a request has waited for its turn, also if that never came.</summary>
+    /// <summary>How long a request was queued, even if it was never sent.</summary>
     public TimeSpan FindQueueTime(ScheduledRequest request) => request.Queued ?? (Now - request.Since);
 
     /// <summary>Every request that waits.</summary>

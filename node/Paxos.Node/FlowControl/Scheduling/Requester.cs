@@ -6,14 +6,14 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.FlowControl.Scheduling;
 
-/// <summary>Whose turn a request takes, and in which class.</summary>
+/// <summary>The caller that a request is charged to in fair queueing, and its priority class.</summary>
 /// <param name="Connection">Null for the node's own work.</param>
 /// <param name="User">Empty without authentication.</param>
 internal readonly record struct Requester(CallerConnection? Connection, string User, RequestClass Class)
 {
     public static Requester Node { get; } = new(null, string.Empty, RequestClass.Bulk);
 
-    /// <summary>The credit of <see cref="WriteCredit"/> that the request has taken before it is sent.</summary>
+    /// <summary>The store capacity, in bytes of <see cref="WriteCredit"/>, that the request reserves before it is sent.</summary>
     public long Growth { get; private init; }
 
     /// <summary>The call that waits for the request; null if none does, or it is not traced.</summary>

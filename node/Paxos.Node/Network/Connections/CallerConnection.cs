@@ -2,14 +2,14 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Paxos.Node.Network.Connections;
 
-/// <summary>A connection of an application as a caller, with what it holds at present. It is a feature of the connection.</summary>
+/// <summary>The flow-control counters of one client connection, stored as a connection feature.</summary>
 internal sealed class CallerConnection
 {
     private static ulong lastNumber;
 
     public ulong Number { get; } = Interlocked.Increment(ref lastNumber);
 
-    /// <summary>Its requests that wait for their turn or their answer. Guarded by the scheduler's lock.</summary>
+    /// <summary>Its requests that are queued or in flight. Guarded by the scheduler's lock.</summary>
     public int Requests { get; set; }
 
     /// <summary>Its calls that count against the budget of requests, whose lock guards this and the next two.</summary>
@@ -19,7 +19,7 @@ internal sealed class CallerConnection
 
     public long Bytes { get; set; }
 
-    /// <summary>The size of the answer to its last read, which is the best guess for the next one.</summary>
+    /// <summary>The size of the response to its last read, which is the best guess for the next one.</summary>
     public int LastReadBytes { get; set; }
 
     /// <summary>Connection middleware that gives each connection one.</summary>

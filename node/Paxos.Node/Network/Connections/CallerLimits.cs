@@ -9,7 +9,7 @@ namespace Paxos.Node.Network.Connections;
 
 /// <summary>
 /// Charges connections, streams and watches to the node's <see cref="CallerBudget"/>. The costs are those of the native program while it
-/// sends to a caller that does not read. May be used from any thread.
+/// sends to a caller that does not read. Thread-safe.
 /// </summary>
 internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meters, LogThrottle throttle, ILogger<CallerLimits> logger)
 {
@@ -92,7 +92,7 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
         }
     }
 
-    /// <summary>Leaves a growing store its memory. Callers whose connections are closed for that go on at other nodes.</summary>
+    /// <summary>Shrinks the budget as the store grows. Callers whose connections are closed for that continue at other nodes.</summary>
     /// <param name="storedBytes">What the process's learner has in memory.</param>
     public void FollowStore(long storedBytes)
     {
@@ -117,9 +117,9 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
 
     private string Refuse(string what, string address)
     {
-        var reason = $"etcdserver: too many {what}: connections, streams and watches take {budget.UsedBytes >> 20} of this node's "
-            + $"{budget.Capacity >> 20} MiB for them, and the rest is kept for other callers. "
-            + $"Close some, add client nodes, or raise {shares.Limit.Origin} ({shares.LimitBytes >> 20} MiB)";
+        var reason = $"etcdserver: too many {what}: connections, streams and watches use {budget.UsedBytes >> 20} of this node's "
+            + $"{budget.Capacity >> 20} MiB for them, and the rest is reserved for other callers. Close some, add client nodes, "
+            + $"or raise {shares.Limit.SettingName} ({shares.LimitBytes >> 20} MiB)";
         Interlocked.Increment(ref refused);
         if (throttle.TryEnter($"too many {what}", out var suppressed))
         {

@@ -5,7 +5,7 @@ namespace Paxos.Node.Network.Connections;
 
 /// <summary>
 /// The HTTP/2 connections of applications. A node that stops sends them GOAWAY while it still serves: gRPC clients then take their next
-/// calls elsewhere, whereas a refused write is an error that etcd's clients do not retry. May be used from any thread.
+/// calls elsewhere, whereas a refused write is an error that etcd's clients do not retry. Thread-safe.
 /// </summary>
 internal sealed class ClientConnections(TimeProvider timeProvider)
 {
@@ -18,7 +18,7 @@ internal sealed class ClientConnections(TimeProvider timeProvider)
     private readonly TaskCompletionSource closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool isClosing;
 
-    /// <summary>Notes a client port, before the node runs.</summary>
+    /// <summary>Registers a client port, before the node runs.</summary>
     public IConnectionListener Add(IConnectionListener listener)
     {
         listeners.Add(listener);

@@ -9,7 +9,7 @@ using Paxos.Node.Settings.Memory;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// The sockets of the client ports. One batch answers many requests at once, and a packet for each response would cost more than the
+/// The sockets of the client ports. One batch completes many requests at once, and a packet for each response would cost more than the
 /// responses. So the thread that writes a response does not send it; the sending thread sends all that are ready together.
 /// </summary>
 internal sealed class ClientPortTransport(

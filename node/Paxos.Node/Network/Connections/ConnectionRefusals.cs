@@ -7,8 +7,8 @@ using Microsoft.AspNetCore.Connections;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// Tells a caller why its connection is refused. That takes a handshake, and a gRPC client connects again at once after it. So only a few
-/// callers in each second get the reason; the others' connections are closed, which makes them back off.
+/// Reports to a caller why its connection is refused. That takes a handshake, and a gRPC client connects again at once after it. So only
+/// a few callers in each second get the reason; the others' connections are closed, which makes them back off.
 /// </summary>
 internal sealed class ConnectionRefusals
 {
@@ -18,7 +18,7 @@ internal sealed class ConnectionRefusals
 
     private int explaining;
 
-    /// <summary>Connection middleware after TLS, which answers the connections that are refused.</summary>
+    /// <summary>Connection middleware after TLS, which responds to the connections that are refused.</summary>
     public static ConnectionDelegate Wrap(ConnectionDelegate next) => connection =>
         connection.Features.Get<Refusal>() is { } refusal ? ExplainAsync(connection, refusal.Reason) : next(connection);
 

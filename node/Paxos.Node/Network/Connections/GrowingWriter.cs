@@ -4,7 +4,7 @@ namespace Paxos.Node.Network.Connections;
 
 /// <summary>
 /// Gives a connection large buffers while much is written to it at once. The web server's own have 4 KiB, which suits small responses; a
-/// large answer would pay for renting, locking, pinning and returning 256 of them for each MiB.
+/// large response would pay for renting, locking, pinning and returning 256 of them for each MiB.
 /// </summary>
 internal sealed class GrowingWriter(PipeWriter writer) : PipeWriter
 {
@@ -16,7 +16,7 @@ internal sealed class GrowingWriter(PipeWriter writer) : PipeWriter
 
     private long unflushed;
 
-    // Of the last buffer. Asking for a large one while this has room would waste the rest.
+    // The free bytes of the last buffer. Requesting a large one before they are used would waste them.
     private int left;
 
     public override bool CanGetUnflushedBytes => true;
@@ -25,8 +25,8 @@ internal sealed class GrowingWriter(PipeWriter writer) : PipeWriter
 
     public override void Advance(int bytes)
     {
-        unflushed = unflushed + bytes;
-        left = left - bytes;
+        unflushed += bytes;
+        left -= bytes;
         writer.Advance(bytes);
     }
 

@@ -27,7 +27,7 @@ internal sealed class HandedConnections(EndPoint endpoint) : IConnectionListener
         }
         else
         {
-            connection.Abort(new ConnectionAbortedException("The node stops, or too many connections begin at once."));
+            connection.Abort(new ConnectionAbortedException("The node is shutting down, or too many connections were opened at once."));
         }
     }
 

@@ -7,9 +7,9 @@ using Paxos.Node.Telemetry.Metering;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// Serves HTTP/1.1 beside HTTP/2 on the client ports. Without TLS only the first bytes tell the protocol, and a port of Kestrel speaks one
-/// of the two. So this middleware reads how a connection begins: with the preface of HTTP/2 (RFC 9113, section 3.4) it stays where it came,
-/// and otherwise it goes to a second listener of the same process, which has no port of its own.
+/// Serves HTTP/1.1 beside HTTP/2 on the client ports. Without TLS only the first bytes identify the protocol, and a port of Kestrel
+/// speaks one of the two. So this middleware reads how a connection begins: with the preface of HTTP/2 (RFC 9113, section 3.4) it stays
+/// where it came, and otherwise it goes to a second listener of the same process, which has no port of its own.
 /// </summary>
 internal sealed class HttpVersionRouter(ClientConnections clients, NodeMeters meters)
     : IConnectionListenerFactory, IConnectionListenerFactorySelector

@@ -6,9 +6,9 @@ using Microsoft.AspNetCore.Connections;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// Gives the web server large blocks of memory, as long as a fixed number lasts. With its own, of 4 KiB, each MiB of a request takes 256
-/// system calls, and is handed from pipe to pipe in as many pieces. They serve the rest, so many callers need no more memory than with
-/// those alone.
+/// Gives the web server a bounded number of large memory blocks. With its own 4 KiB blocks, each MiB of a request takes 256 system calls
+/// and as many hand-offs between pipes. Once the large blocks are used up it falls back to those, so memory does not grow faster with
+/// many callers.
 /// </summary>
 /// <param name="bytesMax">Of all large blocks.</param>
 internal sealed class LargeBlocks(IMemoryPoolFactory<byte> small, long bytesMax) : IMemoryPoolFactory<byte>
@@ -19,7 +19,7 @@ internal sealed class LargeBlocks(IMemoryPoolFactory<byte> small, long bytesMax)
     private readonly ConcurrentStack<Block> free = new();
     private long madeBytes;
 
-    /// <summary>Takes the place of the web server's factory, which is registered.</summary>
+    /// <summary>Replaces the web server's factory, which is registered.</summary>
     public static void Register(IServiceCollection services, Func<IServiceProvider, long> findBytesMax)
     {
         var own = services.Last(service => service.ServiceType == typeof(IMemoryPoolFactory<byte>)).ImplementationFactory!;

@@ -27,7 +27,12 @@ internal sealed partial class LimitedTransport(
         var transport = transports.First(
             candidate => candidate is not IConnectionListenerFactorySelector selector || selector.CanBind(endpoint));
         var wanted = options.Listeners.First(listener => listener.EndPoint.Equals(endpoint));
-        var share = wanted.Kind == PortKind.Peer ? peers : wanted.Kind == PortKind.Client ? clients : web;
+        var share = wanted.Kind switch
+        {
+            PortKind.Peer => peers,
+            PortKind.Client => clients,
+            _ => web,
+        };
         var port = endpoint is IPEndPoint { Port: var number } ? $"{number}" : $"{endpoint}";
         if (endpoint is IPEndPoint { Address: var address, Port: var any } && address.Equals(IPAddress.IPv6Any) && !Socket.OSSupportsIPv6)
         {
@@ -49,8 +54,8 @@ internal sealed partial class LimitedTransport(
     [LoggerMessage(
         3401,
         LogLevel.Warning,
-        "Port {Port} closes new connections: it has {Max}, its share of the descriptors that the process may have. "
-        + "Close idle connections, or raise the limit (ulimit -n, LimitNOFILE).")]
+        "Port {Port} refuses new connections: it has {Max}, its share of the process's file descriptors. Close idle connections, "
+        + "or raise the limit (ulimit -n, LimitNOFILE).")]
     private partial void LogFull(string port, int max);
 
     /// <summary>The open connections of one kind of port.</summary>
@@ -87,7 +92,7 @@ internal sealed partial class LimitedTransport(
                     return new CountedConnection(connection, share);
                 }
 
-                connection.Abort(new ConnectionAbortedException($"This port takes {share.Max} connections."));
+                connection.Abort(new ConnectionAbortedException($"This port accepts at most {share.Max} connections."));
                 await connection.DisposeAsync();
                 onFull();
             }

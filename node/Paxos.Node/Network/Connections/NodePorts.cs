@@ -64,7 +64,7 @@ internal static class NodePorts
     {
         ConfigureAll(kestrel);
 
-        // TLS ends in TlsPort, so the web server would take only the scheme http. No rule may rest on a request's scheme.
+        // TLS is terminated in TlsPort, so the web server would accept only the scheme http. No rule may depend on a request's scheme.
         kestrel.AllowAlternateSchemes = options.Tls.HasCertificates;
 
         // The clients' pings detect a dead server; these detect a client that vanished without closing its connection.
@@ -105,9 +105,12 @@ internal static class NodePorts
         });
 
         // Kestrel's own limit is one for all ports: applications could lock the other nodes out.
-        var connectionsMax = listener.Kind == PortKind.Peer ? PeerConnectionsMax
-            : listener.Kind == PortKind.Client ? ClientConnectionsMax
-            : WebConnectionsMax;
+        var connectionsMax = listener.Kind switch
+        {
+            PortKind.Peer => PeerConnectionsMax,
+            PortKind.Client => ClientConnectionsMax,
+            _ => WebConnectionsMax,
+        };
         listen.Use(new ConnectionLimit(connectionsMax).Wrap);
         if (listener.Kind == PortKind.Client)
         {
@@ -146,7 +149,7 @@ internal sealed class ConnectionLimit(int connectionsMax)
         {
             if (Interlocked.Increment(ref open) > connectionsMax)
             {
-                connection.Abort(new ConnectionAbortedException($"This port takes {connectionsMax} connections."));
+                connection.Abort(new ConnectionAbortedException($"This port accepts at most {connectionsMax} connections."));
                 return;
             }
 

@@ -9,7 +9,7 @@ using Paxos.Protocol;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// The web server. Kestrel has one size of window for all its ports: applications need small ones, or their requests could not wait
+/// The web server. Kestrel has one HTTP/2 window size for all its ports: applications need small ones, or their requests could not wait
 /// unread, and other nodes need large ones. So the peer port of a client node hands its connections to a second server.
 /// </summary>
 internal sealed class NodeServer : IServer
@@ -37,7 +37,7 @@ internal sealed class NodeServer : IServer
 
     public IFeatureCollection Features => ports.Features;
 
-    /// <summary>Takes the place of the web server that is registered.</summary>
+    /// <summary>Replaces the web server that is registered.</summary>
     public static IServiceCollection Register(IServiceCollection services)
     {
         var first = services.Single(service => service.ServiceType == typeof(IServer));

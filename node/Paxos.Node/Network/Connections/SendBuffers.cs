@@ -6,12 +6,16 @@ using Microsoft.AspNetCore.Connections.Features;
 namespace Paxos.Node.Network.Connections;
 
 /// <summary>
-/// How much a connection holds of what its other end has not taken. Large buffers make large responses about a tenth faster, but would add
-/// up to hundreds of megabytes for a few thousand callers. It is a feature of the connection.
+/// The sizes of a connection's send buffers. Large buffers make large responses about a tenth faster, but would add up to hundreds of
+/// megabytes for a few thousand callers. It is a feature of the connection.
 /// </summary>
-/// <param name="AheadBytes">After which a writer waits, at each step on the way to the socket.</param>
-/// <param name="RecordBytes">Of TLS. OpenSSL keeps two buffers of the largest record for as long as a connection lasts.</param>
-/// <param name="UnsentBytes">In the kernel, which would take megabytes and count them against the container.</param>
+/// <param name="AheadBytes">Buffered bytes at which a writer blocks, at each stage before the socket.</param>
+/// <param name="RecordBytes">
+/// The TLS record size. OpenSSL keeps two buffers of the largest record for as long as a connection lasts.
+/// </param>
+/// <param name="UnsentBytes">
+/// The limit on unsent bytes in the kernel, which would otherwise buffer megabytes and charge them to the container.
+/// </param>
 internal sealed record SendBuffers(int AheadBytes, int RecordBytes, int UnsentBytes)
 {
     private const int TcpNotSentLowWater = 25; // TCP_NOTSENT_LOWAT

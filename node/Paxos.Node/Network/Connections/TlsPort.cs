@@ -11,13 +11,13 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network.Connections;
 
-/// <summary>Connection middleware of one port: tells TLS from plaintext, runs the handshake, and counts the connections.</summary>
+/// <summary>Connection middleware of one port: distinguishes TLS from plaintext, runs the handshake, and counts the connections.</summary>
 #pragma warning disable CA1001 // The semaphore has no wait handle, and lives as long as the process.
 internal sealed partial class TlsPort(
     NodeListener listener, NodeCertificates certificates, OpenConnections connections, LogThrottle throttle, ILogger<TlsPort> logger)
 #pragma warning restore CA1001
 {
-    /// <summary>Handshakes under way, each with some 100 KiB in OpenSSL. Further callers wait for their turn.</summary>
+    /// <summary>Handshakes in flight, each with some 100 KiB in OpenSSL. Further callers are queued.</summary>
     public const int HandshakesMax = 256;
 
     /// <summary>From accepting a connection to the end of its handshake, or to its first byte of plaintext.</summary>
@@ -26,8 +26,8 @@ internal sealed partial class TlsPort(
     /// <summary>The content type that a TLS connection begins with (RFC 8446, section 5.1), and no request of HTTP.</summary>
     private const byte HandshakeRecord = 22;
 
-    /// <summary>How long a handshake keeps its place while all are taken: stalled ones must not shut out those who wait.</summary>
-    private static readonly TimeSpan CrowdedTimeout = TimeSpan.FromSeconds(3);
+    /// <summary>The handshake timeout while the limit is reached, so that stalled handshakes do not block the queue.</summary>
+    private static readonly TimeSpan SaturatedTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>How long a connection that is to end has for its calls, or for its last bytes. A watch would never end by itself.</summary>
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
@@ -58,7 +58,7 @@ internal sealed partial class TlsPort(
 
     private static IPAddress? AddressOf(ConnectionContext connection) => (connection.RemoteEndPoint as IPEndPoint)?.Address;
 
-    /// <returns>Whether the connection is taken; if with TLS, it has its <see cref="RemoteIdentity"/>.</returns>
+    /// <returns>Whether the connection is accepted; if with TLS, it has its <see cref="RemoteIdentity"/>.</returns>
     private async Task<bool> AdmitAsync(ConnectionContext connection, SslStream stream, string from)
     {
         var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? default;
@@ -81,17 +81,27 @@ internal sealed partial class TlsPort(
             refusal = await handshake.CheckAddressAsync(AddressOf(connection), limit.Token);
             if (refusal is null)
             {
-                connection.Features.Set(handshake.Identity ?? throw new AuthenticationException("The caller was not judged."));
+                connection.Features.Set(handshake.Identity ?? throw new AuthenticationException(
+                    "The caller's certificate was not validated."));
                 return true;
             }
         }
         catch (Exception failure) when (IsBroken(failure))
         {
-            // One who leaves before the first byte is a load balancer's check.
-            refusal = limit.IsCancellationRequested ? new(RefusalReason.Timeout, $"{from} did not finish its handshake in time.")
-                : handshake is null ? null
-                : handshake.Fault ?? new(RefusalReason.Handshake, $"The handshake failed ({failure.GetBaseException().Message}). "
+            if (limit.IsCancellationRequested)
+            {
+                refusal = new(RefusalReason.Timeout, $"{from} did not finish its handshake in time.");
+            }
+            else if (handshake is null)
+            {
+                // A connection that closes before its first byte is a load balancer's health check.
+                refusal = null;
+            }
+            else
+            {
+                refusal = handshake.Fault ?? new(RefusalReason.Handshake, $"The handshake failed ({failure.GetBaseException().Message}). "
                     + "The caller must trust this node's certificate, and share a TLS version and a cipher suite with it.");
+            }
         }
 
         if (refusal is not null && !stopping.IsCancellationRequested)
@@ -108,7 +118,7 @@ internal sealed partial class TlsPort(
         {
             connections.Refuse(listener.Kind, from, subject: null, new TlsRefusal(
                 RefusalReason.Plaintext,
-                $"{from} speaks plaintext to the {port} port, which takes TLS only. Use TLS there (https://), or set allow-plain here."));
+                $"{from} speaks plaintext to the {port} port, which accepts TLS only. Use TLS there (https://), or set allow-plain here."));
         }
         else if (throttle.TryEnter($"plaintext {port}", out var suppressed))
         {
@@ -123,7 +133,8 @@ internal sealed partial class TlsPort(
         await handshakes.WaitAsync(limit.Token);
         try
         {
-            await using var crowded = timeProvider.CreateTimer(_ => EndIfCrowded(limit), null, CrowdedTimeout, CrowdedTimeout / 10);
+            await using var saturationTimer =
+                timeProvider.CreateTimer(_ => CancelIfSaturated(limit), null, SaturatedTimeout, SaturatedTimeout / 10);
             await stream.AuthenticateAsServerAsync(handshake.CreateOptions(), limit.Token);
         }
         finally
@@ -132,7 +143,7 @@ internal sealed partial class TlsPort(
         }
     }
 
-    private void EndIfCrowded(CancellationTokenSource limit)
+    private void CancelIfSaturated(CancellationTokenSource limit)
     {
         if (handshakes.CurrentCount == 0)
         {

@@ -23,11 +23,11 @@ internal enum AddressSource
 
 /// <summary>
 /// The addresses where the processes receive frames. The settings give the first ones; later each process's frames and gossip report its
-/// address, and the report that changed last counts. May be used from any thread.
+/// address, and the report that changed last counts. Thread-safe.
 /// </summary>
 internal sealed class AddressBook(IEnumerable<NamedEndpoint> settings)
 {
-    /// <summary>The number of names: as many as gossip knows members. Further processes cannot be answered.</summary>
+    /// <summary>The number of names: as many as gossip knows members. Further processes get no responses.</summary>
     public const int NamesMax = 1_024;
 
     private readonly ConcurrentDictionary<string, string> addresses = new(

@@ -3,9 +3,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>
-/// The members of a cluster that was there before this node began a new one, as far as they still call it. May be used from any thread.
-/// </summary>
+/// <summary>Tracks the members of a previous cluster that still connect after this node has formed a new one. Thread-safe.</summary>
 internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserver
 {
     private const int CallersMax = 64;
@@ -25,7 +23,7 @@ internal sealed class FormerCluster(TimeProvider timeProvider) : IPeerPortObserv
     /// <summary>Why the node does not serve yet, for the status; null if nothing of this kind is in the way.</summary>
     public string? Obstacle { get => obstacle; set => obstacle = value; }
 
-    /// <summary>Whether anybody has connected to the peer port. Only a frame tells who, some round trips later.</summary>
+    /// <summary>Whether anybody has connected to the peer port. Only a frame identifies the sender, some round trips later.</summary>
     public bool HasHadConnection => hasHadConnection;
 
     public IReadOnlyList<FormerMember> Callers

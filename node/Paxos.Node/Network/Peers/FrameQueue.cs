@@ -5,9 +5,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// The messages from this process to one other, until the link sends them. Bulk has a lane of its own, so that it neither stands before
-/// votes, heartbeats and small answers nor takes their room; within a lane the order is kept. Bounded by count, and by bytes together with
-/// all other links; a message that does not fit is lost and counted. May be used from any thread.
+/// The send queue to one peer. Bulk transfers have their own lane, so that they neither delay votes, heartbeats and small responses nor
+/// use up their capacity; order is kept within a lane. Bounded by count, and by bytes across all links; a message that does not fit is
+/// dropped and counted. Thread-safe.
 /// </summary>
 internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
 {
@@ -17,8 +17,8 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
     /// <summary>Bytes after which a frame takes no further message, so that heartbeats behind it do not wait for long.</summary>
     public const int FrameBytesTarget = 1 << 20;
 
-    /// <summary>Bytes from which on the answer to a read is bulk.</summary>
-    public const int BulkAnswerBytes = 64 << 10;
+    /// <summary>The size at which a read's response counts as bulk.</summary>
+    public const int BulkResponseBytes = 64 << 10;
 
     private readonly Lock gate = new();
     private readonly Lane urgent = new();
@@ -45,7 +45,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
 
     private int Count => urgent.Items.Count + bulk.Items.Count;
 
-    /// <summary>Adds a message; returns false when there is no room and the message is lost.</summary>
+    /// <summary>Adds a message; returns false when the queue is full and the message is lost.</summary>
     public bool TryAdd(Envelope envelope, ReadOnlyMemory<byte> encoded)
     {
         var lane = IsBulk(envelope.Message, encoded.Length) ? bulk : urgent;
@@ -131,13 +131,15 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget)
             budget.Release(urgent.Bytes + bulk.Bytes);
             urgent.Items.Clear();
             bulk.Items.Clear();
-            (urgent.Bytes, bulk.Bytes, overtakingBytes) = (0, 0, 0);
+            urgent.Bytes = 0;
+            bulk.Bytes = 0;
+            overtakingBytes = 0;
         }
     }
 
     // Responses to one request for slots stay in one lane, whatever their size: the last of them ends the request.
     private static bool IsBulk(Message message, int bytes) =>
-        message is FetchResponse or VotesResponse or ChunkResponse || (message is QueryResponse && bytes >= BulkAnswerBytes);
+        message is FetchResponse or VotesResponse or ChunkResponse || (message is QueryResponse && bytes >= BulkResponseBytes);
 
     private Frame NewFrame(Item first) => new()
     {

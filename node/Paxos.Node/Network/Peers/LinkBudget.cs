@@ -1,9 +1,9 @@
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// The bytes that wait in the queues of all links together. A queue grows only while it is smaller than what is still free (dynamic
-/// thresholds; Choudhury and Hahne, 1998). So the queue to a frozen node takes half, those to two take two thirds, and there is room left
-/// for the nodes that answer. May be used from any thread.
+/// The memory budget shared by the send queues of all peer links. A queue grows only while it is smaller than what is still free (dynamic
+/// thresholds; Choudhury and Hahne, 1998). So the queue to a frozen node takes half, those to two take two thirds, and capacity remains
+/// for the responsive nodes. Thread-safe.
 /// </summary>
 internal sealed class LinkBudget
 {
@@ -17,7 +17,7 @@ internal sealed class LinkBudget
 
     public long Used => Interlocked.Read(ref used);
 
-    /// <summary>Takes the room for a message. An empty queue always gets it, or a link that works could be shut out by others.</summary>
+    /// <summary>Reserves memory for a message. An empty queue always gets it, so that other links cannot starve a healthy one.</summary>
     /// <param name="queuedBytes">What waits in its queue.</param>
     public bool TryTake(int bytes, long queuedBytes)
     {

@@ -5,7 +5,7 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>Who may call what on a peer port with TLS. It stands before the routing, so a method without a row reaches nobody.</summary>
+/// <summary>Authorizes calls on a peer port with TLS. It runs before routing, so a method without a rule is refused.</summary>
 internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartupFilter
 {
     private static readonly string[] Nodes = ["proposer", "acceptor", "learner", "client"];
@@ -58,7 +58,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         var cluster = options.Tls.ClusterName;
         if (!Rules.TryGetValue(method, out var roles))
         {
-            // By this code a newer node knows an older one.
+            // Newer nodes recognize an older one by this code.
             return new Status(StatusCode.Unimplemented, $"The peer port of {options.Name} does not serve {method}. Try a client port.");
         }
 
@@ -69,8 +69,9 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         }
 
         var from = AuditLog.From(http);
-        var sentence = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. {options.Name} takes {method} only from "
-            + $"{string.Join(" or ", roles)} of cluster {cluster}. Call with such a certificate, or correct cluster-name.";
+        var sentence = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. "
+            + $"{options.Name} accepts {method} only from {string.Join(" or ", roles)} of cluster {cluster}. "
+            + "Call with such a certificate, or correct cluster-name.";
         audit.Refuse(caller.Subject ?? from, from, method, sentence);
         return new Status(StatusCode.PermissionDenied, sentence);
     }

@@ -7,7 +7,7 @@ namespace Paxos.Node.Network.Peers;
 internal sealed class PeerConnection : IDisposable
 {
     /// <summary>A part of a snapshot holds a page of the store, and the first one all leases, too.</summary>
-    private const int ResponseBytesMax = 256 << 20;
+    private const int PeerResponseBytesMax = 256 << 20;
 
     private readonly Stream stream;
     private readonly IDisposable counted;
@@ -34,7 +34,7 @@ internal sealed class PeerConnection : IDisposable
             },
             DisposeHttpClient = true,
             MaxSendMessageSize = WireMapping.FrameBytesMax,
-            MaxReceiveMessageSize = ResponseBytesMax,
+            MaxReceiveMessageSize = PeerResponseBytesMax,
         });
     }
 
@@ -43,9 +43,11 @@ internal sealed class PeerConnection : IDisposable
     /// <summary>Null for plaintext.</summary>
     public RemoteIdentity? Identity { get; }
 
-    /// <summary>Why a node may have closed the connection before its first response. A port that refuses a caller does not tell.</summary>
+    /// <summary>
+    /// Why a node may have closed the connection before its first response. A port that refuses a caller gives no reason.
+    /// </summary>
     public string ExplainClose(string name, string ownName) => $"{name} at {Channel.Target} closes the connection " + (Identity is null
-        ? $"without an answer. If it takes TLS only, {ownName} needs peer-cert-file, peer-key-file and peer-trusted-ca-file."
+        ? $"without a response. If it accepts TLS only, {ownName} needs peer-cert-file, peer-key-file and peer-trusted-ca-file."
         : $"after the TLS handshake. Its log says why; it may not trust the CA of {ownName}, or that certificate has expired.");
 
     public void Dispose()

@@ -9,24 +9,24 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>A process answers at a node's address, but the two do not accept each other.</summary>
+/// <summary>A process responds at a node's address, but the two do not accept each other.</summary>
 internal sealed class PeerRefusedException(string sentence) : RpcException(new Status(StatusCode.Unavailable, sentence))
 {
     /// <summary>Whether it proved to be another node, as when a pod has inherited the address.</summary>
     public bool IsOtherNode { get; init; }
 }
 
-/// <summary>Opens every connection to another node. May be used from any thread.</summary>
+/// <summary>Opens every connection to another node. Thread-safe.</summary>
 internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections connections)
 {
     public HostResolver Resolver { get; init; } = HostResolver.Default;
 
-    /// <summary>What the next connection shows; another object after each renewal, and null without TLS.</summary>
+    /// <summary>The certificate for the next connection; another object after each renewal, and null without TLS.</summary>
     public SslStreamCertificateContext? Certificate => certificates.Dialling?.Current.Context;
 
     /// <summary>Connects to a peer port: with TLS if this node has a peer pair, and then only to the node of that name.</summary>
     /// <param name="connectTimeout">For TCP; the name's lookup and the handshake have their own, in <see cref="PeerTimes"/>.</param>
-    /// <exception cref="RpcException">Nobody answers in time, or it is a <see cref="PeerRefusedException"/>.</exception>
+    /// <exception cref="RpcException">Nobody responds in time, or it is a <see cref="PeerRefusedException"/>.</exception>
     public async Task<PeerConnection> ConnectAsync(
         string name, string address, TimeSpan connectTimeout, CancellationToken cancellationToken)
     {
@@ -45,8 +45,9 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
 
                 if (!certificates.Options.Tls.AllowsPlain(PortKind.Peer))
                 {
-                    throw new PeerRefusedException($"{name} at {address} answers in plaintext, and {certificates.Options.Name} takes TLS "
-                        + "only. Give it a peer certificate, or set allow-plain=peer until it has one.");
+                    throw new PeerRefusedException($"{name} at {address} responds in plaintext, "
+                        + $"and {certificates.Options.Name} accepts TLS only. Give it a peer certificate, "
+                        + "or set allow-plain=peer until it has one.");
                 }
             }
 
@@ -63,8 +64,8 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
         catch (Exception failure) when (
             failure is SocketException or IOException or OperationCanceledException or UriFormatException or ArgumentException)
         {
-            var reason = failure is OperationCanceledException ? "No connection in time." : failure.Message;
-            throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not answer on {address}: {reason}"));
+            var reason = failure is OperationCanceledException ? "The connection timed out." : failure.Message;
+            throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not respond on {address}: {reason}"));
         }
     }
 
@@ -84,7 +85,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
         return await SocketDialler.ConnectAsync(addresses, uri.Port, certificates.Options.LocalAddress, limit.Token);
     }
 
-    /// <returns>Null if the other end answers, but not in TLS.</returns>
+    /// <returns>Null if the other end responds, but not in TLS.</returns>
     private static async Task<Stream?> SecureAsync(Stream plain, PeerHandshake handshake, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

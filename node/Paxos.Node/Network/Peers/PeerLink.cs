@@ -22,7 +22,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     /// <summary>The status by which a receiver asks for a new connection, with the sender's present certificate.</summary>
     public const StatusCode ReconnectCode = StatusCode.Aborted;
 
-    /// <summary>Connections in a row that are closed without an answer before that counts as a refusal, and not as a stop.</summary>
+    /// <summary>Connections in a row that are closed without a response before that counts as a refusal, and not as a stop.</summary>
     private const int ClosesMax = 3;
 
     private readonly string name;
@@ -108,7 +108,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // The process stops.
+            // The process is shutting down.
         }
 #pragma warning disable CA1031 // The top of the task: nothing awaits it before the process stops.
         catch (Exception bug)
@@ -194,7 +194,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             return StreamEnd.Outdated;
         }
 
-        // The other process ends the stream when it stops.
+        // The other process exits the stream when it stops.
         context.OnLost(name);
         return StreamEnd.Lost;
     }
@@ -283,7 +283,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             return StreamEnd.Failed;
         }
 
-        // The kernel, or a ping without an answer for seconds, shows that the other end is gone.
+        // The kernel, or a ping without a response for seconds, shows that the other end is gone.
         LogLost(name, address);
         LogUnreachable(name, address, status.Detail);
         context.OnLost(name);
@@ -321,7 +321,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     [LoggerMessage(2001, LogLevel.Debug, "Opened the stream to {Peer} at {Address}.")]
     private partial void LogOpened(string peer, string address);
 
-    [LoggerMessage(2002, LogLevel.Information, "The stream to {Peer} at {Address} broke: that node has ended, or cannot be reached.")]
+    [LoggerMessage(2002, LogLevel.Information, "The stream to {Peer} at {Address} broke: that node has exited, or cannot be reached.")]
     private partial void LogLost(string peer, string address);
 
     [LoggerMessage(2003, LogLevel.Debug, "{Peer} at {Address} cannot be reached: {Detail}")]

@@ -10,7 +10,9 @@ namespace Paxos.Node.Network.Peers;
 /// <summary>What all links of a process share.</summary>
 /// <param name="OnLost">Called with a process's name when an open stream to it breaks.</param>
 /// <param name="OnDuplicateName">Called with the address of another process that has this one's name, when a peer reports it.</param>
-/// <param name="OnBug">Called with an unexpected exception; ends the process, because a link that is silently dead would be worse.</param>
+/// <param name="OnBug">
+/// Called with an unexpected exception; terminates the process, because a link that is silently dead would be worse.
+/// </param>
 /// <param name="Throttle">Keeps a link that is rejected again and again from filling the log.</param>
 internal sealed record LinkContext(
     NodeIdentity Self,
@@ -97,7 +99,7 @@ internal static class PeerTimes
     public static readonly TimeSpan BackoffMaximum = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How long the lookup of a name may take: a round trip for each of a few search domains. The next attempt joins one that goes on.
+    /// How long the lookup of a name may take: a round trip for each of a few search domains. The next attempt joins a lookup in flight.
     /// </summary>
     public static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(3);
 

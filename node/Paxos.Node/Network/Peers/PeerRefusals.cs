@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>Why this node's links are refused, by either end; one entry at most for each link. May be used from any thread.</summary>
+/// <summary>Records why peer links were refused, by either end, with at most one entry per link. Thread-safe.</summary>
 internal sealed class PeerRefusals(TimeProvider timeProvider)
 {
     /// <summary>A refusal that is not repeated for so long is of a node that this one no longer calls.</summary>

@@ -7,7 +7,7 @@ using Paxos.Protocol;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>Holds the name and the roles that the frames of one stream claim against the certificate of its connection.</summary>
+/// <summary>Checks the sender name and roles in a stream's frames against the certificate of its connection.</summary>
 internal sealed class SenderCheck(RemoteIdentity caller, string cluster, string from, AuditLog audit)
 {
     // What the certificate grants to the last frame's sender, so that a frame costs one comparison of names.

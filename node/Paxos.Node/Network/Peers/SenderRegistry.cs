@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Paxos.Node.Network.Peers;
 
 /// <summary>
-/// The recent senders of frames and their addresses: it detects two processes with the same name by their different addresses. May be used
-/// from any thread.
+/// The recent senders of frames and their addresses: it detects two processes with the same name by their different addresses.
+/// Thread-safe.
 /// </summary>
 internal sealed class SenderRegistry(TimeProvider timeProvider)
 {

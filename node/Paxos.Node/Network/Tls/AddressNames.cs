@@ -4,12 +4,13 @@ using DnsClient;
 namespace Paxos.Node.Network.Tls;
 
 /// <summary>
-/// All names of an address, as Go finds them. The system's resolver gives only one, and a pod has one for each Service that selects it.
+/// Reverse DNS lookup that returns all names of an address, as Go's does. The system's resolver gives only one, and a pod has one for
+/// each Service that selects it.
 /// </summary>
 /// <param name="servers">Null: those of the system.</param>
 internal sealed class AddressNames(string hostsFile = "/etc/hosts", NameServer[]? servers = null)
 {
-    /// <returns>None if there are none, or nobody answers.</returns>
+    /// <returns>None if there are none, or nobody responds.</returns>
     public async Task<IReadOnlyList<string>> FindAsync(IPAddress address, CancellationToken cancellationToken)
     {
         try

@@ -10,10 +10,10 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>The handshake of a connection that a port has accepted. The rules of all ports are here, so that none lacks one.</summary>
+/// <summary>Validates the TLS handshake of an incoming connection. The rules of all ports are here, so that none is missed.</summary>
 internal sealed class CallerHandshake(NodeCertificates certificates, NodeListener listener) : Handshake
 {
-    // Its own, so that the names in callers' certificates cannot use up the lookups that this node's links need.
+    // A separate resolver, so that the names in callers' certificates cannot use up the lookups that this node's links need.
     private static readonly HostResolver Resolver = new(Dns.GetHostAddresses);
 
     private readonly TlsOptions tls = certificates.Options.Tls;
@@ -22,7 +22,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
 
     private bool IsPeer => listener.Kind == PortKind.Peer;
 
-    /// <summary>Not so etcd's ports for metrics, which have the rules of its client ports.</summary>
+    /// <summary>False for etcd's metrics ports, which follow the rules of its client ports.</summary>
     private bool IsWebPort => listener.Services == PortServices.Web;
 
     private TrustedCas? Cas => IsPeer ? certificates.PeerCas : certificates.ClientCas;
@@ -34,11 +34,14 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         ServerCertificateContext = (IsPeer ? certificates.Peer : certificates.Server)!.Current.Context,
         EnabledSslProtocols = IsPeer ? SslProtocols.Tls13 : tls.Versions,
         CipherSuitesPolicy = IsPeer ? null : certificates.CipherSuites,
-        ApplicationProtocols = IsPeer ? [SslApplicationProtocol.Http2]
-            : listener.Serves(PortServices.Grpc) ? [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11]
-            : [SslApplicationProtocol.Http11],
+        ApplicationProtocols = listener.Kind switch
+        {
+            PortKind.Peer => [SslApplicationProtocol.Http2],
+            _ when listener.Serves(PortServices.Grpc) => [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11],
+            _ => [SslApplicationProtocol.Http11],
+        },
 
-        // This only asks for a certificate; Judge decides whether a caller may come without.
+        // This only requests a certificate; CheckCertificate decides whether one is required.
         ClientCertificateRequired = (Cas ?? OperatorCas) is not null,
         CertificateChainPolicy = CertificateChain.CreatePolicy(),
         RemoteCertificateValidationCallback = Validate,
@@ -58,7 +61,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
             return null;
         }
 
-        // At the same time, so that a name without an answer does not use up the time of the others.
+        // At the same time, so that a name without a response does not use up the time of the others.
         var names = hosts.Where(host => Uri.CheckHostName(host) == UriHostNameType.Dns);
         var lookups = names.Select(async name =>
             (await Resolver.ResolveAsync(name, cancellationToken)).Any(found => AuditLog.From(found) == from));
@@ -75,14 +78,16 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         return WrongHost(shown, $"{from}, which it calls from, unless --peer-skip-client-san-verification is set");
     }
 
-    protected override TlsRefusal? Judge(X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
+    protected override TlsRefusal? CheckCertificate(
+        X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
     {
         var takesEtcdMembers = IsPeer && certificates.Options.IsEtcd;
         if (leaf is null || (Cas ?? OperatorCas) is not { } cas)
         {
             Identity = new RemoteIdentity { IsEtcdMember = takesEtcdMembers };
             return rules.RequiresCertificate && !IsWebPort
-                ? new TlsRefusal(RefusalReason.Missing, $"It shows no certificate. It needs one of a CA in {rules.CaFile?.Setting}.")
+                ? new TlsRefusal(RefusalReason.Missing,
+                    $"The caller presented no certificate. It needs one issued by a CA in {rules.CaFile?.Setting}.")
                 : null;
         }
 

@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>What a certificate says, in the forms that rules and sentences need.</summary>
+/// <summary>Extracts names, fingerprints and dates from certificates, for validation and messages.</summary>
 internal static class CertificateNames
 {
     private const string CommonNameOid = "2.5.4.3";

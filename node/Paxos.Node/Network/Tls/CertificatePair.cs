@@ -20,7 +20,7 @@ internal sealed class CertificatePair(
 
     public override string Summary => $"serial {Current.Serial}, valid until {CertificateNames.Format(Current.NotAfter)}";
 
-    /// <summary>Also if the certificate is not valid, or in the last third of its life.</summary>
+    /// <summary>Also warns if the certificate is not valid, or is in the last third of its lifetime.</summary>
     public override string? FindWarning()
     {
         var loaded = Current;
@@ -31,7 +31,7 @@ internal sealed class CertificatePair(
                 : null);
     }
 
-    protected override void Take(IReadOnlyList<FileContent> contents, bool isFirst)
+    protected override void Apply(IReadOnlyList<FileContent> contents, bool isFirst)
     {
         var intermediates = contents[0].ToCertificates();
         using var leaf = intermediates[0];
@@ -45,7 +45,7 @@ internal sealed class CertificatePair(
             throw new TlsFileException($"{File} cannot be used. {fault}");
         }
 
-        // The former context is left to the collector: handshakes under way still use it.
+        // The former context is left to the collector: handshakes in flight still use it.
         var context = SslStreamCertificateContext.Create(AddKey(leaf, contents[1]), intermediates, offline: true);
         current = new LoadedCertificate(
             context, leaf.SerialNumber, leaf.Fingerprint(), leaf.NotBefore.ToUniversalTime(), leaf.NotAfter.ToUniversalTime());
@@ -61,11 +61,18 @@ internal sealed class CertificatePair(
         }
         catch (Exception failure) when (failure is CryptographicException or ArgumentException)
         {
-            throw new TlsFileException(
-                !text.Contains("PRIVATE KEY-----", StringComparison.Ordinal) ? $"{key.File} must have {Expected}. It has none."
-                : text.Contains("ENCRYPTED", StringComparison.Ordinal) ? $"{key.File} is encrypted. Decrypt it with 'openssl pkey'."
-                : $"{key.File} is not the RSA or ECDSA key of '{leaf.Subject}', the first certificate in {File}. "
-                    + "Give the two files that were made together.");
+            if (!text.Contains("PRIVATE KEY-----", StringComparison.Ordinal))
+            {
+                throw new TlsFileException($"{key.File} must have {Expected}. It has none.");
+            }
+
+            if (text.Contains("ENCRYPTED", StringComparison.Ordinal))
+            {
+                throw new TlsFileException($"{key.File} is encrypted. Decrypt it with 'openssl pkey'.");
+            }
+
+            throw new TlsFileException($"{key.File} is not the RSA or ECDSA key of '{leaf.Subject}', the first certificate in {File}. "
+                + "Give the two files that were made together.");
         }
     }
 }

@@ -2,7 +2,7 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>Reads the files of TLS again, judges open connections by them, and warns of certificates that end.</summary>
+/// <summary>Reloads the TLS files, revalidates open connections against them, and warns of expiring certificates.</summary>
 internal sealed partial class CertificateWatcher(
     NodeCertificates certificates, OpenConnections connections, AuditLog audit, ILogger<CertificateWatcher> logger)
 {
@@ -14,7 +14,7 @@ internal sealed partial class CertificateWatcher(
     private readonly Dictionary<WatchedFiles, (string Text, long At)> warned = [];
 
     /// <summary>Loads the files, and watches them until the node stops.</summary>
-    /// <exception cref="TlsFileException">One is of no use.</exception>
+    /// <exception cref="TlsFileException">A file cannot be used.</exception>
     public void Start(CancellationToken stopping)
     {
         certificates.Load();
@@ -36,7 +36,7 @@ internal sealed partial class CertificateWatcher(
         while (!stopping.WaitHandle.WaitOne(Interval))
         {
             Report([.. certificates.Files.Where(files => files.Refresh())]);
-            connections.JudgeAgain();
+            connections.Revalidate();
         }
     }
 

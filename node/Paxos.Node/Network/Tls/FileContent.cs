@@ -4,7 +4,9 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>One reading of a file. Asking for what it does not have throws <see cref="TlsFileException"/>.</summary>
+/// <summary>
+/// The contents of a TLS file. The accessors throw <see cref="TlsFileException"/> if it is unreadable or has the wrong format.
+/// </summary>
 internal sealed class FileContent(SettingFile file, byte[] bytes, string? failure)
 {
     /// <summary>Four times a bundle of all public CAs.</summary>
@@ -43,7 +45,7 @@ internal sealed class FileContent(SettingFile file, byte[] bytes, string? failur
     /// <param name="expected">What the file must have, for the error.</param>
     public string ToText(string expected) => TextFile.TryRead(ToBytes(), out var text, out var fault)
         ? text
-        : throw new TlsFileException($"{file} must have {expected}. Line {fault.Line} has bytes that are no text.");
+        : throw new TlsFileException($"{file} must have {expected}. Line {fault.Line} has bytes that are not text.");
 
     /// <summary>At least one, in the file's order.</summary>
     public X509Certificate2Collection ToCertificates()
@@ -53,7 +55,7 @@ internal sealed class FileContent(SettingFile file, byte[] bytes, string? failur
         var certificates = new X509Certificate2Collection();
         certificates.ImportFromPem(text);
 
-        // The runtime skips a damaged block, which would drop a CA without a word.
+        // The runtime skips a damaged block, which would drop a CA silently.
         var begun = text.AsSpan().Count("-----BEGIN CERTIFICATE-----");
         return begun > 0 && begun == certificates.Count
             ? certificates

@@ -6,7 +6,7 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>Judges the other end of one connection and keeps the verdict, of which the runtime only passes on yes or no.</summary>
+/// <summary>Validates the remote certificate of one connection, and keeps the details that .NET reduces to a boolean.</summary>
 internal abstract class Handshake
 {
     /// <summary>Who the other end is, once its certificate was accepted.</summary>
@@ -42,14 +42,15 @@ internal abstract class Handshake
 
     /// <summary>Sets <see cref="Identity"/>, or says why not.</summary>
     /// <param name="errors">The runtime's own verdict.</param>
-    protected abstract TlsRefusal? Judge(X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors);
+    protected abstract TlsRefusal? CheckCertificate(
+        X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors);
 
     protected bool Validate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         try
         {
             ShownSubject = certificate?.Subject;
-            Fault = Judge((X509Certificate2?)certificate, chain?.ChainPolicy.ExtraStore ?? [], errors);
+            Fault = CheckCertificate((X509Certificate2?)certificate, chain?.ChainPolicy.ExtraStore ?? [], errors);
         }
         catch (Exception failure) when (failure is CryptographicException or AsnContentException)
         {

@@ -6,7 +6,7 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>The node's certificates, whom it trusts, and the page's password, as their files have them. Each may be absent.</summary>
+/// <summary>The node's certificates, trusted CAs and web UI password, as loaded from their files. Each may be absent.</summary>
 internal sealed class NodeCertificates
 {
     private static readonly TlsCipherSuite[] Tls13Suites =
@@ -61,7 +61,7 @@ internal sealed class NodeCertificates
     public IEnumerable<WatchedFiles> Files => watched.Select(entry => entry.Files);
 
     /// <summary>Reads all files for the first time.</summary>
-    /// <exception cref="TlsFileException">One is of no use.</exception>
+    /// <exception cref="TlsFileException">A file cannot be used.</exception>
     public void Load()
     {
         if (Options.Tls.HasCertificates && OperatingSystem.IsLinux())

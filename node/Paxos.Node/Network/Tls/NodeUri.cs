@@ -39,7 +39,7 @@ internal sealed record NodeUri(string Cluster, string Role, string Name)
         return uris;
     }
 
-    /// <summary>For a sentence.</summary>
+    /// <summary>Formats the URIs for a message.</summary>
     public static string Describe(IReadOnlyList<NodeUri> uris) => uris.Count == 0 ? "no paxos:// URI" : string.Join(", ", uris);
 
     /// <summary>Whether it names that node of the cluster.</summary>

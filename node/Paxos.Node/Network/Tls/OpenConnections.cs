@@ -4,7 +4,7 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>The node's connections, to count them and to judge their certificates again. May be used from any thread.</summary>
+/// <summary>Tracks open connections, to count them and to revalidate their certificates. Thread-safe.</summary>
 internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
 {
     private readonly ConcurrentDictionary<Entry, bool> open = [];
@@ -15,7 +15,7 @@ internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
     public IEnumerable<(string Port, string Reason, long Count)> Refused =>
         refusals.Select(refusal => (refusal.Key.Port, refusal.Key.Reason, refusal.Value)).Order();
 
-    /// <summary>Notes a connection to another node until the result is disposed.</summary>
+    /// <summary>Records a connection to another node until the result is disposed.</summary>
     /// <param name="identity">Null for plaintext.</param>
     public IDisposable AddDialled(RemoteIdentity? identity) => Add(PortKind.Peer, "local", identity);
 
@@ -30,7 +30,7 @@ internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
 
     public int Count(PortKind port, bool isTls) => counts.GetValueOrDefault((port, isTls));
 
-    /// <summary>Counts and logs a connection that is not taken, or no longer.</summary>
+    /// <summary>Counts and logs a connection that is refused or no longer trusted.</summary>
     public void Refuse(PortKind port, string from, string? subject, TlsRefusal refusal)
     {
         var name = NodeListener.NameOf(port);
@@ -39,8 +39,8 @@ internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
         audit.Refuse(subject ?? from, from, $"TLS on the {name} port: {reason}", refusal.Text);
     }
 
-    /// <summary>Ends the connections whose certificates are trusted no longer.</summary>
-    public void JudgeAgain()
+    /// <summary>Closes the connections whose certificates are no longer trusted.</summary>
+    public void Revalidate()
     {
         var now = timeProvider.GetUtcNow();
         foreach (var (entry, _) in open)
@@ -50,12 +50,12 @@ internal sealed class OpenConnections(AuditLog audit, TimeProvider timeProvider)
                 continue;
             }
 
-            // Links between nodes outlive their certificates: a cluster must not fall apart at a second that is written in a file.
+            // Peer links stay open when their certificates expire, so that an expiry cannot take the whole cluster down at once.
             var isLink = entry.Port == PortKind.Peer && !identity.Uris.Any(uri => uri.Role == NodeUri.OperatorRole);
             var refusal = chain.Cas.VerifyAgain(chain) ?? (isLink ? null : TlsRefusal.ForTime("The certificate", now, chain.NotAfter, now));
             if (refusal is not null)
             {
-                Refuse(entry.Port, entry.From, identity.Subject, refusal with { Text = $"An open connection ends. {refusal.Text}" });
+                Refuse(entry.Port, entry.From, identity.Subject, refusal with { Text = $"Closing an open connection. {refusal.Text}" });
                 identity.Distrust();
             }
         }

@@ -44,7 +44,8 @@ internal sealed class PeerHandshake : Handshake
     /// <summary>Why the other end's certificate was refused, fit for the log; null if it was not.</summary>
     public string? Refusal => Fault is null ? null : AuditLog.Escape(Fault.Text);
 
-    protected override TlsRefusal? Judge(X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
+    protected override TlsRefusal? CheckCertificate(
+        X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
     {
         if (rules.SelfSigned is not null)
         {
@@ -54,7 +55,8 @@ internal sealed class PeerHandshake : Handshake
 
         if (leaf is null || (certificates.PeerCas is null && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)))
         {
-            return new TlsRefusal(RefusalReason.Untrusted, "It shows no certificate that the system trusts. Set peer-trusted-ca-file.");
+            return new TlsRefusal(RefusalReason.Untrusted,
+                "The peer presented no certificate that the system trusts. Set peer-trusted-ca-file.");
         }
 
         VerifiedChain? chain = null;
@@ -70,8 +72,21 @@ internal sealed class PeerHandshake : Handshake
             IsEtcdMember = certificates.Options.IsEtcd && uris.Count == 0,
             Chain = chain,
         };
-        return refusal ?? (Identity.IsEtcdMember && !leaf.IsValidFor(host) ? WrongHost(leaf, host)
-            : !Identity.Names(cluster, node) ? WrongName(leaf, NodeUri.Describe(uris), $"{node} of cluster {cluster}")
-            : CheckAllowed(leaf, rules));
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        if (Identity.IsEtcdMember && !leaf.IsValidFor(host))
+        {
+            return WrongHost(leaf, host);
+        }
+
+        if (!Identity.Names(cluster, node))
+        {
+            return WrongName(leaf, NodeUri.Describe(uris), $"{node} of cluster {cluster}");
+        }
+
+        return CheckAllowed(leaf, rules);
     }
 }

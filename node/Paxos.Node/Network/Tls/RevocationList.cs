@@ -22,7 +22,7 @@ internal sealed class RevocationList(SettingFile file) : WatchedFiles([file])
 
     public bool Contains(CertificateId id) => ids.Contains(id);
 
-    protected override void Take(IReadOnlyList<FileContent> contents, bool isFirst)
+    protected override void Apply(IReadOnlyList<FileContent> contents, bool isFirst)
     {
         const string Expected = "a CRL in DER or PEM (-----BEGIN X509 CRL-----)";
         var lists = contents[0].ToBytes() is [DerSequence, ..] der ? [der] : ReadPem(contents[0].ToText(Expected));

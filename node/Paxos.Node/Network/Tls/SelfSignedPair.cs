@@ -6,7 +6,10 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>The pair of etcd's <c>--auto-tls</c>. It is kept in files as etcd's is, because clients may pin the certificate.</summary>
+/// <summary>
+/// Creates the certificate and key for etcd's <c>--auto-tls</c>. It is kept in files as etcd's is, because clients may pin the
+/// certificate.
+/// </summary>
 [SupportedOSPlatform("linux")]
 internal static class SelfSignedPair
 {

@@ -1,6 +1,6 @@
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>Why a connection is not taken.</summary>
+/// <summary>Why a TLS connection is refused.</summary>
 /// <param name="Text">Sentences: what was shown, what was expected, and what to do.</param>
 internal sealed record TlsRefusal(RefusalReason Reason, string Text)
 {

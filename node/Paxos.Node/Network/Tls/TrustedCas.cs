@@ -21,7 +21,7 @@ internal sealed class TrustedCas(SettingFile file, RevocationList? revoked) : Wa
     {
         var chain = CertificateChain.Find(leaf, intermediates, bundle.Certificates, usage, now);
         var path = chain.Certificates;
-        var refusal = Judge(leaf, chain, usage, now);
+        var refusal = CheckChain(leaf, chain, usage, now);
         verified = refusal is not null ? null : new VerifiedChain(
             this, path[^1].Fingerprint(), [.. path.Select(CertificateId.Of)], path.Min(each => each.NotAfter.ToUniversalTime()));
         return refusal;
@@ -32,13 +32,13 @@ internal sealed class TrustedCas(SettingFile file, RevocationList? revoked) : Wa
         ? FindRevoked(chain.Ids)
         : new TlsRefusal(RefusalReason.Untrusted, $"The certificate's CA is no longer in {File.Setting}.");
 
-    protected override void Take(IReadOnlyList<FileContent> contents, bool isFirst)
+    protected override void Apply(IReadOnlyList<FileContent> contents, bool isFirst)
     {
         var certificates = contents[0].ToCertificates();
         bundle = new Bundle(certificates, [.. certificates.Select(certificate => certificate.Fingerprint()).Distinct()]);
     }
 
-    private TlsRefusal? Judge(X509Certificate2 leaf, CertificateChain chain, Oid usage, DateTimeOffset? now)
+    private TlsRefusal? CheckChain(X509Certificate2 leaf, CertificateChain chain, Oid usage, DateTimeOffset? now)
     {
         var name = $"The certificate '{leaf.Subject}' (valid until {CertificateNames.Format(leaf.NotAfter)})";
         if (!chain.IsSigned)
@@ -67,6 +67,6 @@ internal sealed class TrustedCas(SettingFile file, RevocationList? revoked) : Wa
     private sealed record Bundle(X509Certificate2Collection Certificates, IReadOnlyList<string> Fingerprints);
 }
 
-/// <summary>Enough of a chain to judge it again without any cryptography.</summary>
-/// <param name="NotAfter">The earliest end of its certificates.</param>
+/// <summary>Enough of a chain to revalidate it without any cryptography.</summary>
+/// <param name="NotAfter">The earliest expiry of its certificates.</param>
 internal sealed record VerifiedChain(TrustedCas Cas, string CaFingerprint, IReadOnlyList<CertificateId> Ids, DateTimeOffset NotAfter);

@@ -5,13 +5,13 @@ using Paxos.Node.Settings;
 namespace Paxos.Node.Network.Tls;
 
 /// <summary>
-/// Files that belong together and are read again while the node runs. Their contents are compared, because inotify and times miss the
-/// link that Kubernetes swaps above them. One thread refreshes; any may read.
+/// Files that belong together and are reloaded while the node runs. Their contents are compared, because inotify and timestamps miss the
+/// symbolic link that Kubernetes swaps above them. One thread refreshes; any may read.
 /// </summary>
 internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
 {
     private FileContent[] seen = [];
-    private FileContent[] taken = [];
+    private FileContent[] applied = [];
     private volatile string? refused;
 
     public SettingFile File => files[0];
@@ -22,18 +22,18 @@ internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
     /// <summary>What is in use, for the log.</summary>
     public abstract string Summary { get; }
 
-    /// <summary>What a person should act on; null if nothing.</summary>
+    /// <summary>What an administrator should act on; null if nothing.</summary>
     public virtual string? FindWarning() => refused is { } reason ? $"{reason} The former contents stay in use." : null;
 
-    /// <exception cref="TlsFileException">The files are of no use.</exception>
+    /// <exception cref="TlsFileException">A file cannot be used.</exception>
     public void Load()
     {
         seen = [.. files.Select(FileContent.Read)];
-        TakeSeen();
+        ApplySeen();
     }
 
-    /// <summary>Takes new contents once two readings agree, so never a file that is half written.</summary>
-    /// <returns>Whether it took any.</returns>
+    /// <summary>Loads new contents once two reads agree, so that a half-written file is never used.</summary>
+    /// <returns>Whether new contents were loaded.</returns>
     public bool Refresh()
     {
         var before = seen;
@@ -45,11 +45,11 @@ internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
 
         try
         {
-            // Refused contents are tried again: their time may come, or their CA.
-            var isNew = !AreSame(seen, taken);
+            // Refused contents are retried: they may become valid, or their CA may be added.
+            var isNew = !AreSame(seen, applied);
             if (isNew)
             {
-                TakeSeen();
+                ApplySeen();
             }
 
             refused = null;
@@ -63,16 +63,16 @@ internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
     }
 
     /// <summary>Puts the contents in use, or throws <see cref="TlsFileException"/> and changes nothing.</summary>
-    protected abstract void Take(IReadOnlyList<FileContent> contents, bool isFirst);
+    protected abstract void Apply(IReadOnlyList<FileContent> contents, bool isFirst);
 
     private static bool AreSame(FileContent[] left, FileContent[] right) => left.Zip(right).All(pair => pair.First.IsSameAs(pair.Second));
 
-    private void TakeSeen()
+    private void ApplySeen()
     {
         try
         {
-            Take(seen, isFirst: taken.Length == 0);
-            taken = seen;
+            Apply(seen, isFirst: applied.Length == 0);
+            applied = seen;
         }
         catch (Exception failure) when (failure is CryptographicException or AsnContentException or NotSupportedException)
         {

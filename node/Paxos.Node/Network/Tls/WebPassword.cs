@@ -4,7 +4,7 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Tls;
 
-/// <summary>The page's password.</summary>
+/// <summary>The web UI's password.</summary>
 internal sealed class WebPassword(string path) : WatchedFiles([new SettingFile(SecuritySettings.WebPasswordFile.Name, path)])
 {
     public const string User = "paxos";
@@ -22,7 +22,7 @@ internal sealed class WebPassword(string path) : WatchedFiles([new SettingFile(S
     public bool Accepts(string header) => header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(header[Scheme.Length..]), Encoding.UTF8.GetBytes(credentials));
 
-    protected override void Take(IReadOnlyList<FileContent> contents, bool isFirst)
+    protected override void Apply(IReadOnlyList<FileContent> contents, bool isFirst)
     {
         var expected = $"one line of 1 to {CharactersMax} characters";
         var password = contents[0].ToText(expected).TrimEnd('\n');

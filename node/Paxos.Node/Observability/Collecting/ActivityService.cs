@@ -7,7 +7,7 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Observability.Collecting;
 
-/// <summary>The service Activity of activity.proto, which the page uses too.</summary>
+/// <summary>The gRPC service Activity (activity.proto): the cluster's overview and merged log, for paxosctl and the web UI.</summary>
 internal sealed class ActivityService(INodeStatusSource status, MemberCalls members, OwnReports own, TimeProvider timeProvider)
     : Activity.ActivityBase
 {
@@ -30,11 +30,11 @@ internal sealed class ActivityService(INodeStatusSource status, MemberCalls memb
             throw new RpcException(new Status(StatusCode.NotFound, $"There is no node {shown}. There are {string.Join(", ", names)}."));
         }
 
-        var (answers, missing) = await members.AskAllAsync(
+        var (responses, missing) = await members.CallAllAsync(
             member => request.Nodes.Count == 0 || request.Nodes.Contains(member.Name),
             () => own.ReadLog(request),
             (node, options) => node.GetNodeLogAsync(request, options));
-        var logs = answers.Select(one => one.Answer).ToList();
+        var logs = responses.Select(one => one.Response).ToList();
         var log = new ClusterLog
         {
             Positions = { logs.SelectMany(one => one.Positions), request.After.Where(position => missing.Contains(position.Node)) },
@@ -61,8 +61,8 @@ internal sealed class ActivityService(INodeStatusSource status, MemberCalls memb
 
     private async Task<Collected> CollectAsync(DateTimeOffset now)
     {
-        var (answers, missing) = await members.AskAllAsync(_ => true, own.ReadActivity, (node, it) => node.GetReportAsync(new(), it));
-        var overview = OverviewBuilder.Build([.. answers.Select(one => one.Answer)], now);
+        var (responses, missing) = await members.CallAllAsync(_ => true, own.ReadActivity, (node, it) => node.GetReportAsync(new(), it));
+        var overview = OverviewBuilder.Build([.. responses.Select(one => one.Response)], now);
         overview.Missing.Add(missing);
         return new(overview, new(() => JsonMessages.Format(overview)));
     }

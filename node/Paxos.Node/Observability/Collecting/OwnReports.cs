@@ -7,7 +7,7 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Observability.Collecting;
 
-/// <summary>What this node contributes to the view of the cluster. May be used from any thread.</summary>
+/// <summary>This node's events, traffic and log lines, as its part of the cluster overview. Thread-safe.</summary>
 internal sealed class OwnReports(
     INodeStatusSource status, EventHistory events, ClientRequests requests, LogRing logs, TimeProvider timeProvider)
 {
@@ -21,12 +21,15 @@ internal sealed class OwnReports(
     /// <exception cref="RpcException">The request breaks a rule.</exception>
     public static void Check(GetLogRequest request)
     {
-        var mistake = request.Limit is < 0 or > LinesMax ? $"limit must be 0 to {LinesMax}. It is {request.Limit}."
-            : request.Level is < 0 or > (int)LogLevel.Critical ? $"level must be 0 to {(int)LogLevel.Critical}. It is {request.Level}."
-            : null;
-        if (mistake is not null)
+        var error = request switch
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, mistake));
+            { Limit: < 0 or > LinesMax } => $"limit must be 0 to {LinesMax}. It is {request.Limit}.",
+            { Level: < 0 or > (int)LogLevel.Critical } => $"level must be 0 to {(int)LogLevel.Critical}. It is {request.Level}.",
+            _ => null,
+        };
+        if (error is not null)
+        {
+            throw new RpcException(new Status(StatusCode.InvalidArgument, error));
         }
     }
 
@@ -61,7 +64,7 @@ internal sealed class OwnReports(
         var position = request.After.FirstOrDefault(one => one.Node == name && one.Instance == logs.Instance);
         var page = logs.Read(Math.Clamp(position?.Sequence ?? 0, 0, long.MaxValue - 1), (LogLevel)request.Level);
 
-        // Before the search, which would otherwise tell whether a guessed prefix is in a line.
+        // Redacted before the search, which would otherwise reveal whether a line contains a guessed prefix.
         var shown = request.WithoutAudit ? page.Lines.Select(LogRedaction.Redact) : page.Lines;
         var lines = shown.Select(line => new NodeLogLine
         {

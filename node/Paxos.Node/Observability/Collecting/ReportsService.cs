@@ -6,9 +6,9 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Observability.Collecting;
 
-/// <summary>The service Reports of activity.proto, on the peer port.</summary>
-/// <param name="questions">Null unless this is a client node.</param>
-internal sealed class ReportsService(INodeStatusSource status, OwnReports own, ClientRequests requests, PageQueries? questions = null)
+/// <summary>The gRPC service Reports (activity.proto), by which other nodes fetch this node's reports on the peer port.</summary>
+/// <param name="queries">Null unless this is a client node.</param>
+internal sealed class ReportsService(INodeStatusSource status, OwnReports own, ClientRequests requests, PageQueries? queries = null)
     : Reports.ReportsBase
 {
     public override Task<NodeActivity> GetReport(GetReportRequest request, ServerCallContext context) =>
@@ -21,7 +21,7 @@ internal sealed class ReportsService(INodeStatusSource status, OwnReports own, C
 
     public override Task<Top> GetNodeTop(GetTopRequest request, ServerCallContext context) => Task.FromResult(requests.Traffic.ReadTop());
 
-    public override async Task<JsonText> AskStore(PageQuestion request, ServerCallContext context) => questions is null
-        ? throw new RpcException(new Status(StatusCode.Unimplemented, $"{status.Current.Name} is no client node."))
-        : new JsonText { Json = await questions.AnswerAsync(request, context) };
+    public override async Task<JsonText> AskStore(PageQuestion request, ServerCallContext context) => queries is null
+        ? throw new RpcException(new Status(StatusCode.Unimplemented, $"{status.Current.Name} is not a client node."))
+        : new JsonText { Json = await queries.RespondAsync(request, context) };
 }

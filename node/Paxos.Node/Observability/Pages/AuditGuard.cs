@@ -11,8 +11,9 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Observability.Pages;
 
 /// <summary>
-/// While authentication is enabled, the audit with its users, roles and keys is for root and for whoever has the page's password. A client
-/// port refuses others the log. The web port gives it to them without those lines, because people and the operator need the rest.
+/// Restricts the audit log, which names users, roles and keys, to root and holders of the web UI password while authentication is
+/// enabled. A client port refuses the log to others. The web port serves it without the audit lines, because administrators and the
+/// operator need the rest.
 /// </summary>
 internal sealed class AuditGuard(
     NodeCertificates certificates, KnownAccess access, StoreGateway store, CallGuard calls, LoginCheck logins, CallAudit audit)
@@ -23,7 +24,7 @@ internal sealed class AuditGuard(
         ["/logs", "/logs/stream", "/view-logs", ClusterEndpoints.LogPath, ClusterEndpoints.NodeLogPath];
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>What the caller may see of some lines now. A stream may outlast the time without users.</summary>
+    /// <summary>Filters lines for the caller. Checked each time, because authentication may be enabled while a stream is open.</summary>
     public static IEnumerable<LogLine> Filter(HttpContext http, IEnumerable<LogLine> lines) => http.Features.Get<Outsider>() is { } outsider
         ? lines.Where(line => line.Category != AuditLog.Category || !outsider.Access.IsEnabled).Select(LogRedaction.Redact)
         : lines;
@@ -82,7 +83,7 @@ internal sealed class AuditGuard(
     {
         var known = await store.ReadSecretsAsync(login[0], RequestKind.SerializableRead, LookupTimeout, http.RequestAborted);
         var user = known.Users is [var found] ? found : null;
-        if (await logins.IsRightAsync(login[0], login[^1], user?.PasswordHash ?? default, http.Connection.RemoteIpAddress))
+        if (await logins.IsCorrectAsync(login[0], login[^1], user?.PasswordHash ?? default, http.Connection.RemoteIpAddress))
         {
             return user!.IsRoot;
         }

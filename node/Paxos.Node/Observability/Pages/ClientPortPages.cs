@@ -16,8 +16,8 @@ using static Paxos.Node.Observability.Pages.WebEndpoints;
 namespace Paxos.Node.Observability.Pages;
 
 /// <summary>
-/// The pages that etcd serves on its client port for probes, load balancers and collectors: <c>/health</c>, <c>/livez</c>, <c>/readyz</c>,
-/// <c>/version</c>, <c>/metrics</c>. A health check is a read of the store, unless a put has just shown more than that would.
+/// The pages that etcd serves on its client port for probes, load balancers and collectors: <c>/health</c>, <c>/livez</c>,
+/// <c>/readyz</c>, <c>/version</c>, <c>/metrics</c>. A health check is a read of the store, unless a put has just succeeded.
 /// </summary>
 internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, INodeStatusSource status, NodeMeters meters)
 {
@@ -85,7 +85,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
         var isHealthy = true;
         foreach (var check in checks.Where(check => selected is null ? !query["exclude"].Contains(check) : check == selected))
         {
-            // A node that waits for a quorum lives: restarting it would not help.
+            // A node that waits for a quorum is alive: restarting it would not help.
             var reason = name == "livez" && !requests.IsOpen ? string.Empty : await CheckAsync(check, http.RequestAborted);
             isHealthy &= reason.Length == 0;
             text.Append(reason.Length == 0 ? $"[+]{check} ok\n" : $"[-]{check} failed: {reason}\n");
@@ -104,7 +104,7 @@ internal sealed class ClientPortPages(EtcdStore store, ClientRequests requests, 
         _ => await ReadAsync(isSerializable: check == SerializableRead, AllAlarms, cancellationToken),
     };
 
-    // The reason of a failure; empty when the store answers and has no alarms, apart from the excluded ones.
+    // The reason of a failure; empty when the store responds and has no alarms, apart from the excluded ones.
     private async Task<string> ReadAsync(bool isSerializable, string[] excluded, CancellationToken cancellationToken)
     {
         if (store.HasRecentPut || !requests.IsOpen)

@@ -14,24 +14,24 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Observability.Pages;
 
-/// <summary>What the page at <c>/</c> asks of its node. All of it is read-only.</summary>
-/// <param name="questions">Null unless this is a client node. Other nodes pass questions about the store on to one.</param>
+/// <summary>The read-only HTTP API behind the web UI at <c>/</c>.</summary>
+/// <param name="queries">Null unless this is a client node. Other nodes forward store queries to one.</param>
 internal sealed class ClusterEndpoints(
-    INodeStatusSource status, ActivityService activity, MemberCalls members, NodeOptions options, PageQueries? questions = null)
+    INodeStatusSource status, ActivityService activity, MemberCalls members, NodeOptions options, PageQueries? queries = null)
 {
     public const string LogPath = "/api/log";
     public const string NodeLogPath = "/nodes/{name}/logs/stream";
 
-    /// <summary>A browser lets another site send this header only with a consent that the node never gives.</summary>
+    /// <summary>Prevents CSRF: a browser sends this header cross-site only with CORS consent, which the node never gives.</summary>
     public const string PageHeader = "Paxos-Page";
 
-    /// <summary>Questions that are answered at once. An answer may take a few megabytes.</summary>
-    private const int QuestionsMax = 16;
+    /// <summary>The limit on concurrent queries. A response may take a few megabytes.</summary>
+    private const int QueriesMax = 16;
 
-    private const int QuestionBytesMax = 16 << 10;
+    private const int QueryBytesMax = 16 << 10;
 
     /// <summary>Enough for the usage of a store of many gigabytes.</summary>
-    private static readonly TimeSpan QuestionTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(30);
 
     private readonly PageResponses responses = new();
     private int running;
@@ -46,22 +46,22 @@ internal sealed class ClusterEndpoints(
         group.Map(LogPath, http => RespondAsync(http, ReadLogAsync));
         foreach (var name in PageQueries.Names)
         {
-            group.Map($"/api/{name}", http => AskAsync(http, name));
+            group.Map($"/api/{name}", http => QueryAsync(http, name));
         }
     }
 
-    // A site can let its own name point to this node, and a browser then takes the page for that site's. An address cannot be taken over.
+    // Prevents DNS rebinding: another site can point its name at this node, but cannot take over an IP address.
     private static bool IsOwnHost(HostString host) =>
         host.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || IPAddress.TryParse(host.Host, out _);
 
-    private static async Task<string> ReadQuestionAsync(HttpContext http)
+    private static async Task<string> ReadQueryAsync(HttpContext http)
     {
         if (!HttpMethods.IsPost(http.Request.Method) || !http.Request.Headers.ContainsKey(PageHeader))
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, $"This path takes a POST with the header {PageHeader}."));
+            throw new RpcException(new Status(StatusCode.InvalidArgument, $"This path requires a POST with the header {PageHeader}."));
         }
 
-        http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = QuestionBytesMax;
+        http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = QueryBytesMax;
         try
         {
             using var reader = new StreamReader(http.Request.Body, Encoding.UTF8);
@@ -69,7 +69,7 @@ internal sealed class ClusterEndpoints(
         }
         catch (BadHttpRequestException)
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, $"A question has at most {QuestionBytesMax} bytes."));
+            throw new RpcException(new Status(StatusCode.InvalidArgument, $"A query is limited to {QueryBytesMax} bytes."));
         }
     }
 
@@ -80,33 +80,34 @@ internal sealed class ClusterEndpoints(
         return (written is { } known && ReferenceEquals(known.Item1, last) ? known : written = new(last, NodeJson.Serialize(last))).Item2;
     }
 
-    private async Task RespondAsync(HttpContext http, Func<string, ServerCallContext, Task<string>> answer)
+    private async Task RespondAsync(HttpContext http, Func<string, ServerCallContext, Task<string>> respond)
     {
         WebEndpoints.SetSecurityHeaders(http.Response);
         try
         {
-            await responses.WriteAsync(http, await ComputeAsync(await ReadQuestionAsync(http), http, answer));
+            await responses.WriteAsync(http, await ComputeAsync(await ReadQueryAsync(http), http, respond));
         }
         catch (RpcException failure)
         {
-            // With 401 a browser would forget the page's own password.
+            // With 401 a browser would forget the web UI's own password.
             var code = failure.StatusCode == StatusCode.Unauthenticated ? StatusCode.PermissionDenied : failure.StatusCode;
             http.Response.StatusCode = JsonErrors.HttpCode(code);
             await WebEndpoints.WriteAsync(http, "application/json", JsonErrors.ForResponse(failure.Status));
         }
     }
 
-    // A question counts only while the node works on it, and not while its caller sends or reads.
-    private async Task<string> ComputeAsync(string question, HttpContext http, Func<string, ServerCallContext, Task<string>> answer)
+    // A query counts only while the node works on it, and not while its caller sends or reads.
+    private async Task<string> ComputeAsync(string query, HttpContext http, Func<string, ServerCallContext, Task<string>> respond)
     {
         try
         {
-            if (Interlocked.Increment(ref running) > QuestionsMax)
+            if (Interlocked.Increment(ref running) > QueriesMax)
             {
-                throw new RpcException(new Status(StatusCode.Unavailable, $"{options.Name} answers {QuestionsMax} questions at a time."));
+                throw new RpcException(new Status(StatusCode.Unavailable,
+                    $"{options.Name} serves at most {QueriesMax} queries at a time. Retry later."));
             }
 
-            return await answer(question, new HttpCallContext(http, DateTime.MaxValue));
+            return await respond(query, new HttpCallContext(http, DateTime.MaxValue));
         }
         finally
         {
@@ -121,15 +122,15 @@ internal sealed class ClusterEndpoints(
         return JsonMessages.Format(await activity.GetLog(request, context));
     }
 
-    private Task AskAsync(HttpContext http, string name) => RespondAsync(http, (json, context) => AskAsync(name, json, context));
+    private Task QueryAsync(HttpContext http, string name) => RespondAsync(http, (json, context) => QueryAsync(name, json, context));
 
-    private async Task<string> AskAsync(string name, string json, ServerCallContext context)
+    private async Task<string> QueryAsync(string name, string json, ServerCallContext context)
     {
         var request = context.GetHttpContext().Request;
-        var question = new PageQuestion { Name = name, Json = json, WithoutUsers = options.ShowsKeys && IsOwnHost(request.Host) };
-        if (questions is not null)
+        var query = new PageQuestion { Name = name, Json = json, WithoutUsers = options.ShowsKeys && IsOwnHost(request.Host) };
+        if (queries is not null)
         {
-            return await questions.AnswerAsync(question, context);
+            return await queries.RespondAsync(query, context);
         }
 
         Metadata headers = request.Headers[Credentials.TokenHeader] is [{ } token] ? [new(Credentials.TokenHeader, token)] : [];
@@ -139,8 +140,8 @@ internal sealed class ClusterEndpoints(
         {
             try
             {
-                var call = new CallOptions(headers, DateTime.UtcNow + QuestionTimeout, context.CancellationToken);
-                return (await members.AskAsync(client.Name, (node, it) => node.AskStoreAsync(question, it), call)).Json;
+                var call = new CallOptions(headers, DateTime.UtcNow + QueryTimeout, context.CancellationToken);
+                return (await members.CallAsync(client.Name, (node, it) => node.AskStoreAsync(query, it), call)).Json;
             }
             catch (RpcException refusal) when (refusal.StatusCode is StatusCode.Unavailable or StatusCode.Unimplemented)
             {

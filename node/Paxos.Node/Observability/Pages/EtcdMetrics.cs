@@ -49,7 +49,7 @@ internal static class EtcdMetrics
         text.Gauge("etcd_server_has_leader", "1 while this node knows a leader.", status.Leader is null ? 0 : 1);
         text.Gauge("etcd_server_is_leader", "1 while this node leads.", status.Leader == status.Name ? 1 : 0);
         text.Gauge("etcd_server_is_learner", "1 while this member waits for its promotion.", status.AwaitsPromotion ? 1 : 0);
-        text.Counter("etcd_server_leader_changes_seen_total", "Leaders that this node has seen begin.", meters.LeaderChanges.Value);
+        text.Counter("etcd_server_leader_changes_seen_total", "Leader changes that this node has seen.", meters.LeaderChanges.Value);
         text.Gauge("etcd_server_proposals_committed_total", "Slots known to be chosen; each holds a batch.", status.ChosenSlot);
         text.Gauge("etcd_server_proposals_applied_total", "Slots known to be applied.", status.AppliedSlot);
         text.Gauge(
@@ -73,10 +73,10 @@ internal static class EtcdMetrics
 
     private static void WriteClient(PrometheusText text, ClientStatus client, NodeMeters meters)
     {
-        text.Gauge("etcd_server_proposals_pending", "Writes that wait for their answer at this node.", client.PendingWrites);
-        text.Counter("etcd_server_proposals_failed_total", "Writes that the store did not answer.", client.FailedWritesTotal);
-        text.Counter("etcd_server_health_success", "Good answers of /health.", meters.HealthSuccesses.Value);
-        text.Counter("etcd_server_health_failures", "Bad answers of /health.", meters.HealthFailures.Value);
+        text.Gauge("etcd_server_proposals_pending", "Writes pending at this node.", client.PendingWrites);
+        text.Counter("etcd_server_proposals_failed_total", "Writes that got no response from the store.", client.FailedWritesTotal);
+        text.Counter("etcd_server_health_success", "Successful /health checks.", meters.HealthSuccesses.Value);
+        text.Counter("etcd_server_health_failures", "Failed /health checks.", meters.HealthFailures.Value);
         text.Counter("etcd_network_client_grpc_received_bytes_total", "Bytes of HTTP/2 from clients.", meters.ClientReceivedBytes.Value);
         text.Counter("etcd_network_client_grpc_sent_bytes_total", "Bytes of HTTP/2 to clients.", meters.ClientSentBytes.Value);
     }
@@ -100,13 +100,13 @@ internal static class EtcdMetrics
 
     private static void WriteCalls(PrometheusText text, IReadOnlyList<CallMeter> calls)
     {
-        text.Counter("grpc_server_started_total", "Calls of etcd's API that have begun.");
+        text.Counter("grpc_server_started_total", "Calls of etcd's API that have started.");
         foreach (var call in calls)
         {
             text.Sample(call.Started.Value, LabelsOf(call.Method));
         }
 
-        text.Counter("grpc_server_handled_total", "Calls of etcd's API that have ended, by status.");
+        text.Counter("grpc_server_handled_total", "Calls of etcd's API that have completed, by status.");
         foreach (var call in calls)
         {
             foreach (var code in Enum.GetValues<StatusCode>().Where(code => AlwaysListed.Contains(code) || call.CountHandled(code) > 0))

@@ -41,17 +41,17 @@ internal static class MetricsPage
         text.Gauge("paxos_ready", "1 when the node can do its role's work.", Flag(status.Ready));
         text.Gauge("paxos_condition", "1 for the condition that the node is in, 0 for all others.")
             .StateSet("condition", Enum.GetValues<NodeCondition>(), status.Condition);
-        text.Gauge("paxos_service_state", "1 for how the whole cluster serves, as this node judges, 0 for the others.")
+        text.Gauge("paxos_service_state", "1 for the cluster's service state as this node evaluates it, 0 for the others.")
             .StateSet("state", Enum.GetValues<ClusterHealthState>(), status.Service.State);
         text.Gauge("paxos_service_may_fail", "How many nodes of any kind may fail at once.", status.Service.MayFail);
-        text.Gauge("paxos_write_limit", "1 for the limit that refuses writes, with the node that has it; None while they are taken.");
+        text.Gauge("paxos_write_limit", "1 for the limit that refuses writes, with the node that has it; None while they are accepted.");
         foreach (var limit in Enum.GetValues<LimitKind>())
         {
             var isReached = limit == status.Writes.Limit;
             text.Sample(Flag(isReached), ("limit", limit.ToString()), ("member", isReached ? status.Writes.Node : ""));
         }
 
-        text.Gauge("paxos_alarm", "1 for an alarm of the store, until a person ends it.");
+        text.Gauge("paxos_alarm", "1 for an alarm of the store, until it is disarmed.");
         foreach (var alarm in Enum.GetValues<AlarmKind>().Select(NodeStatus.NameOf))
         {
             text.Sample(Flag(status.Alarms.Contains(alarm)), ("alarm", alarm));
@@ -117,7 +117,7 @@ internal static class MetricsPage
         text.Gauge("paxos_acceptor_chosen_slot", "The last slot that it knows to be chosen.", acceptor.ChosenTo);
         text.Gauge("paxos_acceptor_trimmed_slot", "The last slot whose votes were trimmed.", acceptor.TrimmedTo);
         text.Gauge("paxos_acceptor_active", "1 when its disk is in the configuration.", Flag(acceptor.DiskState == "Active"));
-        text.Gauge("paxos_acceptor_no_space", "1 while it cannot vote for want of disk.", Flag(acceptor.SpaceState != "Ok"));
+        text.Gauge("paxos_acceptor_no_space", "1 while it cannot vote because its disk is full.", Flag(acceptor.SpaceState != "Ok"));
         text.Gauge("paxos_acceptor_faulty_slots", "Damaged slots not yet repaired.", acceptor.FaultySlots);
         text.Gauge("paxos_acceptor_journal_bytes", "Bytes of the journal on disk.", acceptor.JournalBytes);
         if (acceptor.DiskFullInSeconds is { } left)
@@ -129,7 +129,7 @@ internal static class MetricsPage
         text.Gauge("paxos_acceptor_fsync_last_seconds", "How long the newest fsync took.", Seconds(acceptor.FsyncLastMs));
         text.Gauge(
             "paxos_acceptor_fsync_under_way_seconds",
-            "How long an fsync has been under way; 0 when none is.",
+            "How long an fsync has been in flight; 0 when none is.",
             Seconds(acceptor.FsyncUnderWayMs));
         text.Gauge("paxos_acceptor_fsync_max_seconds", "How long the slowest fsync took.", Seconds(acceptor.FsyncMaxMs));
     }
@@ -141,7 +141,8 @@ internal static class MetricsPage
             return;
         }
 
-        text.Gauge("paxos_archive_healthy", "1 while the state of twice the interval ago could be restored.", Flag(archive.Healthy));
+        text.Gauge("paxos_archive_healthy",
+            "1 while the recovery point (RPO) is within twice the archive interval.", Flag(archive.Healthy));
         text.Gauge("paxos_archive_uploads", "1 on the learner that uploads.", Flag(archive.Uploads));
         text.Gauge("paxos_archive_slot", "The slot up to which the archive has every write.", archive.ArchivedSlot);
         text.Gauge("paxos_archive_lag_seconds", "The age of the oldest slot that it lacks.", Seconds(archive.LagMilliseconds));
@@ -150,7 +151,7 @@ internal static class MetricsPage
         text.Gauge("paxos_archive_damaged", "1 while the newest state needs an object that is damaged or missing.", Flag(archive.Damaged));
         text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or came to no result.", Flag(archive.IsVerificationMissing));
         text.Counter("paxos_archive_uploaded_bytes_total", "Bytes that this learner has uploaded.", archive.UploadedBytes);
-        text.Counter("paxos_archive_gaps_total", "How often this learner has met a gap or damage, or begun a timeline.", archive.Gaps);
+        text.Counter("paxos_archive_gaps_total", "Gaps, damage and new timelines that this learner has encountered.", archive.Gaps);
 
         static long UnixTime(DateTimeOffset? date) => date?.ToUnixTimeSeconds() ?? 0;
     }
@@ -170,29 +171,30 @@ internal static class MetricsPage
         text.Gauge("paxos_learner_sessions", "Client sessions that the replicated state remembers.", learner.Sessions);
         text.Gauge(
             "paxos_learner_lease_overdue_seconds",
-            "For how long a lease has been due by its own clock while cluster time stood still.",
+            "How long a lease's expiry is overdue by the learner's clock while cluster time is stalled.",
             learner.LeaseOverdueMilliseconds / 1_000.0);
         text.Gauge("paxos_learner_store_bytes", "Bytes of keys and values, old revisions included.", learner.StoreBytes);
         text.Gauge("paxos_learner_snapshot_slot", "The last slot in its newest durable snapshot.", learner.SnapshotSlot);
         text.Gauge("paxos_learner_snapshot_bytes", "Bytes of its newest durable snapshot.", learner.SnapshotBytes);
         text.Gauge(
             "paxos_learner_snapshot_failed",
-            "1 while there is no room for a new snapshot.",
+            "1 while there is no disk space for a new snapshot.",
             Flag(learner.SnapshotState == "Failed"));
         WriteValues(text, learner.Values ?? new(0, 0, 0, 0, 0, 0, new(0, 0, 0, 0, 0, false, string.Empty)));
     }
 
     private static void WriteValues(PrometheusText text, ValuesStatus values)
     {
-        text.Gauge("paxos_learner_value_bytes", "Bytes of the values that it keeps apart, in value files.", values.Bytes);
-        text.Gauge("paxos_learner_value_cached_bytes", "The part of those that is in memory.", values.CachedBytes);
+        text.Gauge("paxos_learner_value_bytes", "Bytes of separated values, which are stored in value files.", values.Bytes);
+        text.Gauge("paxos_learner_value_cached_bytes", "Bytes of separated values that are cached in memory.", values.CachedBytes);
         text.Gauge("paxos_learner_value_file_bytes", "Bytes of its value files, with dead values.", values.Files.FileBytes);
         text.Gauge("paxos_learner_values_missing", "Values that are damaged, or have not come from another learner yet.", values.Missing);
         text.Gauge(
             "paxos_learner_values_lost", "Missing values that no running learner has.", values.Files.AreMissingLost ? values.Missing : 0);
         text.Counter(
-            "paxos_learner_value_reads_total", "Values that were read from the files, except for large answers.", values.Files.Reads);
-        text.Counter("paxos_learner_value_packed_bytes_total", "Bytes of values that were written anew.", values.Files.PackedBytes);
+            "paxos_learner_value_reads_total", "Values that were read from the files, except for large responses.", values.Files.Reads);
+        text.Counter("paxos_learner_value_packed_bytes_total",
+            "Bytes of values rewritten by garbage collection.", values.Files.PackedBytes);
         text.Counter("paxos_learner_values_damaged_total", "Values that were found damaged.", values.Files.Damaged);
     }
 
@@ -205,7 +207,7 @@ internal static class MetricsPage
 
         text.Gauge("paxos_quota_fullest_ratio", "How much of its quota the fullest prefix uses; 0 without quotas.", quotas.Fullest);
         WriteEach("paxos_quota_limit_bytes", "The quota of a prefix.", use => use.Quota.BytesMax);
-        WriteEach("paxos_quota_used_bytes", "What the present keys of that prefix take.", use => use.Bytes);
+        WriteEach("paxos_quota_used_bytes", "Bytes of the current keys under a prefix with a quota.", use => use.Bytes);
 
         void WriteEach(string name, string help, Func<QuotaUse, long> read)
         {
@@ -225,8 +227,8 @@ internal static class MetricsPage
         }
 
         text.Gauge("paxos_client_sessions", "Sessions that the client node holds.", client.Sessions);
-        text.Gauge("paxos_client_pending", "Requests that wait for their answer.", client.Pending);
-        text.Counter("paxos_client_requests_total", "Requests taken.", client.RequestsTotal);
+        text.Gauge("paxos_client_pending", "Requests that wait for their response.", client.Pending);
+        text.Counter("paxos_client_requests_total", "Requests accepted.", client.RequestsTotal);
         text.Counter("paxos_client_failures_total", "Requests that ended in an error.", client.FailuresTotal);
     }
 
@@ -246,7 +248,8 @@ internal static class MetricsPage
             }
         }
 
-        WritePairs("paxos_certificate_start_timestamp_seconds", "When it became valid.", pair => pair.NotBefore.ToUnixTimeSeconds());
+        WritePairs("paxos_certificate_start_timestamp_seconds",
+            "When the certificate became valid.", pair => pair.NotBefore.ToUnixTimeSeconds());
         WritePairs("paxos_certificate_end_timestamp_seconds", "When the certificate expires.", pair => pair.NotAfter.ToUnixTimeSeconds());
         WritePairs("paxos_certificate_refused", "1 while a changed file is not in use.", pair => Flag(pair.Refused is not null));
         text.Gauge("paxos_connections", "Open connections, with those dialled to other nodes.");
@@ -255,7 +258,7 @@ internal static class MetricsPage
             text.Sample(plain, ("port", port), ("tls", "no")).Sample(tls.TlsConnections[port], ("port", port), ("tls", "yes"));
         }
 
-        text.Counter("paxos_tls_refused_total", "Connections that were refused, or ended for their certificate.");
+        text.Counter("paxos_tls_refused_total", "Connections that were refused, or closed because of their certificate.");
         foreach (var refused in tls.RefusedConnections)
         {
             text.Sample(refused.Count, ("port", refused.Port), ("reason", refused.Reason));
@@ -288,12 +291,12 @@ internal static class MetricsPage
 
         text.Gauge("paxos_memory_limit_bytes", "Memory that the process may take; the label says what sets it.")
             .Sample(memory.LimitBytes, ("source", memory.Source.ToString()));
-        text.Gauge("paxos_memory_heap_limit_bytes", "The part of it for the collected heap.", memory.HeapLimitBytes);
+        text.Gauge("paxos_memory_heap_limit_bytes", "The part of the memory limit for the managed heap.", memory.HeapLimitBytes);
         text.Gauge("paxos_memory_heap_bytes", "What the heap held after the last full collection.", memory.HeapBytes);
         if (memory.Callers is { } callers)
         {
-            text.Gauge("paxos_memory_caller_bytes", "What applications' connections, streams and watches are charged.", callers.Bytes);
-            text.Gauge("paxos_memory_caller_limit_bytes", "What they may take beside the present store.", callers.LimitBytes);
+            text.Gauge("paxos_memory_caller_bytes", "Memory charged to client connections, streams and watches.", callers.Bytes);
+            text.Gauge("paxos_memory_caller_limit_bytes", "The limit on that memory at the store's current size.", callers.LimitBytes);
             text.Counter("paxos_memory_caller_refusals_total", "Connections, streams and watches that did not fit.", callers.Refusals);
         }
 
@@ -312,7 +315,7 @@ internal static class MetricsPage
 
     private static void WriteProcess(PrometheusText text, NodeStatus status)
     {
-        text.Counter("process_cpu_seconds_total", "Processor time, user and system.", Environment.CpuUsage.TotalTime.TotalSeconds);
+        text.Counter("process_cpu_seconds_total", "CPU time, user and system.", Environment.CpuUsage.TotalTime.TotalSeconds);
         text.Gauge("process_resident_memory_bytes", "Memory that the process occupies.", status.ResidentBytes);
         text.Gauge("process_start_time_seconds", "When the process started, since 1970.").Sample(
             Seconds(status.StartedAt.ToUnixTimeMilliseconds()));

@@ -4,10 +4,10 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Observability.Pages;
 
-/// <summary>Asks for the password or a certificate before a page. Every node can check both, also one that knows no users.</summary>
+/// <summary>Requires the web UI password or a client certificate. Every node can check both, even one that knows no users.</summary>
 internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
 {
-    /// <summary>Takes the place of Authorization behind Kubernetes' API server, whose proxy removes that header.</summary>
+    /// <summary>Replaces Authorization behind Kubernetes' API server, whose proxy removes that header.</summary>
     public const string ProxiedHeader = "Paxos-Authorization";
 
     public const string Challenge = "Basic realm=\"paxos\", charset=\"UTF-8\"";
@@ -15,10 +15,10 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
     /// <summary>How the paths of probes begin. A page that is not named here is guarded.</summary>
     private static readonly string[] Probes = ["healthz", "readyz", "health", "livez", "version"];
 
-    /// <summary>Whether a probe's caller may not see the page, and so is told no reasons.</summary>
-    public static bool IsStranger(HttpContext context) => context.Features.Get<Stranger>() is not null;
+    /// <summary>Whether a probe's caller is unauthenticated, and so gets no details.</summary>
+    public static bool IsAnonymous(HttpContext context) => context.Features.Get<Anonymous>() is not null;
 
-    /// <summary>Whether the caller has the page's password, which only administrators and their collectors have.</summary>
+    /// <summary>Whether the caller has the web UI's password, which only administrators and their collectors have.</summary>
     public static bool HasShownPassword(HttpContext context) => context.Features.Get<Administrator>() is not null;
 
     public static string AuthorizationOf(HttpContext context) =>
@@ -47,7 +47,7 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
             return page(context);
         }
 
-        context.Features.Set(new Stranger());
+        context.Features.Set(new Anonymous());
         return isProbe ? page(context) : RefuseAsync(context);
     }
 
@@ -80,7 +80,7 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
             context, WebEndpoints.PlainText, $"This page needs the user {WebPassword.User} with the password of web-password-file.\n");
     }
 
-    private sealed class Stranger;
+    private sealed class Anonymous;
 
     private sealed class Administrator;
 }

@@ -1,8 +1,7 @@
 namespace Paxos.Node.Observability.Pages;
 
 /// <summary>
-/// Bounds the large responses to the page that wait for their readers. The oldest gives way to a new one, so readers that do not read keep
-/// nobody out. May be used from any thread.
+/// Limits the large web UI responses in flight. The oldest is aborted for a new one, so stalled readers cannot block others. Thread-safe.
 /// </summary>
 internal sealed class PageResponses
 {

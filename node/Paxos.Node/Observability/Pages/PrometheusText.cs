@@ -15,10 +15,10 @@ internal sealed class PrometheusText
     private readonly StringBuilder text = new();
     private string family = "";
 
-    /// <summary>Begins a metric that can go up and down; its samples follow.</summary>
+    /// <summary>Starts a metric that can go up and down; its samples follow.</summary>
     public PrometheusText Gauge(string name, string help) => Family(name, "gauge", help);
 
-    /// <summary>Begins a metric that only grows while the process runs; its samples follow.</summary>
+    /// <summary>Starts a metric that only grows while the process runs; its samples follow.</summary>
     public PrometheusText Counter(string name, string help) => Family(name, "counter", help);
 
     /// <summary>A metric that can go up and down, with one sample without labels.</summary>
@@ -27,13 +27,13 @@ internal sealed class PrometheusText
     /// <summary>A metric that only grows while the process runs, with one sample without labels.</summary>
     public PrometheusText Counter(string name, string help, double value) => Counter(name, help).Sample(value);
 
-    /// <summary>Adds a sample to the metric that was begun last.</summary>
+    /// <summary>Adds a sample to the metric that was started last.</summary>
     public PrometheusText Sample(double value, params ReadOnlySpan<(string Name, string Value)> labels) => Line("", value, labels);
 
-    /// <summary>Begins a histogram; its <see cref="Samples"/> follow.</summary>
+    /// <summary>Starts a histogram; its <see cref="Samples"/> follow.</summary>
     public PrometheusText Histogram(string name, string help) => Family(name, "histogram", help);
 
-    /// <summary>Adds buckets, sum and count to the histogram that was begun last.</summary>
+    /// <summary>Adds buckets, sum and count to the histogram that was started last.</summary>
     public void Samples(DurationHistogram histogram, params ReadOnlySpan<(string Name, string Value)> labels)
     {
         var buckets = histogram.ReadCumulative().ToList();

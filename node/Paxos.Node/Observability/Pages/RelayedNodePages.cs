@@ -9,7 +9,7 @@ using Paxos.Node.Telemetry.Logging;
 namespace Paxos.Node.Observability.Pages;
 
 /// <summary>
-/// The page of any member below <c>/nodes/NAME/</c>, for a browser that reaches only this node. Its log is without the audit.
+/// Proxies any member's status page at <c>/nodes/NAME/</c>, for a browser that reaches only this node. Audit lines are omitted.
 /// </summary>
 internal sealed class RelayedNodePages(
     INodeStatusSource status, ActivityService activity, MemberCalls members, IHostApplicationLifetime lifetime, TimeProvider timeProvider)
@@ -30,7 +30,7 @@ internal sealed class RelayedNodePages(
             group.Map(path, http => WebEndpoints.RespondAsync(http, _ => RespondAsync(http, write)));
     }
 
-    // The page asks for what lies beside it, so its address must end with a slash.
+    // The status page uses relative URLs, so its address must end with a slash.
     private static Task WritePageAsync(HttpContext http, string name)
     {
         if (http.Request.Path.Value!.EndsWith('/'))
@@ -67,7 +67,7 @@ internal sealed class RelayedNodePages(
         }
         catch (Exception failure) when (failure is RpcException or OperationCanceledException)
         {
-            // The reader or the member has gone, or this node stops. The page connects again.
+            // The reader or the member has gone, or this node stops. The web UI connects again.
         }
     }
 
@@ -76,10 +76,10 @@ internal sealed class RelayedNodePages(
         var options = members.OptionsFor(name);
         await WebEndpoints.WriteAsync(http, "application/json", name == status.Current.Name
             ? NodeJson.Serialize(status.Current)
-            : (await members.AskAsync(name, (node, it) => node.GetNodeStatusAsync(new(), it), options)).Json);
+            : (await members.CallAsync(name, (node, it) => node.GetNodeStatusAsync(new(), it), options)).Json);
     }
 
-    // The page drops the lines that it has already, so a stream always begins with the whole log.
+    // The web UI drops the lines that it has already, so a stream always begins with the whole log.
     private async Task WriteLogAsync(HttpContext http, string name)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
@@ -94,9 +94,9 @@ internal sealed class RelayedNodePages(
             LogStream.SetHeaders(http.Response);
             while (!HttpMethods.IsHead(http.Request.Method))
             {
-                var log = await activity.GetLog(request, new HttpCallContext(http, DateTime.MaxValue)) is { Missing.Count: 0 } answer
-                    ? answer
-                    : throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not answer."));
+                var log = await activity.GetLog(request, new HttpCallContext(http, DateTime.MaxValue)) is { Missing.Count: 0 } response
+                    ? response
+                    : throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not respond."));
                 await http.Response.WriteAsync(Format(log, request.After.FirstOrDefault()?.Instance), ending.Token);
                 request.After.Clear();
                 request.After.Add(log.Positions);

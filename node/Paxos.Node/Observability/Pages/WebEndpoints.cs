@@ -22,7 +22,7 @@ internal sealed record NodeWebOptions
 }
 
 /// <summary>
-/// The web port: the pages, the log, the status, the metrics and the two probes. Everything is read-only and answers GET and HEAD.
+/// The web port: the pages, the log, the status, the metrics and the two probes. Everything is read-only and serves GET and HEAD.
 /// </summary>
 internal sealed class WebEndpoints
 {
@@ -83,13 +83,13 @@ internal sealed class WebEndpoints
 
     public static Task WriteAsync(HttpContext context, string contentType, string text)
     {
-        // With a length the answer leaves in one write. In chunks its end would follow in a second one.
+        // With a length the response leaves in one write. In chunks its end would follow in a second one.
         context.Response.ContentType = contentType;
         context.Response.ContentLength = System.Text.Encoding.UTF8.GetByteCount(text);
         return context.Response.WriteAsync(text, context.RequestAborted);
     }
 
-    /// <summary>Answers GET and HEAD, with the headers of every page.</summary>
+    /// <summary>Serves GET and HEAD, with the headers of every page.</summary>
     public static async Task RespondAsync(HttpContext context, RequestDelegate handler)
     {
         var method = context.Request.Method;
@@ -102,7 +102,7 @@ internal sealed class WebEndpoints
 
         context.Response.Headers.Allow = "GET, HEAD";
         await WriteErrorAsync(
-            context, StatusCodes.Status405MethodNotAllowed, $"{context.Request.Path} answers GET and HEAD. The method was {method}.");
+            context, StatusCodes.Status405MethodNotAllowed, $"{context.Request.Path} supports GET and HEAD. The method was {method}.");
     }
 
     public static void SetSecurityHeaders(HttpResponse response)
@@ -166,8 +166,10 @@ internal sealed class WebEndpoints
             : WriteErrorAsync(
                 context,
                 StatusCodes.Status503ServiceUnavailable,
-                PageGuard.IsStranger(context) ? "stuck" : $"The node's loop must report every {(long)options.ReportAgeMax.TotalSeconds} s. "
-                    + $"Its last report is {(long)age.TotalSeconds} s old.");
+                PageGuard.IsAnonymous(context)
+                    ? "stuck"
+                    : $"The node's loop must report every {(long)options.ReportAgeMax.TotalSeconds} s. "
+                        + $"Its last report is {(long)age.TotalSeconds} s old.");
     }
 
     private Task WriteReadinessAsync(HttpContext context)
@@ -175,7 +177,7 @@ internal sealed class WebEndpoints
         // A node that can do its part stays ready while the cluster does not serve, because people need the nodes to repair the cluster.
         // The rest of the text is for them.
         var current = status.Current;
-        if (PageGuard.IsStranger(context))
+        if (PageGuard.IsAnonymous(context))
         {
             return current.Ready
                 ? WriteAsync(context, PlainText, "ready\n")
@@ -196,7 +198,7 @@ internal sealed class WebEndpoints
     {
         SetSecurityHeaders(context.Response);
         var known = string.Join("\n", handlers.Keys.Order(StringComparer.Ordinal));
-        return WriteErrorAsync(context, StatusCodes.Status404NotFound, $"There is nothing at this path. There is:\n{known}");
+        return WriteErrorAsync(context, StatusCodes.Status404NotFound, $"There is nothing at this path. The paths are:\n{known}");
     }
 
     public static Task WriteErrorAsync(HttpContext context, int statusCode, string text)

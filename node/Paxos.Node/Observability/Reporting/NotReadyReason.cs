@@ -29,15 +29,15 @@ internal sealed record NotReadyReason(NodeCondition Condition, string Reason, st
                 isClientStarting ? NodeOptions.NameOf(Role.Client) : "");
         }
 
-        return role is Acceptor && hosted.Disk is { Statistics.SyncUnderWay: var time } disk && time >= disk.StalledAfter
+        return role is Acceptor && hosted.Disk is { Statistics.SyncInFlight: var time } disk && time >= disk.StalledAfter
             ? DiskStalled(time)
             : null;
     }
 
-    /// <summary>The reason of an acceptor whose disk does not answer.</summary>
+    /// <summary>The reason of an acceptor whose disk does not respond.</summary>
     public static NotReadyReason DiskStalled(TimeSpan time) => new(
         NodeCondition.DiskStalled,
-        $"a sync of the disk has been under way for {(long)time.TotalSeconds} s; until it ends this acceptor does not vote",
+        $"a disk sync has been running for {(long)time.TotalSeconds} s; this acceptor does not vote until it completes",
         ReportedCondition.FormatRoundedDown(time));
 
     private static NodeCondition ConditionOf(BaseNode role) => role switch

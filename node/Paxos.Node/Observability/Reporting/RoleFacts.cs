@@ -8,7 +8,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Reporting;
 
-/// <summary>What the roles of a process know, taken together.</summary>
+/// <summary>The combined state of a process's roles, from which its status and gossip are built.</summary>
 /// <param name="Configuration">The newest configuration that one of them knows; null while none has one.</param>
 /// <param name="Leader">The leader's name; empty while none is known.</param>
 /// <param name="Ballot">The highest ballot that any of them knows.</param>
@@ -32,7 +32,7 @@ internal sealed record RoleFacts(
     IReadOnlyList<AlarmKind> Alarms)
 {
     /// <summary>Reads the roles; only the owner of the event loop may call it.</summary>
-    public static RoleFacts FromRoles(IReadOnlyList<HostedRole> roles, long storeRoomBytes)
+    public static RoleFacts FromRoles(IReadOnlyList<HostedRole> roles, long storeCapacityBytes)
     {
         var nodes = roles.Select(hosted => hosted.Role).ToList();
         var proposer = nodes.OfType<Proposer>().FirstOrDefault();
@@ -64,17 +64,17 @@ internal sealed record RoleFacts(
             reasons.Count == 0 ? NodeCondition.Ready : reasons[0].Condition,
             reasons.Count == 0 ? LeaderNotice(proposer) : reasons[0].Reason,
             [.. reasons.Select(reason => new ReportedCondition(reason.Condition.ToString(), reason.Detail)),
-                .. Notices(proposer, alarms, isBeyondRoom: learner?.Store.IndexBytes > storeRoomBytes)],
+                .. Notices(proposer, alarms, exceedsMemory: learner?.Store.IndexBytes > storeCapacityBytes)],
             alarms);
     }
 
     // Conditions that keep no role of this process from its work, but that the other nodes should know.
-    private static IEnumerable<ReportedCondition> Notices(Proposer? proposer, IReadOnlyList<AlarmKind> alarms, bool isBeyondRoom)
+    private static IEnumerable<ReportedCondition> Notices(Proposer? proposer, IReadOnlyList<AlarmKind> alarms, bool exceedsMemory)
     {
         foreach (var alarm in alarms)
         {
             yield return alarm == AlarmKind.StoreFull
-                ? new ReportedCondition(ReportedCondition.StoreFull, isBeyondRoom ? CapacityText.BeyondMemory : "")
+                ? new ReportedCondition(ReportedCondition.StoreFull, exceedsMemory ? CapacityText.BeyondMemory : "")
                 : new ReportedCondition(ReportedCondition.StoreCorrupt);
         }
 
@@ -84,7 +84,7 @@ internal sealed record RoleFacts(
         }
     }
 
-    // The node is ready, but a person should know that the acceptors' disks fill, or what a change of the acceptors waits for.
+    // The node is ready, but an administrator should know that the acceptors' disks fill, or what a change of the acceptors waits for.
     private static string LeaderNotice(Proposer? proposer) => proposer switch
     {
         { TrimWaitsFor.Length: > 0 } => $"trim blocked by {proposer.TrimWaitsFor}",

@@ -39,7 +39,7 @@ internal static class RoleStatusMapping
             JournalGroups = statistics.Groups,
             FsyncLastMs = statistics.LastSync.TotalMilliseconds,
             FsyncMaxMs = statistics.MaxSync.TotalMilliseconds,
-            FsyncUnderWayMs = statistics.SyncUnderWay.TotalMilliseconds,
+            FsyncUnderWayMs = statistics.SyncInFlight.TotalMilliseconds,
             FaultySlots = acceptor.FaultyCount,
             SpaceState = acceptor.HasSpace ? "Ok" : "NoSpace",
             DiskFullInSeconds = (long?)diskFullIn?.TotalSeconds,

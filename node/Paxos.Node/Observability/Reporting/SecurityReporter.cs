@@ -5,12 +5,12 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Observability.Reporting;
 
-/// <summary>The part of the node's status that says how well it is protected. May be used from any thread.</summary>
+/// <summary>The part of the node's status that says how well it is protected. Thread-safe.</summary>
 internal sealed class SecurityReporter(NodeOptions options, NodeCertificates certificates, OpenConnections connections, KnownAccess access)
     : IStatusContributor
 {
     private const string Plaintext =
-        "Users are on over plaintext: passwords and tokens can be read on the way. Use TLS on client and peer ports.";
+        "Authentication is enabled over plaintext: passwords and tokens can be intercepted. Use TLS on client and peer ports.";
 
     public NodeStatus AddTo(NodeStatus status)
     {

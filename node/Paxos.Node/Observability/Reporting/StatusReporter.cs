@@ -90,7 +90,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         this.contributors = contributors;
         this.timeProvider = timeProvider;
         startedAt = timeProvider.GetUtcNow();
-        current = CreateFullStatus() with { Condition = NodeCondition.Starting, Reason = "the process starts", Ready = false };
+        current = CreateFullStatus() with { Condition = NodeCondition.Starting, Reason = "the process is starting", Ready = false };
     }
 
     /// <summary>Set once when the process begins to stop.</summary>
@@ -289,7 +289,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     {
         if (IsStopping)
         {
-            return (NodeCondition.Stopping, "the process stops");
+            return (NodeCondition.Stopping, "the process is shutting down");
         }
 
         if (peerEvents.DuplicateNameAddress is { } other)

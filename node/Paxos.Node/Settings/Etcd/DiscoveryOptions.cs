@@ -2,7 +2,7 @@ using Paxos.Api.Text;
 
 namespace Paxos.Node.Settings.Etcd;
 
-/// <summary>The discovery service that etcd's flags name. This is no record, so that no log line can print the password.</summary>
+/// <summary>The discovery service that etcd's flags name. Not a record, so that no log line can print the password.</summary>
 internal sealed class DiscoveryOptions(GivenFlags flags)
 {
     public const string TokenFlag = "discovery-token";
@@ -32,7 +32,7 @@ internal sealed class DiscoveryOptions(GivenFlags flags)
 
     public TimeSpan RequestTimeout => ReadTimeout("discovery-request-timeout");
 
-    /// <summary>Null if the flags name no service. Mistakes are added to them.</summary>
+    /// <summary>Null if the flags name no service. Errors are added to them.</summary>
     public static DiscoveryOptions? Read(GivenFlags flags)
     {
         foreach (var (given, needed) in Dependencies.Where(pair => flags.Has(pair.Given) && flags.Items(pair.Needed).Length == 0))

@@ -38,7 +38,8 @@ internal sealed record EtcdFlag(string Name, EtcdFlagType Type, string Default =
             _ => null,
         },
         EtcdFlagType.Number => ParseNumber(text)?.ToString(CultureInfo.InvariantCulture),
-        EtcdFlagType.Duration => !DurationText.TryParse(Unsigned(text), out _) ? null : text.StartsWith('-') ? "0" : Unsigned(text),
+        EtcdFlagType.Duration when !DurationText.TryParse(Unsigned(text), out _) => null,
+        EtcdFlagType.Duration => text.StartsWith('-') ? "0" : Unsigned(text),
         _ => text,
     };
 

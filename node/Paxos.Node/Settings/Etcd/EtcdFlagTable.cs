@@ -38,11 +38,12 @@ internal static class EtcdFlagTable
         Honoured("discovery-token", Text, "", "At the first start, finds the members that have this token, in place of initial-cluster"),
         Honoured("discovery-endpoints", Text, "", "The discovery service: a running store with etcd's API"),
         .. Honoured("The login at the discovery service", Of(Text, "discovery-user discovery-password")),
-        .. Honoured("The CAs of the discovery service, and the pair to show it", Of(Text, "discovery-cacert discovery-cert discovery-key")),
+        .. Honoured("The CAs of the discovery service, and the client certificate and key for "
+            + "it", Of(Text, "discovery-cacert discovery-cert discovery-key")),
         Honoured("discovery-insecure-transport", Switch, "true", "If false, or with those files, endpoints without a scheme have TLS"),
         Honoured("discovery-insecure-skip-tls-verify", Switch, "false", "Accepts any certificate of the discovery service"),
         Honoured("discovery-dial-timeout", Duration, "2s", "How long connecting to the discovery service may take, 1s to 1h"),
-        Honoured("discovery-request-timeout", Duration, "5s", "How long it may take to answer, 1s to 1h"),
+        Honoured("discovery-request-timeout", Duration, "5s", "How long the discovery service may take to respond, 1s to 1h"),
     ];
 
     private static EtcdFlag[] Serving() =>
@@ -50,14 +51,16 @@ internal static class EtcdFlagTable
         Honoured("quota-backend-bytes", Number, "0", "The size at which the alarm NOSPACE is raised; 0: 2 GiB; below 0: no limit"),
         Honoured("auto-compaction-mode", Text, "periodic", "Whether the retention is a time (periodic) or a number (revision)"),
         Honoured("auto-compaction-retention", Text, "0", "How much history is kept; 0: all"),
-        Honoured("watch-progress-notify-interval", Duration, "10m", "How often an idle watch that asks for it is told the revision"),
+        Honoured("watch-progress-notify-interval", Duration, "10m",
+            "How often an idle watch receives a progress notification, if it requested them"),
         Honoured("max-txn-ops", Number, "128", "The most operations in a transaction"),
         Honoured("max-request-bytes", Number, "1572864", "The largest request that writes"),
         Honoured("grpc-keepalive-interval", Duration, "2h", "How long a connection may be silent before it is pinged; 0: no pings"),
-        Honoured("grpc-keepalive-timeout", Duration, "20s", "How long the answer may take before the connection is closed; 0: no pings"),
+        Honoured("grpc-keepalive-timeout", Duration, "20s",
+            "How long the response to a ping may take before the connection is closed; 0: no pings"),
         Honoured("enable-grpc-gateway", Switch, "true", "Whether the JSON gateway under /v3 is served"),
         Honoured("log-level", Text, "info", "One of debug, info, warn, error, panic, fatal"),
-        Honoured("warning-unary-request-duration", Duration, "300ms", "Slower calls are logged, one a method in 10 s; 0: none"),
+        Honoured("warning-unary-request-duration", Duration, "300ms", "Slower calls are logged, one per method in 10 s; 0: none"),
         Honoured("debug", Switch, "false", "The same as log-level debug"),
         Honoured("log-format", Text, "json", "Either json, with the keys level, ts, caller and msg, or console"),
         Honoured("log-outputs", Text, "default", "Any of stdout, stderr and files; default and systemd/journal mean stderr"),
@@ -67,22 +70,23 @@ internal static class EtcdFlagTable
 
     private static EtcdFlag[] Security() =>
     [
-        .. Honoured("The pair of client and metrics URLs with https or unixs", Of(Text, "cert-file key-file")),
-        .. Honoured("The pair of peer URLs with https", Of(Text, "peer-cert-file peer-key-file")),
-        .. Honoured("Another pair for dialling members", Of(Text, "peer-client-cert-file peer-client-key-file")),
-        .. Honoured("Callers must show a certificate of one of these CAs", Of(Text, "trusted-ca-file peer-trusted-ca-file")),
+        .. Honoured("The certificate and key for client and metrics URLs with https or unixs", Of(Text, "cert-file key-file")),
+        .. Honoured("The certificate and key for peer URLs with https", Of(Text, "peer-cert-file peer-key-file")),
+        .. Honoured("A separate certificate and key for connecting to members", Of(Text, "peer-client-cert-file peer-client-key-file")),
+        .. Honoured("Callers must present a certificate from one of these CAs", Of(Text, "trusted-ca-file peer-trusted-ca-file")),
         Honoured("client-cert-auth", Switch, "false", "The common name of a client's certificate is its user; needs trusted-ca-file"),
         Honoured("peer-client-cert-auth", Switch, "false", "Needs peer-trusted-ca-file, which implies it"),
-        .. Honoured("Certificates of the list's issuer with its serial numbers are refused", Of(Text, "client-crl-file peer-crl-file")),
+        .. Honoured("A certificate revocation list, matched by issuer and serial number", Of(Text, "client-crl-file peer-crl-file")),
         .. Honoured(
             "A certificate must have one of these names",
             Of(Text, "client-cert-allowed-cn client-cert-allowed-hostname peer-cert-allowed-cn peer-cert-allowed-hostname")),
         Honoured("peer-skip-client-san-verification", Switch, "false", "A member's certificate need not name the address it calls from"),
-        .. Honoured("A self-signed pair in fixtures/ of the data folder; it proves nothing", Of(Switch, "auto-tls peer-auto-tls", "false")),
-        Honoured("self-signed-cert-validity", Number, "1", "Years for which that pair is valid"),
+        .. Honoured("A self-signed certificate in fixtures/ of the data folder; "
+            + "it does not authenticate", Of(Switch, "auto-tls peer-auto-tls", "false")),
+        Honoured("self-signed-cert-validity", Number, "1", "Years for which that certificate is valid"),
         .. Honoured("For clients; members always speak TLS 1.3", Of(Text, "tls-min-version tls-max-version cipher-suites")),
         Honoured("auth-token", Text, "simple", "With simple, use extends a token. Of jwt only ttl is used; the cluster signs all tokens"),
-        Honoured("auth-token-ttl", Number, "0", "Seconds after which an unused simple token ends; 0: a day"),
+        Honoured("auth-token-ttl", Number, "0", "Seconds after which an unused simple token expires; 0: a day"),
         Honoured("bcrypt-cost", Number, "10", "The cost of new password hashes, 4 to 31"),
         .. NoEffect("The JSON gateway needs no connection of its own", Of(Text, "client-cert-file client-key-file")),
     ];
@@ -125,7 +129,7 @@ internal static class EtcdFlagTable
             Of(Switch, "strict-reconfig-check"),
             Of(Number, "max-learners")),
         .. NoEffect("Clients may ping as often as they like", Of(Duration, "grpc-keepalive-min-time")),
-        .. NoEffect("A connection takes 10,000 calls at once", Of(Number, "max-concurrent-streams")),
+        .. NoEffect("A connection accepts 10,000 calls at once", Of(Number, "max-concurrent-streams")),
         .. NoEffect("A port can be opened again at once, and is never shared", Of(Switch, "socket-reuse-address socket-reuse-port")),
         .. NoEffect("No CORS headers are sent; add them in a proxy", Of(Text, "cors")),
         .. NoEffect(

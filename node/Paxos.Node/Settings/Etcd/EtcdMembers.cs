@@ -4,7 +4,9 @@ using System.Text;
 
 namespace Paxos.Node.Settings.Etcd;
 
-/// <summary>This member and the others: from <c>--initial-cluster</c> or a restore at first, and later from the data folder.</summary>
+/// <summary>
+/// Determines this member and its peers: from <c>--initial-cluster</c> or a restore at first, and later from the data folder.
+/// </summary>
 internal sealed class EtcdMembers
 {
     private const string InitialCluster = "initial-cluster";
@@ -45,18 +47,18 @@ internal sealed class EtcdMembers
             CheckFirstStart(listed);
         }
 
-        // One that joins is no acceptor yet. Listed as one, it would keep a single member from being a majority of the list.
+        // One that joins is not an acceptor yet. Listed as one, it would keep a single member from being a majority of the list.
         var known = saved.Count > 0 ? saved : listed.Append(Self).Where(node => !IsJoining || node.Name != name);
         var names = known.Select(node => node.Name).Distinct();
 
-        // An address in the flag wins over a saved one: that is how a whole cluster is told that it has moved.
+        // An address in the flag wins over a saved one: that is how a whole cluster is moved to new addresses.
         All = [.. names.Select(wanted => listed.Prepend(Self).Concat(saved).First(node => node.Name == wanted))];
 
         // 'member add' prints no token, so the default of a member that joined says nothing about its cluster.
         Token = IsJoining && !flags.Has(TokenFlag) ? null : new ClusterToken(Hash(flags.Text(TokenFlag)), !IsJoining && saved.Count == 0);
     }
 
-    /// <summary>Whether this member may only join a cluster. One with a restored folder always begins a new one.</summary>
+    /// <summary>Whether this member may only join a cluster. One with a restored folder always forms a new one.</summary>
     public bool IsJoining { get; }
 
     public ClusterToken? Token { get; }
@@ -114,8 +116,8 @@ internal sealed class EtcdMembers
         return listed;
     }
 
-    // etcd goes by the folder alone. The flags still count where nobody named members to the restore, and must not promise more members
-    // than a folder of one has: each of them would begin a cluster of its own.
+    // etcd uses only the folder's member list. Here the flags apply if the restore named no members. They must not list more members than
+    // a one-member folder has, because each would form its own cluster.
     private List<NamedEndpoint> ChooseRestored(
         List<(string Name, string Url)> restored, List<NamedEndpoint> listed, string name, string data)
     {
@@ -132,8 +134,8 @@ internal sealed class EtcdMembers
             }
             else if (IsJoining && !isAlone)
             {
-                flags.Errors.Add($"{folder} is restored and begins a new cluster, but it names no members, and --initial-cluster-state is "
-                    + $"existing. {Step}; or give all the state new and a complete --initial-cluster.");
+                flags.Errors.Add($"{folder} is restored and forms a new cluster, but it names no members, "
+                    + $"and --initial-cluster-state is existing. {Step}; or give all the state new and a complete --initial-cluster.");
             }
 
             return listed;

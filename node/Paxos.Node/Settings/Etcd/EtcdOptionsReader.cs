@@ -73,11 +73,9 @@ internal sealed class EtcdOptionsReader
             AdvertiseClientUrls = [.. clientUrls.Select(url => url.ToString())],
             QuotaBytes = flags.Number("quota-backend-bytes") is not 0 and var quota ? Math.Max(0, quota) : options.QuotaBytes,
 
-            // etcd never gives up history unasked.
+            // etcd never compacts unless it is configured to.
             CompactsForQuota = settings.Has(SettingTable.QuotaCompaction) && options.CompactsForQuota,
-            SlowCallTime = !flags.Has(SettingTable.SlowCallTime.Name) ? options.SlowCallTime
-                : DurationText.Parse(flags.Text(SettingTable.SlowCallTime.Name)) is { Ticks: > 0 } slow ? slow
-                : null,
+            SlowCallTime = flags.Has(SettingTable.SlowCallTime.Name) ? ReadSlowCallTime() : options.SlowCallTime,
             LogFormat = format,
             LogOutputs = [.. flags.Items(flags.Has("log-output") ? "log-output" : "log-outputs")
                 .Select(output => output is "default" or "systemd/journal" ? "stderr" : output).Distinct()],
@@ -200,7 +198,7 @@ internal sealed class EtcdOptionsReader
         {
             Set(Token, life, $"{Math.Clamp((long)time.TotalSeconds, life.Rule.Range.Low, life.Rule.Range.High)}");
             Set(Token, SecuritySettings.AuthTokenFixed, "true");
-            flags.Warnings.Add($"Of --{Token}=jwt only ttl is used: the cluster signs tokens with its own key, and takes no others.");
+            flags.Warnings.Add($"Of --{Token}=jwt only ttl is used: the cluster signs tokens with its own key, and accepts no others.");
         }
         else if (words is not ["simple", ..])
         {
@@ -231,7 +229,7 @@ internal sealed class EtcdOptionsReader
         }
         else if (nearest != given)
         {
-            flags.Warnings.Add($"--{flag} is {given} ({flags.Source(flag)}). This node takes {low} to {high}, and uses {nearest}.");
+            flags.Warnings.Add($"--{flag} is {given} ({flags.Source(flag)}). This node accepts {low} to {high}, and uses {nearest}.");
         }
 
         Set(flag, setting, $"{nearest}");
@@ -245,4 +243,7 @@ internal sealed class EtcdOptionsReader
             settings.Override(SettingValue.Parse(setting, [text], $"--{flag}, {flags.Source(flag)}"), flags.Errors);
         }
     }
+
+    private TimeSpan? ReadSlowCallTime() =>
+        DurationText.Parse(flags.Text(SettingTable.SlowCallTime.Name)) is { Ticks: > 0 } slow ? slow : null;
 }

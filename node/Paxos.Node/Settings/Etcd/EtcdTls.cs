@@ -11,7 +11,7 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
     private static readonly string[] ClientUrlFlags = ["listen-client-urls", "listen-client-http-urls", "listen-metrics-urls"];
     private static readonly string[] PeerUrlFlags = ["listen-peer-urls", "initial-advertise-peer-urls", "initial-cluster"];
 
-    /// <summary>Adds the pairs to the settings that etcd and the node share. Mistakes are in the flags' errors afterwards.</summary>
+    /// <summary>Adds the pairs to the settings that etcd and the node share. Errors are in the flags' errors afterwards.</summary>
     public TlsOptions AddTo(TlsOptions shared)
     {
         var server = ReadPair("", ClientUrlFlags, [.. listeners.Clients, .. listeners.Http]);
@@ -26,7 +26,7 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
             },
             ClientCertAuth = server?.CaFile is not null && flags.IsOn("client-cert-auth"),
 
-            // Members know each other's addresses without a scheme. One that takes plaintext itself expects that of others too.
+            // Members know each other's addresses without a scheme. One that accepts plaintext itself expects that of others too.
             AllowPlain = peer is not null && listeners.Peers.Any(url => !url.IsTls)
                 ? [.. shared.AllowPlain.Union([PortKind.Peer]).Order()]
                 : shared.AllowPlain,
@@ -79,7 +79,7 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
             flags.Reject(Validity, $"1 to {YearsMax} years");
         }
 
-        flags.Warnings.Add($"--{flag} encrypts and proves nothing: anybody can connect, or pose as this member. "
+        flags.Warnings.Add($"--{flag} encrypts but does not authenticate: anybody can connect, or pose as this member. "
             + "Make certificates with 'paxosctl tls create'.");
         var folder = Path.Combine(data, "fixtures", side);
         return new PairOptions(new SettingFile($"--{flag}", $"{folder}/cert.pem"), new SettingFile($"--{flag}", $"{folder}/key.pem"))

@@ -78,8 +78,12 @@ internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
     public EtcdUrl ReachedAt(string host) =>
         Port is not null && !IsPeerSocket && SettingRule.IsUnspecified(Host) ? this with { Host = host } : this;
 
-    public override string ToString() =>
-        Port is null ? $"{(IsTls ? "unixs" : "unix")}://{Host}" : $"{(IsPeerSocket ? "unix" : IsTls ? "https" : "http")}://{Address}";
+    public override string ToString() => this switch
+    {
+        { Port: null } => $"{(IsTls ? "unixs" : "unix")}://{Host}",
+        { IsPeerSocket: true } => $"unix://{Address}",
+        _ => $"{(IsTls ? "https" : "http")}://{Address}",
+    };
 
     private static bool IsForPeers(string flag) => flag is "listen-peer-urls" or "initial-advertise-peer-urls" or "initial-cluster";
 

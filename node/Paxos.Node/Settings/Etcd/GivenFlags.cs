@@ -103,7 +103,8 @@ internal sealed class GivenFlags
                 return;
             }
 
-            var text = parts is [_, var attached] ? attached : flag.Type is EtcdFlagType.Switch or EtcdFlagType.Obsolete ? "true" : null;
+            var implied = flag.Type is EtcdFlagType.Switch or EtcdFlagType.Obsolete ? "true" : null;
+            var text = parts is [_, var attached] ? attached : implied;
             if (text is null && !rest.TryDequeue(out text))
             {
                 Errors.Add($"--{parts[0]} needs a value: {flag.Requirement} (command line).");

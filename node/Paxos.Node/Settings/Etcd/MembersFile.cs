@@ -13,7 +13,7 @@ internal static class MembersFile
     /// <summary>The most members with the longest names and hosts take a third of it.</summary>
     private const int BytesMax = 64 << 10;
 
-    /// <summary>The members; none before the first start, or if the file is of no use.</summary>
+    /// <summary>The members; none before the first start, or if the file is unusable.</summary>
     public static IReadOnlyList<NamedEndpoint> Read(string data, List<string> warnings)
     {
         var path = Path.Combine(data, Name);

@@ -5,7 +5,7 @@ namespace Paxos.Node.Settings.Memory;
 /// <summary>Finds the memory limit of the process's control group, which is how containers and systemd limit it.</summary>
 internal static class ControlGroup
 {
-    // Above memory.high the kernel does not end a process, but throttles it until it no longer answers in time.
+    // Above memory.high the kernel does not kill a process, but throttles it until it no longer responds in time.
     private static readonly string[] LimitFiles = ["memory.max", "memory.high"];
 
     /// <summary>The lowest limit of the group and of those above it, in version 1 or 2; null if there is none.</summary>

@@ -14,8 +14,8 @@ internal sealed record MemoryLimit(long Bytes, MemorySource Source)
     /// </summary>
     public long HeapBytes => Source == MemorySource.HeapLimit ? Bytes : Math.Max(Bytes / 2, Bytes - ProgramBytes - (Bytes / 16));
 
-    /// <summary>What raises the limit, as the object of "raise".</summary>
-    public string Origin => NameOf(Source);
+    /// <summary>The name of the setting or limit to raise, for messages.</summary>
+    public string SettingName => NameOf(Source);
 
     public static string NameOf(MemorySource source) => source switch
     {
@@ -43,7 +43,7 @@ internal sealed record MemoryLimit(long Bytes, MemorySource Source)
     }
 
     /// <summary>The limit with its origin, for messages.</summary>
-    public override string ToString() => $"{Bytes >> 20} MiB ({Origin})";
+    public override string ToString() => $"{Bytes >> 20} MiB ({SettingName})";
 }
 
 /// <summary>Where a <see cref="MemoryLimit"/> comes from. The names travel between nodes.</summary>

@@ -9,7 +9,7 @@ namespace Paxos.Node.Settings.Memory;
 /// </summary>
 internal sealed record MemoryShares
 {
-    /// <summary>No share of requests or answers is smaller: the largest request must fit twice.</summary>
+    /// <summary>No share of requests or responses is smaller: the largest request must fit twice.</summary>
     public const long ShareBytesMin = 8 << 20;
 
     /// <summary>The heap of a node without load: the youngest generation, the web server, the log's ring.</summary>
@@ -38,11 +38,11 @@ internal sealed record MemoryShares
     /// <summary>How large the store's index may be, as the quota counts it; cached values take the rest. 0 without a learner.</summary>
     public required long StoreBytes { get; init; }
 
-    /// <summary>Requests of applications that a client node has read and not yet answered.</summary>
+    /// <summary>Requests of applications that a client node has read and not yet served.</summary>
     public required long RequestBytes { get; init; }
 
-    /// <summary>Slices of large answers on their way from a learner to the caller.</summary>
-    public required long AnswerBytes { get; init; }
+    /// <summary>Slices of large responses on their way from a learner to the caller.</summary>
+    public required long ResponseBytes { get; init; }
 
     /// <summary>Events that wait for their watchers.</summary>
     public required long WatchBytes { get; init; }
@@ -69,7 +69,7 @@ internal sealed record MemoryShares
     /// The memory for connections, streams and watches: what the shares and the store leave, but at least a quarter of the limit. The
     /// store counts with the gaps in its pages.
     /// </summary>
-    /// <param name="storedBytes">The index and the cached values of the process's learner.</param>
+    /// <param name="storedBytes">Bytes of the index and the cached values of the process's learner.</param>
     public long CallerBytes(long storedBytes) => Math.Max(LimitBytes / 4, Limit.HeapBytes - WorkingBytes - (storedBytes * 3 / 2));
 
     /// <summary>The bounds of the roles, within these shares.</summary>
@@ -113,7 +113,7 @@ internal sealed record MemoryShares
             Limit = limit,
             StoreBytes = learns ? Math.Max(1 << 20, (limit.HeapBytes - working) / HeapPerStoreByte) >> 20 << 20 : 0,
             RequestBytes = share,
-            AnswerBytes = share,
+            ResponseBytes = share,
             WatchBytes = share,
             ViewBytes = share,
             QueueBytes = queue,

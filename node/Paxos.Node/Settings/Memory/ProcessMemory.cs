@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Paxos.Node.Settings.Memory;
 
-/// <summary>Asks the system for this process's memory, and holds the garbage collector to it.</summary>
+/// <summary>Finds the process's memory limit, and applies it to the garbage collector.</summary>
 internal static class ProcessMemory
 {
     private static readonly string[] HeapVariables = ["DOTNET_GCHeapHardLimit", "DOTNET_GCHeapHardLimitPercent"];
@@ -18,8 +18,8 @@ internal static class ProcessMemory
     }
 
     /// <summary>
-    /// Makes the collector work harder near the limit, and throw at it: the kernel would end the process without a word. On a machine
-    /// without a limit the collector follows the free memory by itself.
+    /// Makes the collector work harder near the limit, and throw at it: the kernel would kill the process silently. On a machine without
+    /// a limit the collector follows the free memory by itself.
     /// </summary>
     public static void LimitHeap(MemoryLimit limit)
     {
@@ -29,7 +29,7 @@ internal static class ProcessMemory
         }
     }
 
-    /// <summary>Takes memory off the heap that the process needs beside it, so that garbage does not fill the container.</summary>
+    /// <summary>Lowers the heap limit by the native memory in use, so that garbage does not fill the container.</summary>
     public static void LeaveOutsideHeap(MemoryLimit limit, long bytes)
     {
         if (limit.Source == MemorySource.Container && !TrySetHeapLimit(limit.HeapBytes - bytes))

@@ -6,13 +6,13 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.Telemetry.Events;
 
 /// <summary>
-/// The few events that concern the whole cluster, as this node has seen them. They name no keys and no users. May be used from any thread.
+/// The few events that concern the whole cluster, as this node has seen them. They name no keys and no users. Thread-safe.
 /// </summary>
 internal sealed class EventHistory(string node, TimeProvider timeProvider)
 {
     public const int EventsMax = 200;
 
-    // A prefix that is written and emptied in turns must not push all other events out.
+    // Hysteresis, so that a prefix that repeatedly fills and empties does not push out all other events.
     private const double FullShare = 0.99;
     private const double FreeShare = 0.9;
 
@@ -22,19 +22,19 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
 
     public void AddStart() => Add($"start {node}", $"{node} started");
 
-    /// <summary>Notes the first sentence of a warning in the log.</summary>
+    /// <summary>Records the first sentence of a warning in the log.</summary>
     public void AddWarning(string warning)
     {
         var text = char.ToLowerInvariant(warning[0]) + warning[1..].Split(". ")[0].TrimEnd('.');
         Add(text, text, isWarning: true);
     }
 
-    public void Add(Event fact)
+    public void Add(Event roleEvent)
     {
-        switch (fact)
+        switch (roleEvent)
         {
             case MemberDied(var name, _):
-                Add($"away {name}", $"{name} is away", isWarning: true);
+                Add($"away {name}", $"{name} is unreachable", isWarning: true);
                 break;
             case MemberLeft(var name):
                 Add($"stop {name}", $"{name} stopped");
@@ -59,7 +59,7 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
                 Add($"snapshot {node}", $"{node} caught up by a snapshot");
                 break;
             default:
-                if (DescribeFault(fact) is { } text)
+                if (DescribeFault(roleEvent) is { } text)
                 {
                     Add(text, text, isWarning: true);
                 }
@@ -68,7 +68,7 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Notes that the cluster serves better or worse. What a node sees at its own start is no event.</summary>
+    /// <summary>Records that the cluster serves better or worse. What a node sees at its own start is no event.</summary>
     public void Add(ClusterHealth health, ClusterHealth before)
     {
         if (health.State != before.State && before != ClusterHealth.Starting)
@@ -83,7 +83,8 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         if (isPrefixFull ? share < FreeShare : share >= FullShare)
         {
             isPrefixFull = !isPrefixFull;
-            Add($"quota {isPrefixFull}", isPrefixFull ? "a prefix has filled its quota" : "all prefixes have room again", isPrefixFull);
+            Add($"quota {isPrefixFull}", isPrefixFull ? "a prefix has filled its quota" : "all prefixes are below their quotas "
+                + "again", isPrefixFull);
         }
     }
 
@@ -95,7 +96,7 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         }
     }
 
-    private string? DescribeFault(Event fact) => fact switch
+    private string? DescribeFault(Event roleEvent) => roleEvent switch
     {
         BlankInFormedCluster => $"{node} has an empty disk",
         Quarantined => $"the disk of {node} cannot be trusted",

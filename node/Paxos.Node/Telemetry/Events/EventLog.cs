@@ -12,12 +12,12 @@ internal sealed partial class EventLog(EventCounters counters, EventHistory hist
     public EventHistory History => history;
 
     /// <summary>Logs and counts an event that <paramref name="role"/> reported.</summary>
-    public void Write(NodeId role, Event fact)
+    public void Write(NodeId role, Event roleEvent)
     {
-        var message = EventMessage.For(role, fact);
-        var name = fact.GetType().Name;
+        var message = EventMessage.For(role, roleEvent);
+        var name = roleEvent.GetType().Name;
         counters.Count(name, message.Level);
-        history.Add(fact);
+        history.Add(roleEvent);
         if (!logger.IsEnabled(message.Level))
         {
             return;
@@ -25,8 +25,9 @@ internal sealed partial class EventLog(EventCounters counters, EventHistory hist
 
         var values = message.Values;
 
-        // Strangers can send frames at will; and without a leader no learner answers, so a client node tries another one each second.
-        if (fact is ForeignFrameDropped or ForbiddenMessageDropped or LearnerChosen)
+        // Unknown nodes can send frames at will; and without a leader no learner responds, so a client node tries another one each
+        // second.
+        if (roleEvent is ForeignFrameDropped or ForbiddenMessageDropped or LearnerChosen)
         {
             if (!throttle.TryEnter(name, out var suppressed))
             {
@@ -58,7 +59,7 @@ internal sealed partial class EventLog(EventCounters counters, EventHistory hist
 /// <summary>How often the node reported one kind of event since it started.</summary>
 internal readonly record struct EventCount(string Name, LogLevel Level, long Count);
 
-/// <summary>Counts events by type for <c>/metrics</c>. May be used from any thread.</summary>
+/// <summary>Counts events by type for <c>/metrics</c>. Thread-safe.</summary>
 internal sealed class EventCounters
 {
     /// <summary>Kinds that are counted on their own: far above the number of event types, so that a bug cannot fill the memory.</summary>

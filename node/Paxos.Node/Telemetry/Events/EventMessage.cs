@@ -6,20 +6,21 @@ using static Microsoft.Extensions.Logging.LogLevel;
 namespace Paxos.Node.Telemetry.Events;
 
 /// <summary>
-/// The log message of an event of the core. Critical: this node cannot do its work until a person acts. Warning: a person may have to act.
-/// Information: roles, leaders and members change. Debug: the protocol at work.
+/// The log message of an event of the core. Critical: this node cannot do its work until an administrator acts. Warning: an administrator
+/// may have to act. Information: roles, leaders and members change. Debug: the protocol at work.
 /// </summary>
 internal sealed record EventMessage(LogLevel Level, int Id, string Template, params object?[] Values)
 {
     /// <summary>The message for an event that <paramref name="role"/> reported.</summary>
-    public static EventMessage For(NodeId role, Event fact) =>
-        ForForming(role, fact) ?? ForElection(role, fact) ?? ForLearning(role, fact) ?? ForMember(fact) ?? ForSnapshot(role, fact)
-        ?? ForValues(role, fact) ?? new EventMessage(Information, 1099, "{Role}: {Event}.", role, fact.GetType().Name);
+    public static EventMessage For(NodeId role, Event roleEvent) =>
+        ForForming(role, roleEvent) ?? ForElection(role, roleEvent) ?? ForLearning(role, roleEvent) ?? ForMember(roleEvent)
+        ?? ForSnapshot(role, roleEvent) ?? ForValues(role, roleEvent)
+        ?? new EventMessage(Information, 1099, "{Role}: {Event}.", role, roleEvent.GetType().Name);
 
-    private static EventMessage? ForForming(NodeId role, Event fact) => fact switch
+    private static EventMessage? ForForming(NodeId role, Event roleEvent) => roleEvent switch
     {
-        FormingWaits waits => new(Information, 1001, "{Role}: forming waits for {Names}.", role, waits.Names),
-        FormingContradicted wrong => new(Critical, 1002, "{Role}: forming cannot go on: {Reason}", role, wrong.Reason),
+        FormingWaits waits => new(Information, 1001, "{Role}: cluster formation is waiting for {Names}.", role, waits.Names),
+        FormingContradicted wrong => new(Critical, 1002, "{Role}: cluster formation cannot continue: {Reason}", role, wrong.Reason),
         DiskStateChanged disk => new(
             Information, 1003, "{Role}: disk {Disk} is now {State}, configuration {Configuration}.",
             role, disk.Disk, disk.State, disk.Configuration ?? (object)"none"),
@@ -31,7 +32,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             Critical, 1005, "{Role}: the disk cannot be trusted and never votes again; replace it. {Reason}", role, disk.Reason),
         ConfigurationAdopted adopted => new(Information, 1006, "{Role}: belongs to {Configuration}.", role, adopted.Configuration),
         WrongCluster wrong => new(
-            Critical, 1007, "{Role}: belongs to cluster {Expected:x16}, and {From} is of cluster {Found:x16}. It is refused.",
+            Critical, 1007, "{Role}: belongs to cluster {Expected:x16}, and {From} belongs to cluster {Found:x16}. It is refused.",
             role, wrong.Expected, wrong.From, wrong.Found),
         ForeignFrameDropped frame => new(
             Warning, 1008, "{Role}: dropped a frame of {From} from cluster {ClusterId:x16}, epoch {Epoch}. ({Suppressed} more not logged.)",
@@ -47,13 +48,14 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         _ => null,
     };
 
-    private static EventMessage? ForValues(NodeId role, Event fact) => fact switch
+    private static EventMessage? ForValues(NodeId role, Event roleEvent) => roleEvent switch
     {
         ValuesGoApart apart => new(
             Information, 1601, "{Role}: moves {Count} large values, {Mebibytes} MiB, into value files, which only 0.5.0 and later read.",
             role, apart.Count, apart.Bytes >> 20),
         ValuesDamaged damaged => new(
-            Warning, 1602, "{Role}: {Count} values are damaged, the last in value file {File}. It asks other learners; check the disk.",
+            Warning, 1602,
+                "{Role}: {Count} values are damaged, the last in value file {File}. Repairing them from other learners; check the disk.",
             role, damaged.Count, damaged.File),
         ValuesComplete complete => new(
             Information, 1603, "{Role}: has all values; {Count} came from other learners.", role, complete.Count),
@@ -66,10 +68,10 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         _ => null,
     };
 
-    private static EventMessage? ForElection(NodeId role, Event fact) => fact switch
+    private static EventMessage? ForElection(NodeId role, Event roleEvent) => roleEvent switch
     {
         PreElectionStarted started => new(
-            Debug, 1101, "{Role}: asks whether it would be promised a ballot: {Why}.", role, started.Reason),
+            Debug, 1101, "{Role}: starts a pre-vote: {Why}.", role, started.Reason),
         PrepareStarted prepare => new(
             Debug, 1102, "{Role}: prepares ballot {Ballot} from slot {From}.", role, prepare.Ballot, prepare.From),
         PrepareWaits waits => new(
@@ -95,11 +97,11 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         _ => null,
     };
 
-    private static EventMessage? ForLearning(NodeId role, Event fact) => fact switch
+    private static EventMessage? ForLearning(NodeId role, Event roleEvent) => roleEvent switch
     {
         FaultySlotRepaired repaired => new(Information, 1201, "{Role}: slot {Slot} was damaged and is repaired.", role, repaired.Slot),
         VotesDamaged damaged => new(
-            Warning, 1210, "{Role}: {Count} of the slots {Slots} are damaged on its disk. It asks learners for them; check the disk.",
+            Warning, 1210, "{Role}: {Count} of the slots {Slots} are damaged on its disk. Repairing them from learners; check the disk.",
             role, damaged.Count, damaged.Slots),
         VotesNotRead failed => new(Warning, 1211, "{Role}: cannot read its votes just now, and tries again: {Reason}", role, failed.Reason),
         CatchUpStarted started => new(
@@ -117,7 +119,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         _ => null,
     };
 
-    private static EventMessage? ForMember(Event fact) => fact switch
+    private static EventMessage? ForMember(Event roleEvent) => roleEvent switch
     {
         MemberJoined joined => new(
             Information, 1301, "Member {Name} ({Roles}) joined at {Address}.", joined.Name, joined.Roles, joined.PeerAddress),
@@ -130,7 +132,8 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         MemberRestarted member => new(
             Information, 1306, "Member {Name} was started again as {BootNonce:x}.", member.Name, member.IncarnationId),
         MemberLeft left => new(Information, 1307, "Member {Name} left.", left.Name),
-        MemberForgotten member => new(Information, 1308, "Member {Name} was gone for long and is forgotten.", member.Name),
+        MemberForgotten member => new(Information, 1308,
+            "Member {Name} has been gone for a long time and was dropped from the member list.", member.Name),
         SelfRefuted refuted => new(
             Debug, 1309, "Refuted that this node is {Claimed}, as {Accuser} said, at incarnation {Incarnation}.",
             refuted.ClaimedState, refuted.Accuser, refuted.IncarnationNumber),
@@ -140,7 +143,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         _ => null,
     };
 
-    private static EventMessage? ForSnapshot(NodeId role, Event fact) => fact switch
+    private static EventMessage? ForSnapshot(NodeId role, Event roleEvent) => roleEvent switch
     {
         VotesTrimmed trimmed => new(Information, 1401, "{Role}: deleted its votes up to slot {Slot}.", role, trimmed.TrimmedTo),
         TrimRefused trim => new(
@@ -166,14 +169,15 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             role, fetch.Snapshot, fetch.Chunks, fetch.Source),
         SnapshotRefused refused => new(
             Warning, 1408, "{Role}: refused a snapshot of {Source}: {Reason} It looks for another.", role, refused.Source, refused.Reason),
-        SnapshotInstalled installed => new(Information, 1409, "{Role}: goes on from the snapshot {Snapshot}.", role, installed.Snapshot),
-        StoreBegun begun => new(Information, 1412, "{Role}: begins from {Origin}, with {Keys} keys.", role, begun.Origin, begun.Keys),
+        SnapshotInstalled installed => new(Information, 1409, "{Role}: continues from the snapshot {Snapshot}.", role, installed.Snapshot),
+        StoreBegun begun => new(Information, 1412,
+            "{Role}: restored the store from {Origin}, with {Keys} keys.", role, begun.Origin, begun.Keys),
         Diverged diverged => new(
             Critical, 1410, "{Role}: has stopped, because its state differs from another learner's: {Reason}. Find out which is right, and "
                 + "empty the other's data folder.",
             role, diverged.Reason),
         DivergenceOver over => new(
-            Information, 1411, "{Role}: goes on, because {Learner}, whose state differed, has an empty disk now.", role, over.Learner),
+            Information, 1411, "{Role}: resumes, because {Learner}, whose state differed, has an empty disk now.", role, over.Learner),
         _ => null,
     };
 }

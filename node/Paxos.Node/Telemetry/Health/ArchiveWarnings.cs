@@ -1,6 +1,6 @@
 namespace Paxos.Node.Telemetry.Health;
 
-/// <summary>What the summary says about the archive and the clocks that date it. Members report their own verdicts by gossip.</summary>
+/// <summary>Adds warnings about the archive and about clock skew to the health summary. Members report them by gossip.</summary>
 internal static class ArchiveWarnings
 {
     /// <summary>A clock that differs more from the median is wrong.</summary>
@@ -11,7 +11,7 @@ internal static class ArchiveWarnings
     private const string WrongClock = "Clock";
     private const int NamesMax = 3;
 
-    /// <summary>What a node tells the others.</summary>
+    /// <summary>The conditions that this node reports by gossip.</summary>
     public static IEnumerable<ReportedCondition> Report(NodeStatus? status)
     {
         if (status?.Archive is { NeedsAttention: true } or { OtherClusters: not "" })

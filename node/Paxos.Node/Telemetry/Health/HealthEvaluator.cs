@@ -5,7 +5,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Telemetry.Health;
 
-/// <summary>What a node knows about its cluster at one moment, as far as it matters for the cluster's health.</summary>
+/// <summary>What a node knows about its cluster at one point in time, as far as it matters for the cluster's health.</summary>
 /// <param name="Observer">The node that knows it.</param>
 /// <param name="Members">All members, the observer included, with the conditions that they report.</param>
 /// <param name="Acceptors">The configuration's acceptors; before there is one, those that are to form it.</param>
@@ -26,21 +26,21 @@ internal sealed record ClusterFacts(
     public bool HasAlarm(AlarmKind alarm) => Alarms.Contains(alarm) || Members.Any(member => IsRunning(member)
         && ReportedCondition.Parse(member.Hints.Condition).Any(condition => condition.Alarm == alarm));
 
-    /// <summary>Whether a member runs. A member that is only suspected is pinged again within seconds, and usually answers.</summary>
+    /// <summary>Whether a member runs. A member that is only suspected is pinged again within seconds, and usually responds.</summary>
     public static bool IsRunning(Member? member) => member is { State: MemberState.Alive or MemberState.Suspect };
 }
 
 /// <summary>
-/// Determines whether the cluster serves. All places that show this sentence get it from here. It is for people and for tools that wait; no
-/// quorum depends on it (rule G1).
+/// Computes the one-line health summary, which says whether the cluster serves. It is for people and for tools that wait; no quorum
+/// depends on it (rule G1).
 /// </summary>
 internal static class HealthEvaluator
 {
-    /// <summary>What the alarm CORRUPT means for the cluster, and how to end it.</summary>
-    public const string CorruptSentence = "does not serve: the alarm CORRUPT stands; if a restored folder is being loaded, let the load "
-        + "end it; otherwise compare the learners with paxosctl endpoint hashkv before you disarm it";
+    /// <summary>What the alarm CORRUPT means for the cluster, and how to clear it.</summary>
+    public const string CorruptSentence = "does not serve: the alarm CORRUPT is active; if a restored folder is being loaded, "
+        + "wait for the load to clear it; otherwise compare the learners with paxosctl endpoint hashkv before you disarm it";
 
-    /// <summary>The cluster's health; a function of the facts alone.</summary>
+    /// <summary>The cluster's health; a pure function.</summary>
     public static ClusterHealth Evaluate(ClusterFacts facts)
     {
         var roles = RoleAvailability.ForAllRoles(facts).ToList();
@@ -50,7 +50,7 @@ internal static class HealthEvaluator
         var acceptors = roles[0];
 
         // An acceptor with a full disk still promises, so a leader can be elected and can confirm reads. An acceptor with a stalled disk
-        // only keeps the promises that it has made: an existing leader goes on, and no other can be elected.
+        // only keeps the promises that it has made: an existing leader continues, and no other can be elected.
         var readers = roles
             .Select(role => role.CountAsWorking(nameof(NodeCondition.NoSpace)))
             .Select(role => facts.HasLeader ? role.CountAsWorking(nameof(NodeCondition.DiskStalled)) : role)
@@ -67,7 +67,7 @@ internal static class HealthEvaluator
 
         if (!facts.HasLeader)
         {
-            return WithSlowness(Down("no leader; the proposers elect one"), facts);
+            return WithSlowness(Down("no leader; an election is in progress"), facts);
         }
 
         // Where acceptors are also stopped or stalled, there are more remedies than the verdict knows.
@@ -159,7 +159,7 @@ internal static class Remedy
     /// <summary>Text such as <c>start acceptor1 or acceptor2</c>; empty when nothing is missing.</summary>
     /// <param name="missing">The nodes that do not work.</param>
     /// <param name="needed">How many of them must work again; if not all of them, there is a choice.</param>
-    /// <param name="canReplace">Whether the cluster takes writes, as it must to replace a disk.</param>
+    /// <param name="canReplace">Whether the cluster accepts writes, as it must to replace a disk.</param>
     public static string Describe(IReadOnlyList<MissingNode> missing, int needed, bool canReplace = false)
     {
         var conjunction = needed < missing.Count ? "or" : "and";
@@ -187,7 +187,7 @@ internal static class Remedy
     };
 
     private static string NameOf(MissingNode node) => node.Condition is { Name: nameof(NodeCondition.DiskStalled), Detail.Length: > 0 }
-        ? $"{node.Name} (no answer for {node.Condition.Detail})"
+        ? $"{node.Name} (no response for {node.Condition.Detail})"
         : node.Name;
 
     private static string DescribeStep(string kind, string names) => kind switch

@@ -8,7 +8,7 @@ internal sealed class JournalGrowth
     // Each size with the time at which it was first seen, because the journal may grow in steps that are further apart than the window.
     private readonly List<(long At, long Bytes)> sizes = [];
 
-    /// <summary>Notes the journal's size, about once a second.</summary>
+    /// <summary>Records the journal's size, about once a second.</summary>
     public void Add(long nowMilliseconds, long bytes)
     {
         if (sizes is [.., var last] && bytes <= last.Bytes)

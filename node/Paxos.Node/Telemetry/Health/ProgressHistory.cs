@@ -1,8 +1,8 @@
 namespace Paxos.Node.Telemetry.Health;
 
 /// <summary>
-/// When the cluster passed which slot, as this node saw it. It tells how many seconds a learner is behind: a number of slots would not,
-/// because the slots that gossip reports are one to two seconds old, each by a different time.
+/// Records when the cluster reached each slot, to compute a learner's lag in seconds. A count of slots would mislead, because the slots
+/// that gossip reports are one to two seconds old, each by a different time.
 /// </summary>
 internal sealed class ProgressHistory
 {

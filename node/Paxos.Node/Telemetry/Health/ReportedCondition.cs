@@ -22,13 +22,13 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// <summary>A learner works, but its store refuses everything: alarm CORRUPT.</summary>
     public const string StoreCorrupt = "StoreCorrupt";
 
-    /// <summary>A figure: when an acceptor's disk is full, while trimming is blocked.</summary>
+    /// <summary>A statistic: the time until an acceptor's disk is full, while trimming is blocked.</summary>
     public const string DiskFullIn = "DiskFullIn";
 
-    /// <summary>Figures: the member's <see cref="ReportedTimings"/>.</summary>
+    /// <summary>Statistics: the member's <see cref="ReportedTimings"/>.</summary>
     public const string Timings = "Timings";
 
-    // Nodes of every version show the first name as the member's state, so this one stands before statistics alone.
+    // Every version shows the first name as the member's state, so this one comes first if there are only statistics.
     private const string Alive = nameof(MemberState.Alive);
     private const string Separator = ", ";
     private static readonly int[] RoundingSteps = [1, 2, 5, 10, 20, 30, 50, 100, 1_000];
@@ -46,9 +46,12 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     /// </summary>
     public static string FormatRoundedDown(TimeSpan time)
     {
-        var (unit, count) = time.TotalMinutes < 1 ? ("s", (int)time.TotalSeconds)
-            : time.TotalHours < 1 ? ("min", (int)time.TotalMinutes)
-            : ("h", (int)time.TotalHours);
+        var (unit, count) = time switch
+        {
+            { TotalMinutes: < 1 } => ("s", (int)time.TotalSeconds),
+            { TotalHours: < 1 } => ("min", (int)time.TotalMinutes),
+            _ => ("h", (int)time.TotalHours),
+        };
         return $"{RoundingSteps.LastOrDefault(step => step <= count)} {unit}";
     }
 
@@ -62,7 +65,7 @@ internal readonly record struct ReportedCondition(string Name, string Detail = "
     public static string? Find(Member member, string name) =>
         Parse(member.Hints.Condition).Where(condition => condition.Name == name).Select(condition => condition.Detail).FirstOrDefault();
 
-    /// <summary>The conditions, followed by statistics that say nothing against the member, as far as they fit.</summary>
+    /// <summary>The conditions, followed by statistics that indicate no problem, as far as they fit.</summary>
     public static string Format(IReadOnlyList<ReportedCondition> conditions, IReadOnlyList<ReportedCondition> statistics)
     {
         if (statistics.Count == 0)

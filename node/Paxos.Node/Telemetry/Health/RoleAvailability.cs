@@ -5,7 +5,7 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Node.Telemetry.Health;
 
 /// <summary>A node that does not do a role's work.</summary>
-/// <param name="Condition">The condition that it reports; with an empty name when it does not answer.</param>
+/// <param name="Condition">The condition that it reports; with an empty name when it does not respond.</param>
 internal readonly record struct MissingNode(string Name, ReportedCondition Condition);
 
 /// <summary>How many nodes do the work of one role, and how many are needed.</summary>

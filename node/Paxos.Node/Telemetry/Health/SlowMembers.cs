@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Paxos.Node.Telemetry.Health;
 
-/// <summary>Names the slow disks and links for the health summary; a function of the facts alone.</summary>
+/// <summary>Names the slow disks and links for the health summary; a pure function.</summary>
 internal static class SlowMembers
 {
     /// <summary>A default heartbeat, and ten times what etcd advises for a sync. Callers notice that much in every write.</summary>

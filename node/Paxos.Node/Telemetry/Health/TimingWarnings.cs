@@ -5,12 +5,12 @@ using Paxos.Protocol.Gossip;
 namespace Paxos.Node.Telemetry.Health;
 
 /// <summary>
-/// Finds timeouts that do not fit the measured syncs and round trips; a function of the facts alone. What a member does not report counts
-/// as no time, so every warning rests on measurements.
+/// Finds timeouts that do not fit the measured syncs and round trips; a pure function. What a member does not report counts as no time,
+/// so every warning depends on measurements.
 /// </summary>
 internal static class TimingWarnings
 {
-    /// <summary>An election takes about so many: the votes before it, the promises, the first batch, and one to spare.</summary>
+    /// <summary>The round trips of an election: the pre-vote, the promises, the first batch, and one to spare.</summary>
     private const int ElectionRoundTrips = 4;
 
     /// <summary>An advised value has this reserve, because reported timings may be off by a quarter.</summary>
@@ -44,8 +44,8 @@ internal static class TimingWarnings
     public static double FindBaseRequestTimeout(double electionMilliseconds) =>
         RequestMilliseconds + (1_000 * Math.Max(2, Math.Floor(2 * electionMilliseconds / 1_000)));
 
-    // A write goes from the client node to the leader, to a quorum and back, and through a learner to the client node. At each acceptor it
-    // may wait for the sync that is under way before it gets its own.
+    // A write goes from the client node to the leader, to a quorum and back, and through a learner to the client node. At each acceptor
+    // it may wait for the sync that is in flight before it gets its own.
     private static Finding? CheckRequests(ClusterFacts facts)
     {
         var voting = FindForQuorum(facts, timings => (timings.RoundTrip ?? 0) + (2 * (timings.Sync ?? 0)));
@@ -75,7 +75,7 @@ internal static class TimingWarnings
             where timings.ElectionTimeout < ElectionRoundTrips * roundTrip
             select new Finding(
                 $"the election timeout of {member.Name} ({SlowMembers.Format(timings.ElectionTimeout!.Value)}) is less than "
-                    + $"{ElectionRoundTrips} round trips of {SlowMembers.Format(roundTrip)} and is being stretched",
+                + $"{ElectionRoundTrips} round trips of {SlowMembers.Format(roundTrip)} and is being extended automatically",
                 Reserve * ElectionRoundTrips * roundTrip);
         return findings.MaxBy(finding => finding.AdvisedElectionMilliseconds);
     }

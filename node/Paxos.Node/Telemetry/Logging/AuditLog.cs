@@ -5,17 +5,17 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Telemetry.Logging;
 
-/// <summary>The category <c>audit</c> of the log: who tried what, from where, and how it ended. May be used from any thread.</summary>
+/// <summary>The category <c>audit</c> of the log: who tried what, from where, and how it ended. Thread-safe.</summary>
 internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider timeProvider)
 {
     public const string Category = "audit";
 
-    /// <summary>Kinds of refusals that are told apart. Callers choose their names, so all further ones count as one kind.</summary>
+    /// <summary>Distinct kinds of refusal that are tracked. Callers choose the names, so all further ones count as one kind.</summary>
     public const int KindsMax = 1_000;
 
     public static readonly TimeSpan RefusalInterval = TimeSpan.FromMinutes(1);
 
-    private const int KeyBytesMax = 64;
+    private const int ShownKeyBytesMax = 64;
     private const int TextCharactersMax = 600;
 
     private readonly ILogger logger = loggers.CreateLogger(Category);
@@ -70,7 +70,7 @@ internal sealed partial class AuditLog(ILoggerFactory loggers, TimeProvider time
     }
 
     private static string Key(ReadOnlySpan<byte> key) =>
-        KeyText.Escape(key[..Math.Min(key.Length, KeyBytesMax)]) + (key.Length > KeyBytesMax ? "…" : "");
+        KeyText.Escape(key[..Math.Min(key.Length, ShownKeyBytesMax)]) + (key.Length > ShownKeyBytesMax ? "…" : "");
 
     private bool TryEnter((string, string) kind, out long suppressed)
     {

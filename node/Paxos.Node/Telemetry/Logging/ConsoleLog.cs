@@ -5,9 +5,9 @@ using Microsoft.Extensions.Options;
 namespace Paxos.Node.Telemetry.Logging;
 
 /// <summary>
-/// Writes the log to the console. Lines go to standard output through a queue, so that a reader that stops reading does not block the node.
-/// A critical line says why the process ends. In the queue it could be lost with the process, so it goes to standard error at once, in the
-/// same format.
+/// Writes the log to the console. Lines go to standard output through a queue, so that a reader that stops reading does not block the
+/// node. A critical line says why the process exits. In the queue it could be lost with the process, so it goes to standard error at
+/// once, in the same format.
 /// </summary>
 internal sealed class ConsoleLog(IOptionsMonitor<ConsoleLoggerOptions> options, IEnumerable<ConsoleFormatter> formatters) : ILoggerProvider
 {

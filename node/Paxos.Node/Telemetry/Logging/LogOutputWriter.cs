@@ -3,8 +3,8 @@ using System.Text;
 namespace Paxos.Node.Telemetry.Logging;
 
 /// <summary>
-/// Takes the place of standard output, and writes the log to any of <c>stdout</c>, <c>stderr</c> and files. A file is opened for each line,
-/// so it can be rotated without a signal.
+/// Replaces standard output, and writes the log to any of <c>stdout</c>, <c>stderr</c> and files. A file is opened for each line, so it
+/// can be rotated without a signal.
 /// </summary>
 internal sealed class LogOutputWriter(IReadOnlyList<string> outputs) : TextWriter
 {
@@ -33,7 +33,7 @@ internal sealed class LogOutputWriter(IReadOnlyList<string> outputs) : TextWrite
     {
         foreach (var output in outputs)
         {
-            // A full disk must not end the log for good; the ring behind the page still has the line.
+            // A full disk must not end the log for good; the ring behind the web UI still has the line.
             _ = Append(output, Encoding.GetBytes(value ?? ""));
         }
     }

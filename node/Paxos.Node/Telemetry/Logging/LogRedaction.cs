@@ -1,11 +1,11 @@
 namespace Paxos.Node.Telemetry.Logging;
 
-/// <summary>The line of a slow call is for every reader of the log, but its user and its prefix are not.</summary>
+/// <summary>Removes the user and the key prefix from slow-call log lines, for readers who may not see them.</summary>
 internal static class LogRedaction
 {
     public const int SlowCallEventId = 3215;
 
-    /// <summary>Begins the private end of that line. Nothing before it is a caller's free text.</summary>
+    /// <summary>Starts the private part of the line. No caller-supplied text precedes it.</summary>
     public const string FirstPrivateField = " user=";
 
     /// <summary>A line for a reader who may not see users and keys.</summary>

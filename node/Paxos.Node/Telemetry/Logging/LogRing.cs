@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Paxos.Node.Telemetry.Logging;
 
-/// <summary>One line of the log, as the ring keeps it and the page shows it.</summary>
+/// <summary>One line of the log, as the ring keeps it and the web UI shows it.</summary>
 /// <param name="Sequence">From 1, without gaps, in the order in which the lines were logged.</param>
 /// <param name="Time">In UTC.</param>
 /// <param name="Category">The type that logged it.</param>
@@ -10,7 +10,7 @@ namespace Paxos.Node.Telemetry.Logging;
 /// <param name="Message">The text, followed by the exception's where there was one.</param>
 internal sealed record LogLine(long Sequence, DateTimeOffset Time, LogLevel Level, string Category, int EventId, string Message);
 
-/// <summary>What the ring held at one moment after a given sequence number: the body of <c>/logs</c>.</summary>
+/// <summary>What the ring held at one point in time after a given sequence number: the body of <c>/logs</c>.</summary>
 /// <param name="Instance">The process's incarnation. Sequence numbers of two incarnations cannot be compared.</param>
 /// <param name="First">The sequence of the oldest line kept; one more than <paramref name="Last"/> while there is none.</param>
 /// <param name="Last">The sequence of the newest line; 0 before the first.</param>
@@ -154,7 +154,7 @@ internal sealed class LogRing : ILoggerProvider
     }
 
     /// <summary>
-    /// Begins a live tail: first the lines kept that are above <paramref name="after"/>, then every new one, none twice. Null when there
+    /// Starts a live tail: first the lines kept that are above <paramref name="after"/>, then every new one, none twice. Null when there
     /// are <see cref="SubscriptionsMax"/> readers already.
     /// </summary>
     /// <param name="after">The newest line that the reader has; null for a new reader, who has missed nothing.</param>

@@ -1,6 +1,6 @@
 namespace Paxos.Node.Telemetry.Logging;
 
-/// <summary>Lets one line of a kind through per interval and counts the others. May be used from any thread.</summary>
+/// <summary>Lets one line of a kind through per interval and counts the others. Thread-safe.</summary>
 internal sealed class LogThrottle(TimeProvider timeProvider)
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);

@@ -3,10 +3,10 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Telemetry.Logging;
 
-/// <summary>Sends the process's log lines to the console, in the chosen format, and into the ring behind the page.</summary>
+/// <summary>Sends the process's log lines to the console, in the chosen format, and into the ring behind the web UI.</summary>
 internal static class LoggingSetup
 {
-    /// <summary>RFC 3339 in UTC, to the millisecond: the same in text, in JSON and on the page.</summary>
+    /// <summary>RFC 3339 in UTC, to the millisecond: the same in text, in JSON and on the web UI.</summary>
     private const string TimestampFormat = "yyyy-MM-ddTHH:mm:ss.fffZ";
 
     /// <summary>Replaces the host's default providers by the console and <paramref name="ring"/>.</summary>
@@ -15,7 +15,7 @@ internal static class LoggingSetup
         logging.ClearProviders();
         logging.SetMinimumLevel(minimum);
 
-        // The web server logs every request at Information; the page's own polling would drown the node's lines.
+        // The web server logs every request at Information; the web UI's own polling would drown the node's lines.
         logging.AddFilter("Microsoft.AspNetCore", Higher(minimum, LogLevel.Warning));
         logging.AddFilter("Microsoft.Extensions", Higher(minimum, LogLevel.Warning));
 

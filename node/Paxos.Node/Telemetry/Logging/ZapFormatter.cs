@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Console;
 
 namespace Paxos.Node.Telemetry.Logging;
 
-/// <summary>JSON lines with the keys and levels of etcd's logger, zap, so that a collector's rules for etcd's log go on working.</summary>
+/// <summary>JSON lines with the keys and levels of etcd's logger, zap, so that a collector's rules for etcd's log keep working.</summary>
 internal sealed class ZapFormatter(TimeProvider timeProvider) : ConsoleFormatter(FormatterName)
 {
     public const string FormatterName = "zap";

@@ -3,7 +3,7 @@ using Grpc.Core;
 
 namespace Paxos.Node.Telemetry.Metering;
 
-/// <summary>Counts the calls of one gRPC method. May be used from any thread.</summary>
+/// <summary>Counts the calls of one gRPC method. Thread-safe.</summary>
 internal sealed class CallMeter(IMethod method)
 {
     private readonly long[] handled = new long[(int)StatusCode.Unauthenticated + 1];
@@ -34,10 +34,10 @@ internal sealed class CallMeter(IMethod method)
         return Stopwatch.GetTimestamp();
     }
 
-    public void End(long begunAt, StatusCode code)
+    public void End(long startedAt, StatusCode code)
     {
         Interlocked.Increment(ref handled[(int)code]);
-        var duration = Stopwatch.GetElapsedTime(begunAt);
+        var duration = Stopwatch.GetElapsedTime(startedAt);
         Durations.Add(duration);
         (code == StatusCode.OK ? Successes : Failures).Add(duration);
     }

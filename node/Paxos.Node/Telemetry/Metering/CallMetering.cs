@@ -17,14 +17,14 @@ internal sealed class CallMetering(NodeMeters meters)
 
     private static async Task HandleAsync(HttpContext http, RequestDelegate handle, CallMeter meter)
     {
-        var begunAt = meter.Begin();
+        var startedAt = meter.Begin();
         try
         {
             await handle(http);
         }
         finally
         {
-            meter.End(begunAt, CodeOf(http, meter.Method.Type));
+            meter.End(startedAt, CodeOf(http, meter.Method.Type));
         }
     }
 

@@ -8,16 +8,16 @@ internal enum CallWait
     /// <summary>For the rest of its request to arrive.</summary>
     Receive,
 
-    /// <summary>For memory for its request or its answer, for space in the store, or for the node to start.</summary>
+    /// <summary>For memory for its request or its response, for space in the store, or for the node to start.</summary>
     Admission,
 
-    /// <summary>For its turn in the scheduler.</summary>
+    /// <summary>In the scheduler's fair queue.</summary>
     Queue,
 
     /// <summary>For the leader, the acceptors or a learner.</summary>
     Cluster,
 
-    /// <summary>For the caller to read its answer.</summary>
+    /// <summary>For the caller to read its response.</summary>
     Send,
 }
 
@@ -31,7 +31,7 @@ internal sealed class CallTrace(TimeProvider timeProvider)
 
     private readonly TimeSpan[] waits = new TimeSpan[(int)CallWait.Send + 1];
     private TimeSpan waited;
-    private long begunAt;
+    private long startedAt;
     private bool isActive;
 
     /// <summary>Empty without users.</summary>
@@ -46,7 +46,7 @@ internal sealed class CallTrace(TimeProvider timeProvider)
     /// <summary>Of keys and values.</summary>
     public long ResponseBytes { get; private set; }
 
-    public TimeSpan Elapsed => timeProvider.GetElapsedTime(begunAt);
+    public TimeSpan Elapsed => timeProvider.GetElapsedTime(startedAt);
 
     private TimeSpan Unaccounted => Elapsed - waited;
 
@@ -59,7 +59,7 @@ internal sealed class CallTrace(TimeProvider timeProvider)
             ? trace
             : null;
 
-    /// <summary>Begins to trace a call; null if an earlier part of the pipeline has done so.</summary>
+    /// <summary>Starts to trace a call; null if an earlier part of the pipeline has done so.</summary>
     public static CallTrace? TryBegin(HttpContext http, TimeProvider timeProvider)
     {
         if (http.Features.Get<IPersistentStateFeature>()?.State is not { } state)
@@ -79,11 +79,11 @@ internal sealed class CallTrace(TimeProvider timeProvider)
         }
 
         trace.isActive = true;
-        trace.begunAt = timeProvider.GetTimestamp();
+        trace.startedAt = timeProvider.GetTimestamp();
         return trace;
     }
 
-    /// <summary>Begins a wait, which ends when the result is disposed. Waits within it are not counted twice.</summary>
+    /// <summary>Starts a wait, which ends when the result is disposed. Waits within it are not counted twice.</summary>
     public Measurement Measure(CallWait wait) => new(this, wait, Unaccounted);
 
     public void Add(CallWait wait, TimeSpan duration)

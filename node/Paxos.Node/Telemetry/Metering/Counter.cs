@@ -1,6 +1,6 @@
 namespace Paxos.Node.Telemetry.Metering;
 
-/// <summary>A number that only grows. May be used from any thread.</summary>
+/// <summary>A number that only grows. Thread-safe.</summary>
 internal sealed class Counter
 {
     private long value;

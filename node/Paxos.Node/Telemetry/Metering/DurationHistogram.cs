@@ -1,6 +1,6 @@
 namespace Paxos.Node.Telemetry.Metering;
 
-/// <summary>Counts durations in buckets. May be used from any thread.</summary>
+/// <summary>Counts durations in buckets. Thread-safe.</summary>
 /// <param name="bounds">The upper bounds in seconds, ascending. One more bucket takes what is above them.</param>
 internal sealed class DurationHistogram(double[] bounds)
 {

@@ -5,8 +5,7 @@ using Paxos.Node.Settings.Memory;
 namespace Paxos.Node.Telemetry.Metering;
 
 /// <summary>
-/// What the process counts outside its roles. Histograms have etcd's buckets, so that rules which name one keep working. May be used from
-/// any thread.
+/// What the process counts outside its roles. Histograms have etcd's buckets, so that rules which name one keep working. Thread-safe.
 /// </summary>
 internal sealed class NodeMeters
 {
@@ -19,7 +18,7 @@ internal sealed class NodeMeters
     /// <summary>Writing and syncing a group of the acceptor's journal.</summary>
     public DurationHistogram AcceptorWrites { get; } = DurationHistogram.Doubling(firstSeconds: 0.001, count: 14);
 
-    /// <summary>The same at present. An idle acceptor syncs nothing, and then has no such time.</summary>
+    /// <summary>The recent median of those. An idle acceptor syncs nothing, and has none.</summary>
     public RecentMedian MedianSync { get; } = new(ageMax: TimeSpan.FromMinutes(1), TimeProvider.System);
 
     /// <summary>Writing a group of the learner's log.</summary>

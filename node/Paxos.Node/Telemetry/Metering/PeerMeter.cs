@@ -3,13 +3,13 @@ using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.Telemetry.Metering;
 
-/// <summary>Counts the traffic with one other process, and times gossip's probes of it. May be used from any thread.</summary>
+/// <summary>Counts the traffic with one other process, and times gossip's probes of it. Thread-safe.</summary>
 internal sealed class PeerMeter(TimeProvider timeProvider)
 {
-    /// <summary>Probes whose answers still count. Gossip sends a peer a few a second at most, so this outlasts any round trip.</summary>
+    /// <summary>Probes whose responses still count. Gossip sends a peer a few a second at most, so this outlasts any round trip.</summary>
     public const int ProbesMax = 32;
 
-    /// <summary>Gossip probes one member after the other, so among a hundred a peer's turn comes about once a minute.</summary>
+    /// <summary>Gossip probes one member after the other, so among a hundred each is probed about once a minute.</summary>
     private static readonly TimeSpan RoundTripAgeMax = TimeSpan.FromMinutes(5);
 
     private readonly Lock gate = new();

@@ -1,8 +1,8 @@
 namespace Paxos.Node.Telemetry.Metering;
 
 /// <summary>
-/// How long something takes at present: the median of the means of the last five seconds in which it happened. So one outlier does not
-/// count, and a lasting change shows after three of them. May be used from any thread.
+/// Tracks a current latency: the median of the means of the last five seconds in which it happened. So one outlier does not count, and a
+/// lasting change shows after three of them. Thread-safe.
 /// </summary>
 /// <param name="ageMax">Older measurements say nothing about the present.</param>
 internal sealed class RecentMedian(TimeSpan ageMax, TimeProvider timeProvider)

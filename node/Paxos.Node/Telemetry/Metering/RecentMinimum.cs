@@ -2,7 +2,7 @@ namespace Paxos.Node.Telemetry.Metering;
 
 /// <summary>
 /// The shortest of the last few durations, for timeouts that follow a link or a disk. It rises only when all of them were long, so a
-/// single stall lengthens no timeout, and it falls with the first short one. May be used from any thread.
+/// single stall lengthens no timeout, and it falls with the first short one. Thread-safe.
 /// </summary>
 internal sealed class RecentMinimum
 {

@@ -4,7 +4,7 @@ using Paxos.Protocol.Timing;
 
 namespace Paxos.Node.Telemetry.Metering;
 
-/// <summary>The cluster's date by <see cref="MedianClock"/>, for any thread.</summary>
+/// <summary>The cluster's wall-clock time: a thread-safe wrapper of <see cref="MedianClock"/>.</summary>
 internal sealed class WallClock(TimeProvider time)
 {
     private readonly Lock gate = new();

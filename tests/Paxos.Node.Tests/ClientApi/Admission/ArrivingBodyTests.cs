@@ -18,7 +18,7 @@ public sealed class ArrivingBodyTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Cuts))]
-    public async Task Small_message_in_any_two_packets_gets_its_room_and_stays_whole_for_the_handler(int cut)
+    public async Task Small_message_in_any_two_packets_gets_its_reservation_and_stays_intact_for_the_handler(int cut)
     {
         var receiving = ReceiveAsync();
         await pipe.Writer.WriteAsync(Message.AsMemory(..cut));

@@ -8,7 +8,7 @@ using Paxos.Node.Tests.ClientApi.Etcd;
 
 namespace Paxos.Node.Tests.ClientApi.Admission;
 
-/// <summary>Every way into a client port takes its room from the budget, here the smallest one.</summary>
+/// <summary>Every way into a client port reserves memory from the budget, here the smallest one.</summary>
 public sealed class RequestAdmissionTests
 {
     private const int Large = 1_500_000;
@@ -20,7 +20,7 @@ public sealed class RequestAdmissionTests
     [InlineData("/etcdserverpb.Watch/Watch", Large)]
     [InlineData("/v3/kv/put", Large)]
     [InlineData("/v3/watch", 100_000)]
-    public async Task Caller_that_stalls_holds_room_until_others_need_it(string path, int bytes)
+    public async Task Caller_that_stalls_holds_memory_until_others_need_it(string path, int bytes)
     {
         await using var port = await EtcdPort.StartAsync(0, "--memory-mebibytes", "128");
         var budget = port.Routes.ServiceProvider.GetRequiredService<RequestBudget>();
@@ -45,7 +45,7 @@ public sealed class RequestAdmissionTests
         stalled.End();
         using var response = await call;
         var reason = response.Headers.Concat(response.TrailingHeaders).Single(header => header.Key == GrpcHeaders.ServiceTrailer);
-        Assert.Contains("while others need its room", reason.Value.Single(), StringComparison.Ordinal);
+        Assert.Contains("while other requests wait for memory", reason.Value.Single(), StringComparison.Ordinal);
     }
 
     [Fact]

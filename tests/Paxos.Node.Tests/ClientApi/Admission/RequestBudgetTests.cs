@@ -29,7 +29,7 @@ public sealed class RequestBudgetTests
     [Trait("Rule", "S4")]
     [Trait("Rule", "S5")]
     [Trait("Rule", "S6")]
-    public void Greedy_callers_stay_within_the_budget_and_leave_room_for_a_modest_one(int connections, int calls)
+    public void Greedy_callers_stay_within_the_budget_and_leave_memory_for_a_modest_one(int connections, int calls)
     {
         for (var index = 0; index < connections; index++)
         {
@@ -39,7 +39,7 @@ public sealed class RequestBudgetTests
 
         Assert.InRange(budget.HeldBytes, Budget / 2, Budget * 3 / 4);
         Assert.True(TryTake(new CallerConnection(), 10_000));
-        rooms.ForEach(room => room.Dispose());
+        rooms.ForEach(reservation => reservation.Dispose());
         Assert.Equal(0, budget.HeldBytes);
     }
 
@@ -52,14 +52,15 @@ public sealed class RequestBudgetTests
         Assert.InRange(Count(RequestClass.Bulk), budget.CallsMax * 3 / 4, budget.CallsMax * 5 / 6);
         Assert.Equal(RequestMemory.ReservedCalls, Count(RequestClass.Cleanup));
         Assert.Equal(RequestMemory.ReservedCalls, Count(RequestClass.Liveness));
-        rooms.ForEach(room => room.Dispose());
+        rooms.ForEach(reservation => reservation.Dispose());
         Assert.InRange(Count(RequestClass.Liveness) - RequestMemory.ReservedCalls, budget.CallsMax * 3 / 4, budget.CallsMax * 5 / 6);
     }
 
     [Fact]
-    public async Task Large_requests_wait_in_turns_and_are_refused_with_the_limit_when_none_comes()
+    public async Task Large_requests_are_queued_fairly_and_are_refused_with_the_limit_on_timeout()
     {
-        var (flooder, holder) = (new CallerConnection(), Room(new CallerConnection()));
+        var flooder = new CallerConnection();
+        var holder = Reserve(new CallerConnection());
         Assert.True(budget.TryTakeLarge(holder, Budget / 2));
         var flood = Enumerable.Range(0, 20).Select(_ => WaitAsync(flooder)).ToArray();
         var other = WaitAsync(new CallerConnection());
@@ -73,28 +74,30 @@ public sealed class RequestBudgetTests
         var refusal = await Assert.ThrowsAsync<RpcException>(() => flood[^1]);
         Assert.Equal("etcdserver: too many requests", refusal.Status.Detail);
         Assert.Contains("8 MiB for requests within 5000 ms; send fewer", ReasonOf(refusal), StringComparison.Ordinal);
-        rooms.ForEach(room => room.Dispose());
+        rooms.ForEach(reservation => reservation.Dispose());
         Assert.Equal((0L, 0), (budget.HeldBytes, flooder.UnreadCalls));
     }
 
     [Fact]
     public void Large_requests_that_wait_never_fill_half_the_window_of_their_connection()
     {
-        var (roomy, flooder) = (new RequestBudget(64 << 20, clock), new CallerConnection());
-        roomy.TryTakeLarge(new CallReservation(roomy, new(), RequestClass.Bulk), 32 << 20);
+        var spacious = new RequestBudget(64 << 20, clock);
+        var flooder = new CallerConnection();
+        spacious.TryTakeLarge(new CallReservation(spacious, new(), RequestClass.Bulk), 32 << 20);
 
         Assert.Throws<RpcException>(() =>
-            Enumerable.Range(0, 100).Count(_ => roomy.TryTakeLarge(new CallReservation(roomy, flooder, RequestClass.Bulk), Large)));
+            Enumerable.Range(0, 100).Count(_ => spacious.TryTakeLarge(new CallReservation(spacious, flooder, RequestClass.Bulk), Large)));
 
         Assert.InRange(flooder.UnreadCalls * NodePorts.CallWindowBytes, 1, (NodePorts.ConnectionWindowBytes / 2) - 1);
     }
 
     [Theory]
-    [InlineData(true, 1, "while others need its room")]
+    [InlineData(true, 1, "while other requests wait for memory")]
     [InlineData(false, 30, "within 30 s")]
-    public async Task Message_that_does_not_arrive_loses_its_room_sooner_when_others_wait(bool othersWait, int seconds, string reason)
+    public async Task Message_that_does_not_arrive_loses_its_reservation_sooner_when_others_wait(
+        bool othersWait, int seconds, string reason)
     {
-        var slow = Room(new CallerConnection());
+        var slow = Reserve(new CallerConnection());
         budget.TryTakeLarge(slow, Budget / 2);
         _ = othersWait ? WaitAsync(new CallerConnection()) : Task.CompletedTask;
         var reading = new ReceiveDeadline(slow, budget, clock).ReadAsync(new Pipe().Reader, arrived: 5, CancellationToken.None).AsTask();
@@ -107,17 +110,17 @@ public sealed class RequestBudgetTests
     [Fact]
     public void Call_that_has_ended_takes_nothing_more()
     {
-        var room = Room(new CallerConnection());
-        room.Dispose();
+        var reservation = Reserve(new CallerConnection());
+        reservation.Dispose();
 
-        budget.Resize(room, 10_000);
+        budget.Resize(reservation, 10_000);
 
         Assert.Equal(0, budget.HeldBytes);
     }
 
     private static string? ReasonOf(RpcException refusal) => refusal.Trailers.GetValue(GrpcHeaders.ServiceTrailer);
 
-    private CallReservation Room(CallerConnection connection, RequestClass requestClass = RequestClass.Bulk)
+    private CallReservation Reserve(CallerConnection connection, RequestClass requestClass = RequestClass.Bulk)
     {
         rooms.Add(new CallReservation(budget, connection, requestClass));
         return rooms[^1];
@@ -125,23 +128,23 @@ public sealed class RequestBudgetTests
 
     private Task WaitAsync(CallerConnection connection)
     {
-        var room = Room(connection);
-        Assert.False(budget.TryTakeLarge(room, Large));
-        return budget.WaitAsync(room, Large, Wait, CancellationToken.None);
+        var reservation = Reserve(connection);
+        Assert.False(budget.TryTakeLarge(reservation, Large));
+        return budget.WaitAsync(reservation, Large, Wait, CancellationToken.None);
     }
 
     private bool TryTake(CallerConnection connection, int bytes, RequestClass requestClass = RequestClass.Bulk)
     {
-        var room = Room(connection, requestClass);
+        var reservation = Reserve(connection, requestClass);
         try
         {
-            budget.Enter(room);
-            budget.Resize(room, bytes);
+            budget.Enter(reservation);
+            budget.Resize(reservation, bytes);
             return true;
         }
         catch (RpcException)
         {
-            room.Dispose();
+            reservation.Dispose();
             return false;
         }
     }

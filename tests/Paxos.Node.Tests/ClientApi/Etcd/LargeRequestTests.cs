@@ -6,7 +6,7 @@ using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
-/// <summary>Long keys, the limits that can be set, and answers that are larger than a result of the store.</summary>
+/// <summary>Long keys, the limits that can be set, and responses that are larger than a result of the store.</summary>
 public sealed class LargeRequestTests
 {
     [Theory]
@@ -73,7 +73,7 @@ public sealed class LargeRequestTests
     [InlineData("put x, del b c, get a z, put z")]
     [InlineData("del y z, get a z, nested a z")]
     [InlineData("get a z, put a, nested b k, get a z")]
-    public async Task A_large_answer_to_a_transaction_has_what_a_small_one_has(string operations)
+    public async Task A_large_response_to_a_transaction_has_what_a_small_one_has(string operations)
     {
         await using var small = await FillAsync(valueBytes: 1);
         await using var large = await FillAsync(valueBytes: 1_400_000);
@@ -87,7 +87,7 @@ public sealed class LargeRequestTests
     [Theory]
     [InlineData("put a, get a z, put b", false)]
     [InlineData("del a z", true)]
-    public async Task An_answer_that_cannot_be_completed_says_that_the_write_happened(string operations, bool readsFail)
+    public async Task A_response_that_cannot_be_completed_says_that_the_write_happened(string operations, bool readsFail)
     {
         await using var port = await FillAsync(valueBytes: 1_400_000);
         port.Role.Instead = (request, _) => readsFail && request.Kind != RequestKind.Write

@@ -6,7 +6,7 @@ namespace Paxos.Node.Tests.ClientApi.Etcd;
 public sealed class LeaseServiceTests
 {
     [Fact]
-    public async Task A_lease_gets_a_positive_id_and_its_end_deletes_its_keys()
+    public async Task A_lease_gets_a_positive_id_and_revoking_it_deletes_its_keys()
     {
         await using var port = await EtcdPort.StartAsync();
 

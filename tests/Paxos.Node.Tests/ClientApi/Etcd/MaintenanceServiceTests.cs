@@ -53,7 +53,7 @@ public sealed class MaintenanceServiceTests
     }
 
     [Fact]
-    public async Task A_store_beyond_its_quota_refuses_writes_until_the_alarm_is_ended()
+    public async Task A_store_beyond_its_quota_refuses_writes_until_the_alarm_is_disarmed()
     {
         await using var port = await EtcdPort.StartAsync(1, "--quota-compaction", "false");
         var put = new PutRequest { Key = EtcdPort.Bytes("k"), Value = ByteString.CopyFrom(new byte[600_000]) };

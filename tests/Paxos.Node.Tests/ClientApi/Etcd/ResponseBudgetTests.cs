@@ -14,10 +14,10 @@ namespace Paxos.Node.Tests.ClientApi.Etcd;
 /// <summary>Callers that do not read hold a bounded amount for a bounded time, and others are served meanwhile.</summary>
 public sealed class ResponseBudgetTests
 {
-    // Room for two answers on each connection.
+    // Memory for two responses on each connection.
     private static readonly MemoryShares Shares = MemoryShares.For(new MemoryLimit(1L << 30, MemorySource.Setting), [Role.Client]) with
     {
-        AnswerBytes = 4 << 20,
+        ResponseBytes = 4 << 20,
         WatchBytes = 1 << 20,
     };
 
@@ -26,10 +26,10 @@ public sealed class ResponseBudgetTests
     private readonly FakeTimeProvider clock = new();
 
     [Fact]
-    public async Task A_connection_that_does_not_read_is_refused_more_answers_and_others_are_served()
+    public async Task A_connection_that_does_not_read_is_refused_more_responses_and_others_are_served()
     {
         await using var port = await StartAsync(services => services.AddSingleton(Shares));
-        var written = await LargeAnswerTests.FillAsync(port, scale: 3);
+        var written = await LargeResponseTests.FillAsync(port, scale: 3);
         using var idle = Connect(port);
         var client = new KV.KVClient(idle);
         using var first = client.RangeStream(All);
@@ -48,10 +48,10 @@ public sealed class ResponseBudgetTests
     [Theory]
     [InlineData("stream")]
     [InlineData("snapshot")]
-    public async Task A_caller_that_does_not_read_is_ended_and_its_room_and_view_are_freed(string call)
+    public async Task A_caller_that_does_not_read_is_cancelled_and_its_memory_and_view_are_freed(string call)
     {
         await using var port = await StartAsync(WithFakeClock);
-        await LargeAnswerTests.FillAsync(port);
+        await LargeResponseTests.FillAsync(port);
         using var idle = Connect(port);
         using var range = call == "stream" ? new KV.KVClient(idle).RangeStream(All) : null;
         using var save = call == "stream" ? null : new Maintenance.MaintenanceClient(idle).Snapshot(new());
@@ -65,10 +65,10 @@ public sealed class ResponseBudgetTests
     }
 
     [Fact]
-    public async Task A_caller_that_goes_away_frees_its_room_and_view()
+    public async Task A_caller_that_goes_away_frees_its_memory_and_view()
     {
         await using var port = await StartAsync();
-        await LargeAnswerTests.FillAsync(port);
+        await LargeResponseTests.FillAsync(port);
         using var idle = Connect(port);
         var budget = port.Services.GetRequiredService<ResponseBudget>();
 
@@ -133,21 +133,17 @@ public sealed class ResponseBudgetTests
     }
 
     [Fact]
-    public async Task Those_who_wait_for_bytes_get_them_in_order_and_one_that_gives_up_lets_the_next_in()
+    public void Only_an_unused_budget_can_be_exceeded()
     {
         var budget = new ByteBudget(10);
-        using var impatient = new CancellationTokenSource();
-        await budget.TakeAsync(6, default);
-        var (large, small, last) = (budget.TakeAsync(9, impatient.Token), budget.TakeAsync(4, default), budget.TakeAsync(99, default));
-        Assert.False(small.IsCompleted || budget.TryTake(1));
+        Assert.True(budget.TryTake(6));
+        Assert.False(budget.TryTake(5));
+        Assert.True(budget.TryTake(4));
 
-        await impatient.CancelAsync();
-        await small;
-
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => large);
-        Assert.Equal((10, false), (budget.Used, last.IsCompleted));
         budget.Release(10);
-        await last;
+
+        Assert.True(budget.TryTake(99));
+        Assert.Equal(99, budget.Used);
     }
 
     // With a fixed window the client takes no more than that ahead of the test.

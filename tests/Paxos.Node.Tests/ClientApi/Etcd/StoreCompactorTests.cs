@@ -113,7 +113,7 @@ public sealed class StoreCompactorTests
         Assert.Equal("2", (await port.Kv.RangeAsync(new RangeRequest { Key = EtcdPort.Bytes("a") })).Kvs[0].Value.ToStringUtf8());
     }
 
-    // etcd gives a request seven seconds, whatever its caller's deadline, because other members may be able to answer.
+    // etcd gives a request seven seconds, whatever its caller's deadline, because other members may be able to respond.
     [Fact]
     public async Task No_call_takes_longer_than_seven_seconds()
     {

@@ -9,7 +9,7 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
 /// <summary>
-/// Replaces the client role and everything behind it by one real store, which also answers queries that wait for a change.
+/// Replaces the client role and everything behind it by one real store, which also serves queries that wait for a change.
 /// </summary>
 internal sealed class StoreRole
 {
@@ -20,7 +20,7 @@ internal sealed class StoreRole
     /// <summary>Returns the test's own response to a request, or null for the store's.</summary>
     public Func<ClientRequest, Operation, ClientResponse?>? Instead { get; set; }
 
-    /// <summary>Whether it answers as a learner before version 0.5.0, which has no views.</summary>
+    /// <summary>Whether it responds as a learner before version 0.5.0, which has no views.</summary>
     public bool IsOlder { get; set; }
 
     public int ViewCount => views.Count;

@@ -11,11 +11,11 @@ namespace Paxos.Node.Tests.ClientApi.Etcd;
 public sealed class StreamEndTests
 {
     [Fact]
-    public Task A_watch_that_fails_waits_for_the_read_under_way() => AssertWaitsAsync<WatchService, WatchRequest, WatchResponse>(
+    public Task A_watch_that_fails_waits_for_the_read_in_flight() => AssertWaitsAsync<WatchService, WatchRequest, WatchResponse>(
         service => service.Watch, new() { CreateRequest = new() { Key = EtcdPort.Bytes("colour") } });
 
     [Fact]
-    public Task A_renewal_that_fails_waits_for_the_read_under_way() =>
+    public Task A_renewal_that_fails_waits_for_the_read_in_flight() =>
         AssertWaitsAsync<LeaseService, LeaseKeepAliveRequest, LeaseKeepAliveResponse>(service => service.LeaseKeepAlive, new() { ID = 1 });
 
     private static async Task AssertWaitsAsync<TService, TRequest, TResponse>(

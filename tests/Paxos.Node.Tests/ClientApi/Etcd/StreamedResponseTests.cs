@@ -19,7 +19,7 @@ public sealed class StreamedResponseTests
         {
             var piece = await flow.ReadAsync(ResponseBudget.SliceBytes / 2);
 
-            // Another answer, which takes a free buffer and gives it back.
+            // Another response, which takes a free buffer and gives it back.
             var other = SliceBuffers.Rent(ResponseBudget.SliceBytes);
             other.Span.Fill(0xFF);
             SliceBuffers.Return(other);

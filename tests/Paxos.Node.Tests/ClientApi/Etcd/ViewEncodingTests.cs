@@ -39,7 +39,8 @@ public sealed class ViewEncodingTests
             Assert.Equal(expected.Select(it => it.Size), reader.Measure(0));
             foreach (var (index, bytes) in slices)
             {
-                var (slice, end) = ((SliceResult)OperationResultCodec.Decode(reader.ReadSlice(index)), (index * sliceBytes) + bytes.Length);
+                var slice = (SliceResult)OperationResultCodec.Decode(reader.ReadSlice(index));
+                var end = (index * sliceBytes) + bytes.Length;
                 Assert.Equal(bytes, slice.Bytes.ToArray());
                 Assert.Equal(ends.First(entryEnd => entryEnd >= end) - end, slice.Overhang);
             }
@@ -72,7 +73,8 @@ public sealed class ViewEncodingTests
 
     private static Scan NextScan(Prng prng, KeyValueStore store)
     {
-        var (key, revision) = (NextKey(prng), prng.Next(store.CompactRevision, store.Revision));
+        var key = NextKey(prng);
+        var revision = prng.Next(store.CompactRevision, store.Revision);
         var end = prng.Next(0, 5) switch { 0 => [], 1 => NextKey(prng), _ => [0] };
         return prng.Chance(0.3)
             ? new(

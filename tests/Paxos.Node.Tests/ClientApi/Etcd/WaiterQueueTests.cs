@@ -68,9 +68,9 @@ public sealed class WaiterQueueTests
         await port.UntilKeysAsync("l/", 1);
     }
 
-    // In etcd a candidate whose lease ended while it waited gets the response that it leads.
+    // In etcd a candidate whose lease expired while it waited gets the response that it leads.
     [Fact]
-    public async Task A_caller_whose_lease_ends_while_it_waits_gets_an_error()
+    public async Task A_caller_whose_lease_expires_while_it_waits_gets_an_error()
     {
         await using var port = await EtcdPort.StartAsync();
         var elections = new Election.ElectionClient(port.Channel);
@@ -96,7 +96,7 @@ public sealed class WaiterQueueTests
     }
 
     [Fact]
-    public async Task A_leader_whose_lease_has_ended_can_neither_proclaim_nor_resign()
+    public async Task A_leader_whose_lease_has_expired_can_neither_proclaim_nor_resign()
     {
         await using var port = await EtcdPort.StartAsync();
         var elections = new Election.ElectionClient(port.Channel);

@@ -29,7 +29,7 @@ internal sealed class WatchCaller : IAsyncDisposable
     public Task RequestProgressAsync() =>
         call.RequestStream.WriteAsync(new WatchRequest { ProgressRequest = new WatchProgressRequest() });
 
-    /// <summary>Begins a watch, and reads that it was created.</summary>
+    /// <summary>Starts a watch, and reads that it was created.</summary>
     public async Task<WatchResponse> CreateAsync(string key, string end = "", long from = 0)
     {
         await SendAsync(new WatchCreateRequest

@@ -27,7 +27,7 @@ public sealed class WatchCompactionTests
     [Theory]
     [InlineData(4)]
     [InlineData(5)]
-    public async Task A_compaction_up_to_the_future_revision_of_a_watch_does_not_end_it(long compacted)
+    public async Task A_compaction_up_to_the_future_revision_of_a_watch_does_not_cancel_it(long compacted)
     {
         await using var port = await EtcdPort.StartAsync();
         await using var caller = port.Watch();
@@ -49,7 +49,7 @@ public sealed class WatchCompactionTests
     }
 
     [Fact]
-    public async Task A_compacted_watch_is_not_told_the_compact_revision_of_a_learner_that_is_behind()
+    public async Task A_compacted_watch_does_not_receive_the_compact_revision_of_a_learner_that_is_behind()
     {
         await using var port = await EtcdPort.StartAsync();
         await port.PutAsync("k", "2");

@@ -30,7 +30,7 @@ public sealed class WatchServiceTests
     }
 
     [Fact]
-    public async Task A_watch_that_has_caught_up_is_told_the_stores_revision()
+    public async Task A_watch_that_has_caught_up_receives_the_stores_revision()
     {
         await using var port = await EtcdPort.StartAsync();
         await port.PutAsync("k", "");
@@ -223,7 +223,8 @@ public sealed class WatchServiceTests
         }
 
         // Each watch reads a large revision by itself, so either may come first.
-        var (whole, parts) = (Assert.Single(responses, response => response.WatchId == 0), responses.FindAll(part => part.WatchId == 1));
+        var whole = Assert.Single(responses, response => response.WatchId == 0);
+        var parts = responses.FindAll(part => part.WatchId == 1);
         Assert.Equal(parts.Select((_, index) => index < parts.Count - 1), parts.Select(part => part.Fragment));
         Assert.Equal((0L, 6, false), (whole.WatchId, whole.Events.Count, whole.Fragment));
         Assert.Equal(6, parts.Sum(part => part.Events.Count));

@@ -16,7 +16,7 @@ public sealed class ClientPortPagesTests
     [InlineData("/livez?verbose", "[+]serializable_read ok\nok\n")]
     [InlineData("/readyz?verbose&exclude=data_corruption", "[+]serializable_read ok\n[+]linearizable_read ok\n[+]non_learner ok\nok\n")]
     [InlineData("/readyz/linearizable_read", "ok\n")]
-    public async Task A_healthy_node_answers_as_etcd(string path, string answer)
+    public async Task A_healthy_node_responds_as_etcd(string path, string answer)
     {
         await using var port = await EtcdPort.StartAsync();
         using var http = JsonGatewayTests.Client(port);

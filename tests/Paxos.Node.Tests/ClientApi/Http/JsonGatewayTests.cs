@@ -31,7 +31,7 @@ public sealed class JsonGatewayTests
     [InlineData("v3", "7587883210123456789")]
     [InlineData("v3", "9007199254740993")]
     [InlineData("v3beta", "-9223372036854775807")]
-    public async Task Bare_integers_are_read_exactly_and_answers_have_no_spaces(string prefix, string id)
+    public async Task Bare_integers_are_read_exactly_and_responses_have_no_spaces(string prefix, string id)
     {
         await using var port = await EtcdPort.StartAsync();
         using var http = Client(port);
@@ -168,7 +168,7 @@ public sealed class JsonGatewayTests
     }
 
     [Fact]
-    public async Task The_renewals_before_an_invalid_message_are_answered_before_its_error()
+    public async Task The_renewals_before_an_invalid_message_are_served_before_its_error()
     {
         await using var port = await EtcdPort.StartAsync();
         using var http = Client(port);
@@ -185,14 +185,15 @@ public sealed class JsonGatewayTests
     {
         await using var port = await EtcdPort.StartAsync();
         using var http = Client(port);
-        var key = new string('Y', JsonStreamReader<Protos.Etcd.WatchRequest>.MessageBytesMax + 1_000);
+        var key = new string('Y', JsonStreamReader<Protos.Etcd.WatchRequest>.StreamMessageBytesMax + 1_000);
 
         using var answer = await http.PostAsync("/v3/watch", Json($$"""{"create_request":{"key":"{{key}}""", isWhole: false));
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
     }
 
-    // Each request ends with the byte that decides the answer. After it the server may close the connection, and a further byte would fail.
+    // Each request ends with the byte that decides the response. After it the server may close the connection, and a further byte would
+    // fail.
     [Theory]
     [InlineData("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n", "HTTP/1.1 200 OK")]
     [InlineData("PRI * HTTP/1.1\r\n", "HTTP/1.1 400 Bad Request")]

@@ -8,7 +8,7 @@ using Paxos.Node.Tests.ClientApi.Etcd;
 
 namespace Paxos.Node.Tests.ClientApi.Http;
 
-/// <summary>Calls written byte by byte: a caller must not be able to tell whether the fast path or gRPC's handler has answered.</summary>
+/// <summary>Calls written byte by byte: a caller must not be able to tell whether the fast path or gRPC's handler has responded.</summary>
 public sealed class KvFastPathTests
 {
     private const string Usual = "application/grpc";
@@ -27,7 +27,7 @@ public sealed class KvFastPathTests
 
     [Theory]
     [MemberData(nameof(Cases))]
-    public async Task Both_ways_give_the_same_answer_and_store_the_same(string name, bool isStored)
+    public async Task Both_ways_give_the_same_response_and_store_the_same(string name, bool isStored)
     {
         await using var fast = await EtcdPort.StartAsync();
         await using var ordinary = await EtcdPort.StartAsync();

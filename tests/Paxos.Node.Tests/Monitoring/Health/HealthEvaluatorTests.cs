@@ -65,7 +65,7 @@ public sealed class HealthEvaluatorTests
         "acceptor1 acceptor2",
         "DiskStalled 12 s",
         "serves reads only: 1 of 3 acceptors can write, 2 needed; "
-            + "check the stalled disk of acceptor1 (no answer for 12 s) or acceptor2 (no answer for 12 s)")]
+            + "check the stalled disk of acceptor1 (no response for 12 s) or acceptor2 (no response for 12 s)")]
     [InlineData(
         "acceptor3",
         "Blank",
@@ -88,7 +88,7 @@ public sealed class HealthEvaluatorTests
     [InlineData(
         "learner1",
         "StoreCorrupt",
-        "does not serve: the alarm CORRUPT stands; if a restored folder is being loaded, let the load end it; "
+        "does not serve: the alarm CORRUPT is active; if a restored folder is being loaded, wait for the load to clear it; "
             + "otherwise compare the learners with paxosctl endpoint hashkv before you disarm it")]
     [InlineData("proposer1", "TrimBlocked", "serves, and 1 may fail")]
     [InlineData("proposer1", "AWordOfALaterVersion", "serves, and 1 may fail")]
@@ -137,7 +137,7 @@ public sealed class HealthEvaluatorTests
     [Fact]
     public void Without_a_leader_nothing_is_served() =>
         Assert.Equal(
-            "does not serve: no leader; the proposers elect one", HealthEvaluator.Evaluate(Healthy with { HasLeader = false }).Sentence);
+            "does not serve: no leader; an election is in progress", HealthEvaluator.Evaluate(Healthy with { HasLeader = false }).Sentence);
 
     [Fact]
     public void A_forming_cluster_names_the_absent_nodes()

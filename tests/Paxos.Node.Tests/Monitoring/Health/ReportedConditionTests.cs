@@ -48,7 +48,7 @@ public sealed class ReportedConditionTests
         var hindrance = NotReadyReason.DiskStalled(TimeSpan.FromSeconds(12));
 
         Assert.Equal(
-            ("a sync of the disk has been under way for 12 s; until it ends this acceptor does not vote", "10 s"),
+            ("a disk sync has been running for 12 s; this acceptor does not vote until it completes", "10 s"),
             (hindrance.Reason, hindrance.Detail));
     }
 }

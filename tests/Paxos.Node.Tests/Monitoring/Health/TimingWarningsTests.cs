@@ -23,16 +23,16 @@ public sealed class TimingWarningsTests
     [InlineData("90000 - 500", "writes need about 180 s, but the base request timeout of n1 is 7 s", 60_000)]
     [InlineData(
         "2 - 500, 2 200 500, 2 200 500",
-        "the election timeout of n1 (500 ms) is less than 4 round trips of 200 ms and is being stretched",
+        "the election timeout of n1 (500 ms) is less than 4 round trips of 200 ms and is being extended automatically",
         1_000)]
     [InlineData(
         "2 - 500, 2 1 500, 2 410 500",
-        "the election timeout of n3 (500 ms) is less than 4 round trips of 410 ms and is being stretched",
+        "the election timeout of n3 (500 ms) is less than 4 round trips of 410 ms and is being extended automatically",
         2_500)]
     [InlineData(
         "3000 - 500, 3000 600 500, 3000 600 500",
         "writes need about 7.2 s, but the base request timeout of n2 is 7 s; "
-            + "the election timeout of n1 (500 ms) is less than 4 round trips of 600 ms and is being stretched",
+            + "the election timeout of n1 (500 ms) is less than 4 round trips of 600 ms and is being extended automatically",
         3_000)]
     public void A_warning_has_the_measured_value_and_the_setting_to_change(string timings, string finding, int advised)
     {
@@ -49,6 +49,6 @@ public sealed class TimingWarningsTests
     [InlineData("4000 - 3000, 4000 1 3000, 2 1 3000")]
     [InlineData("2 - 2500, 2 1 2500, 2 410 2500")]
     [InlineData("6000 - 5000")]
-    public void The_advised_setting_ends_the_warning(string timings) =>
+    public void The_advised_setting_clears_the_warning(string timings) =>
         Assert.Empty(TimingWarnings.Describe(SampleTimings.Cluster(timings)));
 }

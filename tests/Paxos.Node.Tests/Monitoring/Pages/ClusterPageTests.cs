@@ -17,7 +17,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
     private const string Markup = "<img src=x onerror=\"document.title='run'\">";
 
     [Fact]
-    public async Task It_tells_each_state_of_the_cluster_through_one_port()
+    public async Task It_shows_each_state_of_the_cluster_through_one_port()
     {
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(), ShowKeys, "replaceAfterSeconds: 0");
         await StartAsync(cluster);
@@ -35,7 +35,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await page.AssertUsableAsync("well");
 
         await cluster["acceptor2"].KillAsync();
-        await page.UntilShownAsync("#events", "acceptor2 is away");
+        await page.UntilShownAsync("#events", "acceptor2 is unreachable");
         await page.UntilShownAsync("#way", "2 of 3, 2 needed");
         await page.AssertUsableAsync("acceptor-away");
         pace.Dispose();
@@ -44,7 +44,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         var leader = await cluster.LeaderAsync();
         await leader.KillAsync();
         await page.UntilShownAsync("#events", $"{(await cluster.LeaderAsync()).Name} leads");
-        await page.ClickAsync("#events a", $"{leader.Name} is away");
+        await page.ClickAsync("#events a", $"{leader.Name} is unreachable");
         await page.UntilShownAsync("#lines li", $"Member {leader.Name} was declared dead");
         await page.AssertUsableAsync("leader-died");
 
@@ -98,7 +98,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
 
         await page.GoAsync("");
         await cluster["node1"].KillAsync();
-        await page.UntilShownAsync("#verdict", "node1 does not answer");
+        await page.UntilShownAsync("#verdict", "node1 does not respond");
         await page.AssertUsableAsync("node-dead");
     }
 

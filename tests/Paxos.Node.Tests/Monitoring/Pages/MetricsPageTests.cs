@@ -94,7 +94,7 @@ public sealed partial class MetricsPageTests
     }
 
     [Fact]
-    public void An_alarm_that_stands_has_a_sample_of_one()
+    public void An_active_alarm_has_a_sample_of_one()
     {
         var text = Write(StatusSamples.Everything with { Alarms = ["NOSPACE"] });
 

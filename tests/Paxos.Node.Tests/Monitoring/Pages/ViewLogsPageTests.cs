@@ -73,7 +73,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await page.GoToAsync(new Uri($"http://paxos:secret@{host.Http.BaseAddress!.Authority}/view-logs"));
         await page.WaitForAsync("document.querySelectorAll('#warnings p').length === 2");
 
-        Assert.Equal("TLS: moving. These ports still take plaintext: client (2 open).", await page.TextAsync("#warnings p"));
+        Assert.Equal("TLS: migrating. These ports still accept plaintext: client (2 open).", await page.TextAsync("#warnings p"));
         Assert.Equal("<b>expires</b>", await page.TextAsync("#warnings p + p"));
         Assert.Equal(1, await page.CountAsync("#open[hidden]"));
     }
@@ -114,7 +114,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
     }
 
     [Fact]
-    public async Task A_paused_log_stands_still_and_catches_up_when_resumed()
+    public async Task A_paused_log_does_not_change_and_catches_up_when_resumed()
     {
         await using var host = await WebHost.StartAsync(StatusSamples.Everything);
         host.Log(LogLevel.Information, "before");
@@ -329,9 +329,9 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
 
         await host.DisposeAsync();
         await page.WaitForAsync("document.getElementById('tail').textContent === 'reconnecting'");
-        await page.WaitForAsync("document.getElementById('condition').textContent === 'No answer'");
-        Assert.Contains("does not answer", await page.TextAsync("#service"), StringComparison.Ordinal);
-        Assert.Equal("No answer · proposer1", (await page.EvaluateAsync("document.title"))!.GetValue<string>());
+        await page.WaitForAsync("document.getElementById('condition').textContent === 'No response'");
+        Assert.Contains("does not respond", await page.TextAsync("#service"), StringComparison.Ordinal);
+        Assert.Equal("No response · proposer1", (await page.EvaluateAsync("document.title"))!.GetValue<string>());
         var filter = await page.EvaluateAsync("getComputedStyle(document.querySelector('main')).filter");
         Assert.Equal("grayscale(1)", filter!.GetValue<string>());
 
@@ -339,7 +339,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         next.Log(LogLevel.Information, "of the second incarnation");
         await page.WaitForAsync($"{Shown}.includes('of the second incarnation')");
         await page.WaitForAsync("!document.body.classList.contains('lost')");
-        Assert.Equal("The node has started anew.", await page.TextAsync(".gap"));
+        Assert.Equal("The node has restarted.", await page.TextAsync(".gap"));
         Assert.Equal("live", await page.TextAsync("#tail"));
         Assert.Equal("Ready", await page.TextAsync("#condition"));
     }

@@ -64,12 +64,12 @@ public sealed class WebEndpointsTests
         Assert.Equal(HttpStatusCode.MethodNotAllowed, response.StatusCode);
         Assert.Equal(["GET", "HEAD"], response.Content.Headers.Allow);
         var text = await response.Content.ReadAsStringAsync();
-        Assert.Equal($"{path} answers GET and HEAD. The method was POST.\n", text);
+        Assert.Equal($"{path} supports GET and HEAD. The method was POST.\n", text);
     }
 
     [Theory]
     [MemberData(nameof(AllPaths))]
-    public async Task HEAD_is_answered_at_once_and_without_a_body(string path)
+    public async Task HEAD_is_served_at_once_and_without_a_body(string path)
     {
         await using var host = await WebHost.StartAsync(
             StatusSamples.Everything with { ReportedAt = DateTimeOffset.UtcNow });

@@ -33,7 +33,8 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("ETCD_MAX_TXN_OPS=16 ETCD_CERT_FILE= ETCD_AUTO_TLS=0")]
     [InlineData("PAXOS_MAX_TXN_OPS=16")]
     [InlineData("PAXOS_MAX_TXN_OPS=1 --max-txn-ops=16")]
-    public void Values_are_read_as_Go_reads_them_from_the_strongest_source(string start) => Assert.Equal(16, Read(start).MaxTxnOps);
+    public void Values_are_read_as_Go_reads_them_from_the_source_with_the_highest_precedence(string start) =>
+        Assert.Equal(16, Read(start).MaxTxnOps);
 
     [Fact]
     public void Honoured_flags_reach_the_options()
@@ -109,13 +110,13 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("--discovery-srv=example.com", "Use --discovery-token")]
     [InlineData("--force-new-cluster", "paxosctl rescue")]
     [InlineData("--config-file=/", "that is a folder")]
-    public void A_mistake_is_named_with_its_rule(string start, string expected) =>
+    public void An_error_is_named_with_its_rule(string start, string expected) =>
         Assert.Contains(expected, Mistake(start), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("--snapshot-count=1 --snapshot-count=2 --max-wals=5", "No effect: --snapshot-count (command line), --max-wals")]
     [InlineData("--cert-file=c --key-file=k", "No client URL is https")]
-    [InlineData("--listen-peer-urls=https://localhost:1 --peer-auto-tls", "proves nothing")]
+    [InlineData("--listen-peer-urls=https://localhost:1 --peer-auto-tls", "does not authenticate")]
     [InlineData("--bcrypt-cost=32", "--bcrypt-cost is not used")]
     [InlineData("ETCD_DATADIR=x", "Did you mean 'ETCD_DATA_DIR'?")]
     [InlineData("ETCD_VERSION=3.5.1", "ETCD_VERSION is not used")]

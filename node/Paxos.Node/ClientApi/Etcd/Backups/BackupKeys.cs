@@ -8,11 +8,11 @@ using Event = Paxos.Node.Protos.Etcd.Event;
 namespace Paxos.Node.ClientApi.Etcd.Backups;
 
 /// <summary>
-/// The keys of one revision as etcd's bucket <c>key</c>, which is ordered by revision. The file's layout comes before any value, so the
-/// keys flow twice from one view: a first pass notes each key's revision and size, and a second one passes the bytes on.
+/// Encodes the keys of one revision as etcd's bbolt bucket <c>key</c>, which is ordered by revision. The file's layout precedes the
+/// values, so the keys are streamed twice from one view: first to record each key's revision and size, then to send the bytes.
 /// </summary>
-/// <param name="flow">Of <see cref="ListScans"/>.</param>
-internal sealed class BackupKeys(long revision, StreamedResponse flow)
+/// <param name="stream">The results of <see cref="ListScans"/>.</param>
+internal sealed class BackupKeys(long revision, StreamedResponse stream)
 {
     // In parts, because a list would need three times the memory while it grows.
     private const int PartLength = 4_096;
@@ -43,12 +43,13 @@ internal sealed class BackupKeys(long revision, StreamedResponse flow)
             Add(pair);
         }
 
-        // etcdutl takes the last entry's revision for the store's. If nothing changed there, the empty key stands in: no client can see it.
+        // etcdutl reads the store's revision from the last entry. If that revision changed no key, an entry with the empty key is added,
+        // which no client can see.
         ReadOnlyMemory<byte>[] standIn = revision > 1 && (count == 0 || At(count - 1).Revision < revision)
             ? [new Protos.Etcd.KeyValue { ModRevision = revision }.ToByteArray()]
             : [];
         Array.ForEach(standIn, Add);
-        flow.Rewind();
+        stream.Rewind();
         return new BoltBucket(
             EtcdSchema.KeyBucket,
             count,
@@ -61,12 +62,12 @@ internal sealed class BackupKeys(long revision, StreamedResponse flow)
 
     private async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync()
     {
-        await foreach (var pair in flow.ReadEntriesAsync(flow.Sizes[0].Bytes))
+        await foreach (var pair in stream.ReadEntriesAsync(stream.Sizes[0].Bytes))
         {
             yield return pair;
         }
 
-        await foreach (var deletion in flow.ReadEntriesAsync(flow.Sizes[1].Bytes))
+        await foreach (var deletion in stream.ReadEntriesAsync(stream.Sizes[1].Bytes))
         {
             yield return Event.Parser.ParseFrom(deletion.Span).Kv.ToByteArray();
         }

@@ -4,9 +4,9 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 
 /// <summary>
-/// How much history to compact so that the store stays below its quota. The room for history is the quota minus the current keys. When
-/// three quarters of it are used, half of the history that no reader needs any more goes; at seven eighths, everything before the previous
-/// check.
+/// Decides how much history to compact so that the store stays below its quota. The space for history is the quota minus the current
+/// keys. At three quarters full, half of the history that readers no longer need is compacted; at seven eighths, everything before the
+/// previous check.
 /// </summary>
 /// <param name="quota">Bytes that the store may take; 0: unlimited.</param>
 internal sealed class QuotaRule(long quota)
@@ -40,11 +40,11 @@ internal sealed class QuotaRule(long quota)
     /// <summary>Whether the store is so near the quota that history should be compacted.</summary>
     public bool IsNear(long bytes) => IsEnabled && bytes > Threshold(6);
 
-    /// <summary>Whether it depends on the size of the present keys if history is compacted.</summary>
+    /// <summary>Whether the decision to compact depends on the size of the current keys.</summary>
     public bool NeedsMinimum(long bytes) => IsEnabled && bytes > Quota / 4 * 3;
 
     /// <summary>The revision to compact now; null for none.</summary>
-    /// <param name="now">The time since any fixed moment.</param>
+    /// <param name="now">A monotonic time.</param>
     /// <param name="isLeading">Whether this node compacts for the cluster. The others do so only before writes would be refused.</param>
     public long? FindRevisionToCompact(TimeSpan now, StatisticsResult statistics, Func<bool> isLeading)
     {
@@ -54,17 +54,23 @@ internal sealed class QuotaRule(long quota)
         minimumBytes = Math.Min(minimumBytes, statistics.Bytes);
         var bytes = statistics.Bytes;
         var compacted = statistics.CompactRevision;
-        var target = IsExceeded(bytes) ? statistics.Revision
-            : !IsNear(bytes) || !isLeading() ? 0
-            : bytes > Threshold(7) ? last
-            : compacted + ((times.RevisionAt(now - RecentAge) - compacted + 1) / 2);
+        var target = 0L;
+        if (IsExceeded(bytes))
+        {
+            target = statistics.Revision;
+        }
+        else if (IsNear(bytes) && isLeading())
+        {
+            target = bytes > Threshold(7) ? last : compacted + ((times.RevisionAt(now - RecentAge) - compacted + 1) / 2);
+        }
+
         return target > compacted && target > KeyValueStore.FirstRevision ? target : null;
     }
 
     /// <summary>Sets the store's size without any history.</summary>
     public void SetMinimum(long bytes) => minimumBytes = bytes;
 
-    /// <summary>The time until the next check: at the store's present growth, a quarter of the free room is used by then.</summary>
+    /// <summary>The time until the next check: at the store's present growth, a quarter of the free capacity is used by then.</summary>
     public TimeSpan DelayUntilNextCheck(TimeSpan now, long bytes)
     {
         var elapsed = now - checkedAt;

@@ -21,7 +21,7 @@ internal sealed class RetentionRule(TimeSpan time, int revisions)
     public bool IsDue(TimeSpan now) => IsEnabled && now >= nextCheck;
 
     /// <summary>The revision to compact now; null for none.</summary>
-    /// <param name="now">The time since any fixed moment.</param>
+    /// <param name="now">A monotonic time.</param>
     /// <param name="isLeading">
     /// Whether this node compacts for the cluster. The others do so only when it is overdue, because a leader that has just started does
     /// not know how old the history is.

@@ -1,8 +1,8 @@
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 
 /// <summary>
-/// Which revision was the newest at which time, as this process saw it, because the store keeps no times. A process that has just started
-/// knows nothing about earlier times, so history is rather kept for too long than for too short a time.
+/// Samples the store's revision over time, because the store keeps no timestamps. A process that has just started has no earlier samples,
+/// so it errs towards keeping history longer.
 /// </summary>
 internal sealed class RevisionTimes
 {
@@ -22,7 +22,7 @@ internal sealed class RevisionTimes
     {
         this.span = span;
         var tenth = span / 10;
-        var usual = tenth < IntervalMin ? IntervalMin : tenth > IntervalMax ? IntervalMax : tenth;
+        var usual = TimeSpan.FromTicks(Math.Clamp(tenth.Ticks, IntervalMin.Ticks, IntervalMax.Ticks));
         Interval = usual * SamplesMax > span ? usual : span / SamplesMax;
     }
 

@@ -14,9 +14,9 @@ using Paxos.Protocol.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 
 /// <summary>
-/// Compacts the store's history: what the settings no longer keep, and what would make the store exceed its quota or a learner's memory.
-/// When that does not help, it raises the alarm NOSPACE; then the store refuses everything that makes it larger, until a person ends the
-/// alarm. Every client node checks the store, and the leading one compacts it.
+/// Compacts history that is past its retention, or that would make the store exceed its quota or a learner's memory. If that is not
+/// enough, it raises the NOSPACE alarm, and the store refuses writes that enlarge it until the alarm is disarmed. Every client node
+/// checks the store, and the leading one compacts it.
 /// </summary>
 internal sealed partial class StoreCompactor(
     EtcdStore store,
@@ -36,7 +36,7 @@ internal sealed partial class StoreCompactor(
     // A store under constant writes is compacted every few seconds.
     private static readonly TimeSpan ReportInterval = TimeSpan.FromMinutes(1);
 
-    // Writes that wait for others to end must not cause checks without a pause.
+    // Keeps writes that wait for capacity from triggering checks in a tight loop.
     private static readonly TimeSpan DemandIntervalMin = TimeSpan.FromMilliseconds(5);
 
     private readonly long start = timeProvider.GetTimestamp();
@@ -77,9 +77,9 @@ internal sealed partial class StoreCompactor(
         }
         catch (OperationCanceledException)
         {
-            // The process stops.
+            // The process is shutting down.
         }
-#pragma warning disable CA1031 // Ends the process.
+#pragma warning disable CA1031 // Terminates the process.
         catch (Exception bug)
 #pragma warning restore CA1031
         {
@@ -123,7 +123,7 @@ internal sealed partial class StoreCompactor(
         }
         catch (RpcException)
         {
-            // The store does not answer, or another client compacted at the same time.
+            // The store does not respond, or another client compacted at the same time.
             return QuotaRule.IntervalMax;
         }
         finally
@@ -158,7 +158,7 @@ internal sealed partial class StoreCompactor(
 
     private async Task<StatisticsResult> KeepBelowQuotaAsync(StatisticsResult statistics, CancellationToken cancellationToken)
     {
-        // A learner before 0.5.0 does not tell it. Then it is only known after all history was compacted.
+        // Learners before 0.5.0 do not report the size without history. It is then known only after a full compaction.
         var live = options.CompactsForQuota && (quota.NeedsMinimum(statistics.Bytes) || NeedsAlarm)
             ? await ReadLiveStatisticsAsync(cancellationToken)
             : null;
@@ -267,7 +267,7 @@ internal sealed partial class StoreCompactor(
     private Task<CompactedResult> CompactAsync(long revision, CancellationToken cancellationToken) =>
         store.RunAsync<CompactedResult>(Credentials.Node, new CompactOperation(revision), RequestKind.Write, cancellationToken);
 
-    /// <summary>Waits until there is room again, or everything that was compacted is freed.</summary>
+    /// <summary>Waits until there is free capacity again, or everything that was compacted is freed.</summary>
     private async Task<StatisticsResult> SweepAsync(CancellationToken cancellationToken)
     {
         var statistics = await ReadStatisticsAsync(cancellationToken);
@@ -286,20 +286,20 @@ internal sealed partial class StoreCompactor(
         return statistics;
     }
 
-    [LoggerMessage(2301, LogLevel.Debug, "Revisions below {Revision} are older than the settings keep them, and are compacted.")]
+    [LoggerMessage(2301, LogLevel.Debug, "Compacted revisions below {Revision}, which are past the retention.")]
     private partial void LogRetention(long revision);
 
     [LoggerMessage(
         2302,
         LogLevel.Information,
-        "Revisions below {Revision} are compacted to make room: the store took {Kibibytes} of {QuotaKibibytes} KiB.")]
+        "Compacted revisions below {Revision} to free capacity: the store used {Kibibytes} of {QuotaKibibytes} KiB.")]
     private partial void LogQuotaCompaction(long revision, long kibibytes, long quotaKibibytes);
 
     [LoggerMessage(
         2303,
         LogLevel.Warning,
-        "The store takes {Kibibytes} KiB, and what makes it larger is refused: {Limit}. Or delete keys and compact old revisions. Then end "
-            + "the alarm with 'paxosctl alarm disarm'.")]
+        "The store uses {Kibibytes} KiB, and writes that enlarge it are refused: {Limit}. Or delete keys and compact old revisions. "
+        + "Then clear the alarm with 'paxosctl alarm disarm'.")]
     private partial void LogAlarm(long kibibytes, string limit);
 
     [LoggerMessage(2304, LogLevel.Warning, "{Warning}")]

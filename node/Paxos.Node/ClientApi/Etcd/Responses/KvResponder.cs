@@ -11,21 +11,21 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Runs the operations of etcd's service KV whose answers have any size. A small answer is returned. A large one is written to the caller
-/// here, as it flows from a learner.
+/// Runs the operations of etcd's KV service whose responses can have any size. A small response is returned. A large one is streamed from
+/// a learner to the caller.
 /// </summary>
 internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBudget budget, SlowCallers callers)
 {
-    /// <summary>After a learner has not known views, reads do not ask it for one for this long.</summary>
+    /// <summary>How long reads avoid views after a learner turned out not to support them.</summary>
     private static readonly TimeSpan OlderLearnerTime = TimeSpan.FromSeconds(5);
 
     private long olderLearnerAt;
 
-    /// <summary>Answers a call.</summary>
+    /// <summary>Serves a call.</summary>
     /// <param name="toResponse">Makes the response of a result.</param>
     /// <returns>The response, or as <see cref="ResponseWriter.EndCall"/>.</returns>
     /// <exception cref="RpcException">The call fails.</exception>
-    public async Task<TResponse> AnswerAsync<TResult, TResponse>(
+    public async Task<TResponse> RespondAsync<TResult, TResponse>(
         Operation operation,
         RequestKind kind,
         RequestSummary summary,
@@ -34,7 +34,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         where TResult : OperationResult
         where TResponse : class, IMessage
     {
-        using var room = kind == RequestKind.Write
+        using var reservation = kind == RequestKind.Write
             ? await budget.ReserveBufferedAsync(operation, StoreLimits.WriteResponseBytesMax, store, context)
             : null;
         OperationResult result;
@@ -48,12 +48,13 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         }
 
         var header = store.HeaderAt(StoreGateway.RevisionOf(result));
-        if (room is not null && !budget.Settle(room, result) && await TryStreamAsync(operation, result, context) is var (outline, flow))
+        if (reservation is not null && !budget.Settle(reservation, result)
+            && await TryStreamAsync(operation, result, context) is var (outline, stream))
         {
             // A caller that pauses now holds a few slices instead of the whole result.
             result = null!;
-            room.Dispose();
-            await WriteAsync(outline, Task.FromResult(flow), context, whole => toResponse((TResult)whole, header));
+            reservation.Dispose();
+            await WriteAsync(outline, Task.FromResult(stream), context, complete => toResponse((TResult)complete, header));
             return ResponseWriter.EndCall<TResponse>(context);
         }
 
@@ -61,15 +62,15 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         {
             var opened = result as ViewResult;
             var cut = new CutAnswer(operation, opened?.Outline ?? result, header.Revision);
-            await WriteAsync(cut, OpenAsync(cut, opened, context), context, whole => toResponse((TResult)whole, header));
+            await WriteAsync(cut, OpenAsync(cut, opened, context), context, complete => toResponse((TResult)complete, header));
             return ResponseWriter.EndCall<TResponse>(context);
         }
 
         var response = toResponse((TResult)result, header);
-        return room is null ? response : await CreateWriter(context).WriteIfLargeAsync(response);
+        return reservation is null ? response : await CreateWriter(context).WriteIfLargeAsync(response);
     }
 
-    /// <summary>Answers a call of <c>RangeStream</c>.</summary>
+    /// <summary>Serves a call of <c>RangeStream</c>.</summary>
     /// <exception cref="RpcException">The call fails.</exception>
     public async Task StreamAsync(
         RangeOperation range, RequestKind kind, IServerStreamWriter<RangeStreamResponse> target, ServerCallContext context)
@@ -94,10 +95,10 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
 
         var opened = result as ViewResult;
         var scans = new CutAnswer(range, opened?.Outline ?? result, header.Revision).Scans;
-        using var flow = await views.OpenAsync(context, Credentials.Of(context), scans, opened, context.CancellationToken);
-        store.CountAnswer(context, range, flow.Sizes[0].Bytes);
-        var last = new RangeResponse { Header = header, More = flow.Sizes[0].More, Count = flow.Sizes[0].Count };
-        await CreateWriter(context).WriteChunksAsync(flow, last);
+        using var stream = await views.OpenAsync(context, Credentials.Of(context), scans, opened, context.CancellationToken);
+        store.CountStreamedBytes(context, range, stream.Sizes[0].Bytes);
+        var last = new RangeResponse { Header = header, More = stream.Sizes[0].More, Count = stream.Sizes[0].Count };
+        await CreateWriter(context).WriteChunksAsync(stream, last);
     }
 
     private static RpcException Exhausted(string text) => new(new Status(StatusCode.ResourceExhausted, $"etcdserver: {text}"));
@@ -109,7 +110,8 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
     {
         var seenAt = Volatile.Read(ref olderLearnerAt);
         var isBounded = kind != RequestKind.Write && (seenAt == 0 || callers.Clock.GetElapsedTime(seenAt) >= OlderLearnerTime);
-        var sent = isBounded ? new BoundedReadOperation(operation, ResponseBudget.SmallBytesMax, ResponseBudget.SliceBytes) : operation;
+        var sent =
+            isBounded ? new BoundedReadOperation(operation, ResponseBudget.SmallResponseBytesMax, ResponseBudget.SliceBytes) : operation;
         return store.RunAsync<OperationResult>(sent, kind, summary, context);
     }
 
@@ -137,11 +139,12 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
 
     private async Task<StreamedResponse> OpenAsync(CutAnswer cut, ViewResult? opened, ServerCallContext context, long countedBytes = 0)
     {
-        var flow = cut.IsUnreadable
-            ? throw Exhausted($"beyond {StoreLimits.WriteResponseBytesMax} bytes a range must stand before or after all writes to its keys")
+        var stream = cut.IsUnreadable
+            ? throw Exhausted($"in a transaction whose response exceeds {StoreLimits.WriteResponseBytesMax} bytes, "
+                + "a range must come before or after all writes to its keys")
             : await views.OpenAsync(context, Credentials.Of(context), cut.Scans, opened, context.CancellationToken);
-        store.CountAnswer(context, cut.Scans[0].Source, flow.Sizes.Sum(size => size.Bytes) - countedBytes);
-        return flow;
+        store.CountStreamedBytes(context, cut.Scans[0].Source, stream.Sizes.Sum(size => size.Bytes) - countedBytes);
+        return stream;
     }
 
     private async Task WriteAsync(
@@ -149,15 +152,15 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
     {
         try
         {
-            using var flow = await opening;
-            var response = toResponse(cut.Complete(flow.Sizes, ResponseLayout.Marker));
-            long[] lengths = [.. flow.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
-            await CreateWriter(context).WriteAsync(response, ResponseWriter.KeyMarker, flow, lengths);
+            using var stream = await opening;
+            var response = toResponse(cut.Complete(stream.Sizes, ResponseLayout.Marker));
+            long[] lengths = [.. stream.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
+            await CreateWriter(context).WriteAsync(response, ResponseWriter.KeyMarker, stream, lengths);
         }
         catch (RpcException failure) when (cut.HasWritten)
         {
             throw Exhausted(
-                $"the request was executed at revision {cut.Revision}, but its answer could not be read ({failure.Status.Detail})");
+                $"the request was executed at revision {cut.Revision}, but its response could not be read ({failure.Status.Detail})");
         }
     }
 }

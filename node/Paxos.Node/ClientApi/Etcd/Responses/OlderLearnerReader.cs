@@ -8,15 +8,15 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Makes the view of one call where the learner has none, before version 0.5.0: it reads everything in pages, and keeps it in this
-/// process. That happens only during an upgrade.
+/// Emulates a view for learners before 0.5.0, which have none: reads all pages of a response and buffers them in this process. Used only
+/// during an upgrade.
 /// </summary>
 internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Credentials credentials, CancellationToken cancellationToken)
 {
-    /// <exception cref="RpcException">A page was not read, or there is no room for it.</exception>
+    /// <exception cref="RpcException">A page could not be read, or there is no memory for it.</exception>
     public async Task<ISliceSource> GatherAsync(IReadOnlyList<Scan> scans)
     {
-        var room = new StreamingReservation();
+        var reservation = new StreamingReservation();
         try
         {
             var gathered = new List<(StoreView, Scan)>();
@@ -24,23 +24,23 @@ internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Cre
             foreach (var scan in scans)
             {
                 var (changes, count) = scan.Source is RangeOperation range
-                    ? await ReadKeysAsync(range, room)
-                    : (await ReadChangesAsync((ChangesOperation)scan.Source, room), 0);
+                    ? await ReadKeysAsync(range, reservation)
+                    : (await ReadChangesAsync((ChangesOperation)scan.Source, reservation), 0);
                 gathered.Add((StoreView.Of(scan.Revision, changes), scan));
                 counts.Add(count);
             }
 
-            return new GatheredView(new LocalView(gathered, room), counts);
+            return new GatheredView(new LocalView(gathered, reservation), counts);
         }
         catch
         {
-            room.Dispose();
+            reservation.Dispose();
             throw;
         }
     }
 
     // Reading can continue after the last key only in the order of the keys. One key more than the limit shows that there are more.
-    private async Task<(List<Change>, long)> ReadKeysAsync(RangeOperation range, StreamingReservation room)
+    private async Task<(List<Change>, long)> ReadKeysAsync(RangeOperation range, StreamingReservation reservation)
     {
         var isInOrder = range is { SortBy: KeyField.Key, IsDescending: false };
         var limit = isInOrder && range.Limit is > 0 and < long.MaxValue ? range.Limit + 1 : long.MaxValue;
@@ -56,7 +56,7 @@ internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Cre
         {
             var page = await ReadAsync<RangeResult>(next with { Limit = limit - keys.Count });
             count = Math.Max(count, page.Count);
-            Add(keys, [.. page.KeyValues.Select(pair => new Change(pair, null))], room);
+            Add(keys, [.. page.KeyValues.Select(pair => new Change(pair, null))], reservation);
             if (!page.More || keys.Count == limit)
             {
                 return (keys, count);
@@ -66,31 +66,31 @@ internal sealed class OlderLearnerReader(EtcdStore store, ByteBudget budget, Cre
         }
     }
 
-    private async Task<List<Change>> ReadChangesAsync(ChangesOperation request, StreamingReservation room)
+    private async Task<List<Change>> ReadChangesAsync(ChangesOperation request, StreamingReservation reservation)
     {
         var changes = new List<Change>();
         for (var next = request; next.From == request.From;)
         {
             var page = await ReadAsync<ChangesResult>(next);
-            Add(changes, [.. page.Changes.Where(change => change.Current.ModRevision == request.From)], room);
+            Add(changes, [.. page.Changes.Where(change => change.Current.ModRevision == request.From)], reservation);
             next = next with { From = page.NextOrder > 0 ? page.Next : 0, FromOrder = page.NextOrder };
         }
 
         return changes;
     }
 
-    private void Add(List<Change> all, Change[] page, StreamingReservation room)
+    private void Add(List<Change> all, Change[] page, StreamingReservation reservation)
     {
         var bytes = page.Sum(change => change.Bytes);
         if (!budget.TryTake(bytes))
         {
             throw new RpcException(new Status(
                 StatusCode.ResourceExhausted,
-                $"etcdserver: while this node's learner is older than version 0.5.0, large answers have at most {budget.Capacity} bytes "
-                + "together. These have more: give a limit, or upgrade the learners"));
+                "etcdserver: while this node's learner is older than version 0.5.0, "
+                + $"large responses are limited to {budget.Capacity} bytes in total. Set a limit, or upgrade the learners"));
         }
 
-        room.Add(budget, bytes);
+        reservation.Add(budget, bytes);
         all.AddRange(page);
     }
 

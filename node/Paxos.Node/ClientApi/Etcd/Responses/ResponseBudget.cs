@@ -12,43 +12,43 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
-/// <summary>The memory of the large responses that are on their way through this node. May be used from any thread.</summary>
+/// <summary>The memory budget for large responses in flight through this node. Thread-safe.</summary>
 internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvider)
 {
-    /// <summary>
-    /// The size of a slice. It stays below the 85,000 bytes from which the garbage collector frees an array only together with the store's.
-    /// </summary>
+    /// <summary>The size of a slice. It stays below the 85,000 bytes of the large object heap, which only full collections free.</summary>
     public const int SliceBytes = 80 << 10;
 
-    /// <summary>The keys and values of an answer that is sent at once. It costs about what the web server keeps for any call.</summary>
-    public const int SmallBytesMax = 32 << 10;
+    /// <summary>
+    /// The most bytes of keys and values in a response that needs no reservation; about the web server's cost of any call.
+    /// </summary>
+    public const int SmallResponseBytesMax = 32 << 10;
 
-    /// <summary>Slices that an answer requests ahead while memory is plentiful, which hides the way to a learner and back.</summary>
+    /// <summary>Slices that a response prefetches while memory is plentiful, to hide the round trip to a learner.</summary>
     public const int AheadMax = 6;
 
     // One slice is being written, the web server has its copy, and one is requested.
-    private const int FlowBytes = 3 * SliceBytes;
+    private const int StreamingBytes = 3 * SliceBytes;
 
-    // Of an answer that does not flow: the learner's bytes, their decoded form, and the bytes that are sent.
+    // Copies of a buffered response: the learner's bytes, their decoded form, and the bytes that are sent.
     private const int Copies = 3;
 
-    private readonly ResponsePool streamed = new(shares.AnswerBytes / 2, timeProvider);
-    private readonly ResponsePool buffered = new(shares.AnswerBytes / 2, timeProvider);
+    private readonly ResponsePool streamed = new(shares.ResponseBytes / 2, timeProvider);
+    private readonly ResponsePool buffered = new(shares.ResponseBytes / 2, timeProvider);
 
-    /// <summary>What learners of earlier versions have answered; they have no views, so their answers are gathered here.</summary>
+    /// <summary>The budget for responses from older learners, which have no views, so their responses are buffered here.</summary>
     public ByteBudget Gathered { get; } = new(Math.Min(shares.Limit.HeapBytes / 4, 512L << 20));
 
     public bool IsShort => streamed.IsShort;
 
-    /// <summary>The bytes that answers hold now.</summary>
+    /// <summary>The bytes that responses hold now.</summary>
     public long UsedBytes => streamed.UsedBytes + Gathered.Used + buffered.UsedBytes;
 
     private string Shortage =>
-        $"large responses hold this node's {shares.AnswerBytes >> 20} MiB for them, or this connection's part of it; "
-        + "read responses as they come, ask for fewer at once, or raise its memory (--memory-mebibytes)";
+        $"large responses have used up this node's {shares.ResponseBytes >> 20} MiB of response memory, or this connection's share of it; "
+        + "read responses promptly, request fewer at once, or give the node more memory (--memory-mebibytes)";
 
     /// <summary>
-    /// Ends a read so that clients repeat it. Go's client would take etcd's exact text for RESOURCE_EXHAUSTED, whatever the code is.
+    /// Refuses a read so that clients retry it. The Go client maps etcd's exact text to RESOURCE_EXHAUSTED, whatever the code.
     /// </summary>
     public static RpcException RefuseRead(string reason) => new(
         new Status(StatusCode.Unavailable, $"{RequestBudget.TooManyRequests.Detail}: {reason}"),
@@ -56,13 +56,14 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
 
     /// <summary>Waits for the memory of a streamed response.</summary>
     /// <param name="responseBytes">Null if it is not known.</param>
-    /// <exception cref="RpcException">There is none.</exception>
+    /// <exception cref="RpcException">No memory became available.</exception>
     public async Task<StreamingReservation> ReserveStreamedAsync(
         HttpContext http, long? responseBytes, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
         var size = responseBytes ?? long.MaxValue;
-        var wanted = new ResponseReservation(CallerConnection.Of(http).Number, size, size <= SliceBytes ? SliceBytes + size : FlowBytes);
+        var wanted =
+            new ResponseReservation(CallerConnection.Of(http).Number, size, size <= SliceBytes ? SliceBytes + size : StreamingBytes);
         var memory = await streamed.TakeAsync(wanted, timeout, cancellationToken) ?? throw RefuseRead(Shortage);
         var held = new StreamingReservation { Memory = memory };
         while (held.Ahead < AheadMax && held.Ahead * SliceBytes < size && held.Memory.TryExtend(SliceBytes))
@@ -73,10 +74,10 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
         return held;
     }
 
-    /// <summary>Waits for the memory of a response that a learner gives in one piece, before its request is sent.</summary>
-    /// <param name="bytesMax">Where the learner cuts the response.</param>
+    /// <summary>Reserves memory for a response that a learner returns in one piece, before the request is sent.</summary>
+    /// <param name="bytesMax">The size at which the learner truncates the response.</param>
     /// <returns>Null if the response cannot have many keys.</returns>
-    /// <exception cref="RpcException">There is none.</exception>
+    /// <exception cref="RpcException">No memory became available.</exception>
     public async ValueTask<ResponsePool.Grant?> ReserveBufferedAsync(
         Operation operation, long bytesMax, StoreGateway store, ServerCallContext context)
     {
@@ -85,7 +86,7 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
             return null;
         }
 
-        // An estimate costs a read, which a lone call is spared.
+        // An estimate costs a read, so it is skipped while the worst case fits.
         var http = HttpCallContext.RequestOf(context);
         var connection = CallerConnection.Of(http).Number;
         if (buffered.TryTake(new(connection, bytesMax, Copies * bytesMax)) is { } grant)
@@ -95,14 +96,14 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
 
         var estimate = await ResponseSizes.EstimateAsync(
             operation, store, Credentials.Of(http), store.DeadlineOf(context), context.CancellationToken);
-        var size = Math.Clamp(estimate ?? bytesMax, SmallBytesMax, bytesMax);
+        var size = Math.Clamp(estimate ?? bytesMax, SmallResponseBytesMax, bytesMax);
         using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
         return await buffered.TakeAsync(new(connection, size, Copies * size), store.DeadlineOf(context), context.CancellationToken)
             ?? throw RequestBudget.Refusal(Shortage);
     }
 
-    /// <summary>Gives a reservation the size of its result, which waits for the caller from now on.</summary>
-    /// <returns>Whether that is within the part of one connection.</returns>
+    /// <summary>Resizes a reservation to the actual result, and marks it as waiting for the caller.</summary>
+    /// <returns>Whether it fits into one connection's share.</returns>
     public bool Settle(ResponsePool.Grant grant, OperationResult result)
     {
         var size = ResponseSizes.BytesOf(result);
@@ -112,15 +113,15 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     }
 }
 
-/// <summary>The bytes that one answer has taken.</summary>
+/// <summary>The memory that one response has reserved.</summary>
 internal sealed class StreamingReservation : IDisposable
 {
     private readonly List<(ByteBudget Budget, long Bytes)> taken = [];
 
-    /// <summary>The slices that the answer may request ahead.</summary>
+    /// <summary>The slices that the response may request ahead.</summary>
     public int Ahead { get; set; } = 1;
 
-    /// <summary>Of a streamed response.</summary>
+    /// <summary>The grant of a streamed response.</summary>
     public ResponsePool.Grant? Memory { get; init; }
 
     public void Add(ByteBudget budget, long bytes) => taken.Add((budget, bytes));

@@ -7,8 +7,8 @@ using KeyValue = Paxos.Protocol.Store.KeyValue;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// The bytes of a response around the entries that flow. The response is made as a small one is, with a marker in the place of each
-/// scan's entries, and then cut at the markers. So there is one way to make a response, for gRPC and for JSON.
+/// The fixed bytes of a response, between which entries are streamed. The response is serialized like a small one, with a marker in place
+/// of each scan's entries, and then split at the markers. So small and large responses share one encoder, for gRPC and for JSON.
 /// </summary>
 /// <param name="Pieces">One more than there are markers: the entries of a scan come between two pieces.</param>
 internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces)

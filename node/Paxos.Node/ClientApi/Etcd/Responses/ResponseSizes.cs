@@ -6,14 +6,14 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
-/// <summary>The sizes of responses that a learner gives in one piece.</summary>
+/// <summary>Estimates and measures responses that a learner returns in one piece.</summary>
 internal static class ResponseSizes
 {
-    // A range with a limit up to this is taken for small. Locks and elections have a limit of 1.
+    // A range with a limit up to this counts as small. Locks and elections have a limit of 1.
     private const int FewKeys = 8;
 
     // Revisions, version, lease and tags.
-    private const int KeyOverheadBytes = 32;
+    private const int EncodedKeyMetadataBytes = 32;
 
     /// <summary>Whether the response can have many keys.</summary>
     public static bool MayBeLarge(Operation operation) => operation switch
@@ -24,13 +24,13 @@ internal static class ResponseSizes
         _ => false,
     };
 
-    /// <summary>Asks a learner how large the response would be now; null if it does not tell at once.</summary>
-    /// <exception cref="Grpc.Core.RpcException">No learner answers.</exception>
+    /// <summary>Asks a learner how large the response would be now; null if it cannot say immediately.</summary>
+    /// <exception cref="Grpc.Core.RpcException">No learner responds.</exception>
     public static async Task<long?> EstimateAsync(
         Operation operation, StoreGateway store, Credentials caller, TimeSpan deadline, CancellationToken cancellationToken)
     {
         var reads = new TransactionOperation([], [.. ReadsOf(operation)], []);
-        var bounded = new BoundedReadOperation(reads, ResponseBudget.SmallBytesMax, ResponseBudget.SliceBytes);
+        var bounded = new BoundedReadOperation(reads, ResponseBudget.SmallResponseBytesMax, ResponseBudget.SliceBytes);
 
         // A cancelled read would leave its view open.
         var result = await store.TryRunAsync(caller, bounded, RequestKind.SerializableRead, deadline, CancellationToken.None);
@@ -71,7 +71,7 @@ internal static class ResponseSizes
         _ => result,
     };
 
-    private static long BytesOfKey(KeyValue pair) => KeyOverheadBytes + pair.Key.Length + pair.Value.Length;
+    private static long BytesOfKey(KeyValue pair) => EncodedKeyMetadataBytes + pair.Key.Length + pair.Value.Length;
 
     private static IEnumerable<Operation> ReadsOf(Operation operation) => operation switch
     {

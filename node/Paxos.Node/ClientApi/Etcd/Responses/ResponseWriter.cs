@@ -10,7 +10,7 @@ using Paxos.Protocol.Encoding;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Writes large answers of one call to the web server's pipe, as fast as the caller takes them. gRPC's own writer wants a whole message
+/// Writes a call's large responses to the web server's pipe as fast as the caller reads them. gRPC's own writer needs the whole message
 /// in memory.
 /// </summary>
 internal sealed class ResponseWriter(ServerCallContext context, SlowCallers callers, CancellationToken cancellationToken)
@@ -19,21 +19,21 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
     private const byte RangeResponseTag = 0x0A;
 
     private readonly HttpContext http = context.GetHttpContext();
-    private readonly SendDeadline pace = new(context.GetHttpContext(), callers);
+    private readonly SendDeadline deadline = new(context.GetHttpContext(), callers);
     private int unflushed;
 
     /// <summary>The element that stands for the keys of a scan in a response.</summary>
     public static KeyValue KeyMarker { get; } = EtcdResponses.ToKeyValue(ResponseLayout.Marker);
 
-    /// <summary>Whether a call is answered in gRPC, and not in JSON.</summary>
+    /// <summary>Whether a call is served in gRPC, and not in JSON.</summary>
     public static bool IsGrpc(HttpContext http) =>
         http.Response.ContentType?.StartsWith(GrpcHeaders.ContentType, StringComparison.Ordinal) != false;
 
     /// <summary>The length for the prefix of a message.</summary>
-    /// <exception cref="RpcException">gRPC has no such message.</exception>
+    /// <exception cref="RpcException">The length exceeds gRPC's limit.</exception>
     public static uint CheckLength(long length) => length <= uint.MaxValue ? (uint)length : throw new RpcException(new Status(
         StatusCode.ResourceExhausted,
-        $"etcdserver: gRPC takes at most {uint.MaxValue} bytes. This answer has {length}: give a limit, or use RangeStream"));
+        $"etcdserver: a gRPC message is limited to {uint.MaxValue} bytes. This response has {length}: set a limit, or use RangeStream"));
 
     /// <summary>Ends a unary call whose response is written.</summary>
     /// <returns>Null, which the node's own handlers understand.</returns>
@@ -41,23 +41,25 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
     public static TResponse EndCall<TResponse>(ServerCallContext context)
         where TResponse : class => context is HttpCallContext ? null! : throw new RpcException(Status.DefaultSuccess);
 
-    /// <summary>Returns a small response. A large one is written here, so that its room is held until the caller has taken it.</summary>
+    /// <summary>
+    /// Returns a small response. A large one is written here, so that its reservation lasts until the caller has read it.
+    /// </summary>
     public async Task<TResponse> WriteIfLargeAsync<TResponse>(TResponse response)
         where TResponse : class, IMessage
     {
-        if (response.CalculateSize() <= ResponseBudget.SmallBytesMax)
+        if (response.CalculateSize() <= ResponseBudget.SmallResponseBytesMax)
         {
             return response;
         }
 
-        await WriteAsync(response, KeyMarker, flow: null, []);
+        await WriteAsync(response, KeyMarker, stream: null, []);
         return EndCall<TResponse>(context);
     }
 
-    /// <summary>Writes a response, with the entries of one of the flow's scans in the place of each marker.</summary>
+    /// <summary>Writes a response, replacing each marker with the streamed entries of one scan.</summary>
     /// <param name="lengths">The bytes that each marker stands for.</param>
-    /// <exception cref="RpcException">The response is too long, the flow fails, or the caller is too slow.</exception>
-    public async Task WriteAsync(IMessage response, IMessage marker, StreamedResponse? flow, IReadOnlyList<long> lengths)
+    /// <exception cref="RpcException">The response is too long, its entries cannot be read, or the caller is too slow.</exception>
+    public async Task WriteAsync(IMessage response, IMessage marker, StreamedResponse? stream, IReadOnlyList<long> lengths)
     {
         var isGrpc = IsGrpc(http);
         var pieces = (isGrpc ? ResponseLayout.ForProtobuf(response, marker, lengths) : ResponseLayout.ForJson(response, marker)).Pieces;
@@ -69,27 +71,27 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
         await WriteAsync(pieces[0]);
         for (var index = 0; index < lengths.Count; index++)
         {
-            await (isGrpc ? CopyAsync(flow!, lengths[index]) : WriteJsonAsync(flow!, lengths[index], marker.Descriptor.Parser));
+            await (isGrpc ? CopyAsync(stream!, lengths[index]) : WriteJsonAsync(stream!, lengths[index], marker.Descriptor.Parser));
             await WriteAsync(pieces[index + 1]);
         }
 
         await FlushAsync();
     }
 
-    /// <summary>Writes the keys of a flow as chunks of <c>RangeStream</c>: one for the keys that begin in each slice.</summary>
+    /// <summary>Writes streamed keys as chunks of <c>RangeStream</c>: one for the keys that begin in each slice.</summary>
     /// <param name="last">What the last chunk has beside its keys.</param>
-    public async Task WriteChunksAsync(StreamedResponse flow, RangeResponse last)
+    public async Task WriteChunksAsync(StreamedResponse stream, RangeResponse last)
     {
-        var left = flow.Sizes[0].Bytes;
+        var left = stream.Sizes[0].Bytes;
         do
         {
-            var length = left > 0 ? await flow.PeekEntriesAsync() : 0;
+            var length = left > 0 ? await stream.PeekEntriesAsync() : 0;
             left -= length;
             var rest = left == 0 ? last.ToByteArray() : [];
             var head = new ByteWriter().Byte(RangeResponseTag).Varint((ulong)(length + rest.Length)).Finish();
             await BeginMessageAsync(head.Length + length + rest.Length);
             await WriteAsync(head);
-            await CopyAsync(flow, length);
+            await CopyAsync(stream, length);
             await WriteAsync(rest);
         }
         while (left > 0);
@@ -120,20 +122,20 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
         unflushed += GrpcHeaders.PrefixBytes;
     }
 
-    private async Task CopyAsync(StreamedResponse flow, long length)
+    private async Task CopyAsync(StreamedResponse stream, long length)
     {
         while (length > 0)
         {
-            var piece = await flow.ReadAsync(length);
+            var piece = await stream.ReadAsync(length);
             length -= piece.Length;
             await WriteAsync(piece);
         }
     }
 
-    private async Task WriteJsonAsync(StreamedResponse flow, long length, MessageParser parser)
+    private async Task WriteJsonAsync(StreamedResponse stream, long length, MessageParser parser)
     {
         var separator = string.Empty;
-        await foreach (var entry in flow.ReadEntriesAsync(length))
+        await foreach (var entry in stream.ReadEntriesAsync(length))
         {
             await WriteAsync(Encoding.UTF8.GetBytes(separator + JsonMessages.Format(parser.ParseFrom(entry.Span))));
             separator = ",";
@@ -164,7 +166,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers call
     {
         if (unflushed > 0)
         {
-            await pace.WaitAsync(http.Response.BodyWriter.FlushAsync(cancellationToken).AsTask(), unflushed);
+            await deadline.WaitAsync(http.Response.BodyWriter.FlushAsync(cancellationToken).AsTask(), unflushed);
             unflushed = 0;
             cancellationToken.ThrowIfCancellationRequested();
         }

@@ -6,20 +6,20 @@ using Paxos.Node.Telemetry.Metering;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// Ends a call whose caller takes a large answer too slowly, so that it holds its room and its view for a bounded time. The node waits for
-/// a caller for <see cref="Patience"/>, and every byte that the caller takes earns some of that time back.
+/// Cancels a call whose caller reads a large response too slowly, so that it holds its memory and its view for a bounded time. The caller
+/// starts with <see cref="StallTimeout"/>, and every byte that it reads earns some of that time back.
 /// </summary>
 internal sealed class SendDeadline(HttpContext http, SlowCallers callers)
 {
-    /// <summary>Longer than any pause of a caller that works, and shorter than a learner keeps an unused view.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    /// <summary>Longer than any pause of a healthy caller, and shorter than a learner keeps an unused view.</summary>
+    public static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>The slowest pace that is served for ever.</summary>
+    /// <summary>The lowest read rate that never times out.</summary>
     public const int BytesPerSecondMin = 64 << 10;
 
-    private TimeSpan left = Patience;
+    private TimeSpan left = StallTimeout;
 
-    /// <summary>Waits until the caller has taken a write.</summary>
+    /// <summary>Waits until the caller has read what was written.</summary>
     /// <exception cref="RpcException">The caller is too slow, and its call was reset.</exception>
     public async ValueTask WaitAsync(Task write, long bytes)
     {
@@ -33,18 +33,18 @@ internal sealed class SendDeadline(HttpContext http, SlowCallers callers)
             if (!write.IsCompleted)
             {
                 var failure = callers.End(
-                    http, $"its caller fell {Patience.TotalSeconds} s behind a pace of {BytesPerSecondMin >> 10} KiB a second");
+                    http, $"its caller fell {StallTimeout.TotalSeconds} s behind the minimum read rate of {BytesPerSecondMin >> 10} KiB/s");
                 await write.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 throw failure;
             }
         }
 
         await write;
-        left = TimeSpan.FromTicks(Math.Clamp(left.Ticks, 0, Patience.Ticks));
+        left = TimeSpan.FromTicks(Math.Clamp(left.Ticks, 0, StallTimeout.Ticks));
     }
 }
 
-/// <summary>Ends the calls of callers that do not read. May be used from any thread.</summary>
+/// <summary>Cancels the calls of callers that do not read. Thread-safe.</summary>
 internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle throttle, ILogger<SlowCallers> logger)
 {
     // HTTP/2's REFUSED_STREAM and ENHANCE_YOUR_CALM, which gRPC's clients report as UNAVAILABLE and RESOURCE_EXHAUSTED.
@@ -53,7 +53,7 @@ internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle
 
     public TimeProvider Clock => timeProvider;
 
-    /// <summary>Breaks a call off in the middle of a response. Clients repeat a read or resume a watch after it, but no write.</summary>
+    /// <summary>Aborts a call in the middle of a response. Clients then retry a read or resume a watch, but do not retry a write.</summary>
     public static void Reset(HttpContext http)
     {
         if (http.Features.Get<IHttpResetFeature>() is { } stream)
@@ -66,7 +66,7 @@ internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle
         }
     }
 
-    /// <summary>Resets a call: a status would wait behind the bytes that the caller does not take. So the log has the reason.</summary>
+    /// <summary>Resets a call and logs the reason, because a status would queue behind the bytes that the caller does not read.</summary>
     public RpcException End(HttpContext http, string reason)
     {
         if (throttle.TryEnter(nameof(SlowCallers), out var suppressed))
@@ -76,13 +76,13 @@ internal sealed partial class SlowCallers(TimeProvider timeProvider, LogThrottle
 
         Reset(http);
         var code = OnlyReads(http) ? StatusCode.Unavailable : StatusCode.ResourceExhausted;
-        return new RpcException(new Status(code, $"etcdserver: the call was ended, because {reason}"));
+        return new RpcException(new Status(code, $"etcdserver: the call was cancelled because {reason}"));
     }
 
     private static bool OnlyReads(HttpContext http) =>
         Path.GetFileName(http.Request.Path.Value)?.ToUpperInvariant() is "WATCH" or "RANGE" or "RANGESTREAM" or "SNAPSHOT";
 
     [LoggerMessage(
-        3230, LogLevel.Warning, "A call of {Path} from {Caller} was ended, because {Reason} ({Suppressed} more since the last line).")]
+        3230, LogLevel.Warning, "A call of {Path} from {Caller} was cancelled because {Reason} ({Suppressed} more since the last line).")]
     private partial void LogEnded(string path, string caller, string reason, long suppressed);
 }

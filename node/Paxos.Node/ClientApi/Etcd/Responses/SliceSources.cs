@@ -9,13 +9,13 @@ using Paxos.Protocol.Store.Views;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
-/// <summary>An open view that is measured.</summary>
+/// <summary>An open view (a frozen revision of the store) whose size is known and which is read in slices.</summary>
 internal interface ISliceSource : IDisposable
 {
     public IReadOnlyList<ScanSize> Sizes { get; }
 
     /// <summary>Reads a slice. Any result but a <see cref="SliceResult"/> means that the view is gone.</summary>
-    /// <exception cref="RpcException">No learner answered.</exception>
+    /// <exception cref="RpcException">No learner responded.</exception>
     public Task<OperationResult> ReadAsync(int index, CancellationToken cancellationToken);
 }
 
@@ -24,8 +24,8 @@ internal sealed class LearnerView(StoreGateway store, Credentials credentials, V
 {
     public IReadOnlyList<ScanSize> Sizes { get; private set; } = opened.Sizes;
 
-    /// <summary>Lets the learner measure to the end; returns false if the view is gone.</summary>
-    /// <exception cref="RpcException">No learner answered.</exception>
+    /// <summary>Has the learner compute the view's size; returns false if the view is gone.</summary>
+    /// <exception cref="RpcException">No learner responded.</exception>
     public async Task<bool> TryMeasureAsync(CancellationToken cancellationToken)
     {
         while (Sizes.Count == 0)
@@ -56,12 +56,12 @@ internal sealed class LearnerView(StoreGateway store, Credentials credentials, V
 internal sealed class LocalView : ISliceSource
 {
     private readonly ViewReader reader;
-    private readonly IDisposable? room;
+    private readonly IDisposable? reservation;
 
-    /// <param name="room">Is given back with the view.</param>
-    public LocalView(IReadOnlyList<(Paxos.Protocol.Store.Engine.StoreView View, Scan Scan)> scans, IDisposable? room = null)
+    /// <param name="reservation">Released with the view.</param>
+    public LocalView(IReadOnlyList<(Paxos.Protocol.Store.Engine.StoreView View, Scan Scan)> scans, IDisposable? reservation = null)
     {
-        this.room = room;
+        this.reservation = reservation;
         reader = new ViewReader(scans, ResponseBudget.SliceBytes);
         Sizes = reader.Measure(int.MaxValue);
     }
@@ -71,5 +71,5 @@ internal sealed class LocalView : ISliceSource
     public Task<OperationResult> ReadAsync(int index, CancellationToken cancellationToken) =>
         Task.FromResult(OperationResultCodec.Decode(reader.ReadSlice(index, SliceBuffers.Rent)));
 
-    public void Dispose() => room?.Dispose();
+    public void Dispose() => reservation?.Dispose();
 }

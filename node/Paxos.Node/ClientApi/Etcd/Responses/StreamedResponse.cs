@@ -8,12 +8,12 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>
-/// The encoded entries of a large answer, from front to back. It holds a few slices at a time, and reads on only as they are taken. When
-/// its view is gone, as with a learner that fails, it opens another one and goes on at the same byte.
+/// Streams the encoded entries of a large response from a view, a few slices at a time, as fast as they are consumed. If the view is
+/// lost, as when a learner fails, it opens another one and resumes at the same byte.
 /// </summary>
 /// <param name="reopen">Opens the same scans again.</param>
 internal sealed class StreamedResponse(
-    ISliceSource source, StreamingReservation room, Func<Task<ISliceSource>> reopen, CancellationToken cancellationToken)
+    ISliceSource source, StreamingReservation reservation, Func<Task<ISliceSource>> reopen, CancellationToken cancellationToken)
     : IDisposable
 {
     private readonly Queue<Task<OperationResult>> requested = new();
@@ -72,7 +72,7 @@ internal sealed class StreamedResponse(
         }
     }
 
-    /// <summary>Begins again at the first byte.</summary>
+    /// <summary>Starts again at the first byte.</summary>
     public void Rewind()
     {
         DropRequested();
@@ -85,7 +85,7 @@ internal sealed class StreamedResponse(
         DropRequested();
         ReturnCurrent();
         source.Dispose();
-        room.Dispose();
+        reservation.Dispose();
     }
 
     private static ReadOnlyMemory<byte> TakeEntry(ref ReadOnlyMemory<byte> entries)
@@ -102,7 +102,7 @@ internal sealed class StreamedResponse(
         for (var attempt = 1; rest.IsEmpty; attempt++)
         {
             using var inCluster = Trace?.Measure(CallWait.Cluster);
-            room.Memory?.SetWaiting(forCaller: false);
+            reservation.Memory?.SetWaiting(forCaller: false);
             ReturnCurrent();
             RequestAhead();
             if (await requested.Dequeue() is SliceResult slice)
@@ -111,7 +111,7 @@ internal sealed class StreamedResponse(
                 rest = slice.Bytes;
                 overhang = slice.Overhang;
                 next++;
-                room.Memory?.SetWaiting(forCaller: true);
+                reservation.Memory?.SetWaiting(forCaller: true);
                 RequestAhead();
                 return;
             }
@@ -130,7 +130,7 @@ internal sealed class StreamedResponse(
 
     private void RequestAhead()
     {
-        while (requested.Count < room.Ahead && (long)(next + requested.Count) * ResponseBudget.SliceBytes < length)
+        while (requested.Count < reservation.Ahead && (long)(next + requested.Count) * ResponseBudget.SliceBytes < length)
         {
             requested.Enqueue(source.ReadAsync(next + requested.Count, cancellationToken));
         }

@@ -6,7 +6,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
-/// <summary>Opens the flows of large answers, within the budget. May be used from any thread.</summary>
+/// <summary>Opens views on learners to stream large responses, within the memory budget. Thread-safe.</summary>
 internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget)
 {
     /// <summary>How often in a row a view may be gone before the call fails. Each learner that fails closes it once.</summary>
@@ -16,11 +16,12 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget)
     public bool IsMemoryShort => budget.IsShort;
 
     public static RpcException KeepsClosing() => ResponseBudget.RefuseRead(
-        $"the learner closed this answer's view {AttemptsMax} times for want of memory: try again later, or raise its memory");
+        $"the learner closed this response's read view {AttemptsMax} times because its memory is low: try again later, "
+        + "or raise its memory");
 
-    /// <summary>Waits for room, and measures the scans.</summary>
+    /// <summary>Reserves memory, and computes the size of the scans.</summary>
     /// <param name="opened">The view, if a learner has opened it already.</param>
-    /// <exception cref="RpcException">There is no room, or the scans cannot be read.</exception>
+    /// <exception cref="RpcException">There is no memory, or the scans cannot be read.</exception>
     public async Task<StreamedResponse> OpenAsync(
         ServerCallContext context,
         Credentials credentials,
@@ -29,17 +30,17 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget)
         CancellationToken cancellationToken)
     {
         var first = opened is null ? null : new LearnerView(store, credentials, opened);
-        StreamingReservation? room = null;
+        StreamingReservation? reservation = null;
         try
         {
-            room = await budget.ReserveStreamedAsync(
+            reservation = await budget.ReserveStreamedAsync(
                 context.GetHttpContext(), ResponseSizes.BytesOf(opened), store.DeadlineOf(context), cancellationToken);
             var view = first;
             first = null;
             var source = await MeasureAsync(credentials, scans, view, cancellationToken);
-            room.Memory!.SetWaiting(forCaller: true);
+            reservation.Memory!.SetWaiting(forCaller: true);
             return new StreamedResponse(
-                source, room, () => MeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken)
+                source, reservation, () => MeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken)
             {
                 Trace = credentials.Trace,
             };
@@ -47,7 +48,7 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget)
         catch
         {
             first?.Dispose();
-            room?.Dispose();
+            reservation?.Dispose();
             throw;
         }
     }

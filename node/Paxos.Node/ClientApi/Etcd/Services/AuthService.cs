@@ -11,7 +11,7 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's service Auth.</summary>
+/// <summary>etcd's Auth service: logins, users, roles and permissions.</summary>
 internal sealed class AuthService(
     EtcdStore store, LeaderRequirement leaders, PasswordHasher hasher, LoginCheck logins, CallAudit audit, NodeOptions options)
     : Auth.AuthBase
@@ -19,7 +19,7 @@ internal sealed class AuthService(
     private static readonly Version UsersSince = new(0, 4, 0);
     private static readonly KeyGrant Everything = new(KeyAccess.ReadWrite, new KeyRange(default, KeyRange.Unbounded));
 
-    /// <summary>Longer than an election. After it one learner's state does for a login, so that root can rescue the cluster.</summary>
+    /// <summary>Longer than an election. After it one learner's state suffices for a login, so that root can rescue the cluster.</summary>
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(2);
 
     public override async Task<AuthStatusResponse> AuthStatus(AuthStatusRequest request, ServerCallContext context)
@@ -42,7 +42,7 @@ internal sealed class AuthService(
         var user = now.Users is [var found] ? found : null;
         try
         {
-            if (!await logins.IsRightAsync(request.Name, request.Password, user?.PasswordHash ?? default, credentials.Address))
+            if (!await logins.IsCorrectAsync(request.Name, request.Password, user?.PasswordHash ?? default, credentials.Address))
             {
                 throw new RpcException(EtcdStatus.AuthFailed);
             }
@@ -163,7 +163,7 @@ internal sealed class AuthService(
 
     private async Task<ResponseHeader> ChangeAsync(AccessOperation operation, string what, ServerCallContext context)
     {
-        // Found first, because the change may end the caller's own token.
+        // Resolved first, because the change may invalidate the caller's own token.
         var credentials = Credentials.Of(context);
         var user = audit.NameOf(credentials);
         var outcome = "done";

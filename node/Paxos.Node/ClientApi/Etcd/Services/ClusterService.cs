@@ -11,8 +11,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>
-/// etcd's service Cluster. It adds and removes acceptors. An added member is only expected until a blank acceptor answers at its address,
-/// so one that never starts counts in no quorum.
+/// etcd's Cluster service, which adds and removes acceptors. An added member stays "expected" until an acceptor with an empty disk
+/// responds at its address, so one that never starts counts in no quorum.
 /// </summary>
 internal sealed class ClusterService(EtcdStore store, MemberChanges changes, MemberAttributes attributes, NodeOptions options)
     : Cluster.ClusterBase

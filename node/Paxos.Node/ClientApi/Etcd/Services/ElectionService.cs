@@ -8,7 +8,7 @@ using Entry = Paxos.Protocol.Store.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's service Election: the first caller of a queue leads, and the value of its key is what it proclaims.</summary>
+/// <summary>etcd's Election service: the first caller of a queue leads, and the value of its key is what it proclaims.</summary>
 internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, LeaderRequirement leaders) : Election.ElectionBase
 {
     public override Task<CampaignResponse> Campaign(CampaignRequest request, ServerCallContext context) =>
@@ -89,7 +89,7 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Le
             var write = responseStream.WriteAsync(ToWire(key, key.ModRevision), cancellationToken);
             if (await Task.WhenAny(write, queue.Evicted) != write)
             {
-                // The caller does not read. It gives up the values that wait for it, and goes on with the present one.
+                // The caller is not reading. Drop its queued values, and continue with the current one.
                 unfinished = write;
                 break;
             }
@@ -100,7 +100,7 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Le
         await unfinished;
     }
 
-    // A caller whose lease has ended must get an error, because another caller may have led since.
+    // A caller whose lease has expired must get an error, because another caller may have led since.
     private async Task<TransactionResult> RunIfLeadingAsync(LeaderKey leader, Operation operation, ServerCallContext context)
     {
         var result = await QueueOf(context).RunIfPresentAsync(leader.Key, leader.Rev, operation, context.CancellationToken);

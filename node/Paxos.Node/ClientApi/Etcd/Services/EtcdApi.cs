@@ -15,7 +15,7 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// <summary>Registers etcd's API and maps it to the client ports.</summary>
 internal static class EtcdApi
 {
-    /// <summary>A node at which so many writes wait has no processor time to spare.</summary>
+    /// <summary>A node at which so many writes wait has no CPU time to spare.</summary>
     private const int BusyWrites = 8;
 
     /// <summary>Registers the services as singletons, because gRPC would create one per call.</summary>

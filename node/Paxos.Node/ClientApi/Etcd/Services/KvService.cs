@@ -8,11 +8,11 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's service KV.</summary>
-internal sealed class KvService(EtcdStore store, KvResponder answers, NodeOptions options) : KV.KVBase
+/// <summary>etcd's KV service.</summary>
+internal sealed class KvService(EtcdStore store, KvResponder responder, NodeOptions options) : KV.KVBase
 {
     public override Task<RangeResponse> Range(RangeRequest request, ServerCallContext context) =>
-        answers.AnswerAsync<RangeResult, RangeResponse>(
+        responder.RespondAsync<RangeResult, RangeResponse>(
             EtcdOperations.ToOperation(request), KindOf(request), new("read", request.Key.Memory), context, EtcdResponses.ToResponse);
 
     // What etcd's streams lack is refused here too, so that a program that works with one store works with the other.
@@ -20,14 +20,10 @@ internal sealed class KvService(EtcdStore store, KvResponder answers, NodeOption
         RangeRequest request, IServerStreamWriter<RangeStreamResponse> responseStream, ServerCallContext context)
     {
         var range = EtcdOperations.ToOperation(request);
-        var lacking = request.Key.IsEmpty ? null
-            : request.SortOrder != RangeRequest.Types.SortOrder.None && range is not { SortBy: KeyField.Key, IsDescending: false }
-                ? "custom sort orders"
-            : range is not { MinModRevision: 0, MaxModRevision: 0, MinCreateRevision: 0, MaxCreateRevision: 0 } ? "revision filters"
-            : null;
-        return lacking is null
-            ? answers.StreamAsync(range, KindOf(request), responseStream, context)
-            : throw new RpcException(new Status(StatusCode.Unimplemented, $"RangeStream does not support {lacking}"));
+        var unsupported = request.Key.IsEmpty ? null : FindUnsupportedInStream(request, range);
+        return unsupported is null
+            ? responder.StreamAsync(range, KindOf(request), responseStream, context)
+            : throw new RpcException(new Status(StatusCode.Unimplemented, $"RangeStream does not support {unsupported}"));
     }
 
     public override async Task<PutResponse> Put(PutRequest request, ServerCallContext context)
@@ -41,7 +37,7 @@ internal sealed class KvService(EtcdStore store, KvResponder answers, NodeOption
     public override Task<DeleteRangeResponse> DeleteRange(DeleteRangeRequest request, ServerCallContext context)
     {
         CheckSize(request);
-        return answers.AnswerAsync<DeletedResult, DeleteRangeResponse>(
+        return responder.RespondAsync<DeletedResult, DeleteRangeResponse>(
             EtcdOperations.ToOperation(request), RequestKind.Write, new("delete", request.Key.Memory), context, EtcdResponses.ToResponse);
     }
 
@@ -54,7 +50,7 @@ internal sealed class KvService(EtcdStore store, KvResponder answers, NodeOption
             CheckSize(request);
         }
 
-        return answers.AnswerAsync<TransactionResult, TxnResponse>(operation, kind, "txn", context, EtcdResponses.ToResponse);
+        return responder.RespondAsync<TransactionResult, TxnResponse>(operation, kind, "txn", context, EtcdResponses.ToResponse);
     }
 
     public override async Task<CompactionResponse> Compact(CompactionRequest request, ServerCallContext context)
@@ -73,5 +69,15 @@ internal sealed class KvService(EtcdStore store, KvResponder answers, NodeOption
         {
             throw new RpcException(EtcdStatus.RequestTooLarge);
         }
+    }
+
+    private static string? FindUnsupportedInStream(RangeRequest request, RangeOperation range)
+    {
+        if (request.SortOrder != RangeRequest.Types.SortOrder.None && range is not { SortBy: KeyField.Key, IsDescending: false })
+        {
+            return "custom sort orders";
+        }
+
+        return range is { MinModRevision: 0, MaxModRevision: 0, MinCreateRevision: 0, MaxCreateRevision: 0 } ? null : "revision filters";
     }
 }

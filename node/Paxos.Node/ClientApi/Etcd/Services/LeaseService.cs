@@ -7,12 +7,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's service Lease.</summary>
+/// <summary>etcd's Lease service.</summary>
 internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) : Protos.Etcd.Lease.LeaseBase
 {
-    /// <summary>
-    /// Renewals of one stream that are under way at once: they go through the log, where they share a batch. Responses keep their order.
-    /// </summary>
+    /// <summary>Renewals in flight per stream. They go through the log, where they share a batch. Responses keep their order.</summary>
     public const int RenewalsMax = 100;
 
     /// <summary>A random id of 63 bits, never 0. It is almost certainly unused; otherwise the store refuses the lease.</summary>
@@ -68,7 +66,7 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         return response;
     }
 
-    // The renewals before the last request, or before an invalid one, are all answered.
+    // The renewals before the last request, or before an invalid one, are all served.
     private async Task RenewAllAsync(
         Credentials credentials,
         IAsyncStreamReader<LeaseKeepAliveRequest> requests,

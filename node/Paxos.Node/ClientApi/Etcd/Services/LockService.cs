@@ -8,7 +8,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's service Lock: the first caller of a queue holds the lock.</summary>
+/// <summary>etcd's Lock service: the first caller of a queue holds the lock.</summary>
 internal sealed class LockService(EtcdStore store, WatchRegistry watches, LeaderRequirement leaders) : Protos.Etcd.Lock.LockBase
 {
     public override Task<LockResponse> Lock(LockRequest request, ServerCallContext context) =>

@@ -14,7 +14,7 @@ using Action = Paxos.Node.Protos.Etcd.AlarmRequest.Types.AlarmAction;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's service Maintenance.</summary>
+/// <summary>etcd's Maintenance service.</summary>
 internal sealed class MaintenanceService(
     EtcdStore store,
     ViewOpener views,

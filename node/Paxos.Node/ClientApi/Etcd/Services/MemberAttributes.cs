@@ -9,25 +9,26 @@ using Paxos.Node.Telemetry;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>
-/// Gives members the names and URLs that they were started with. Gossip carries only a node's name and one address, so each member is asked
-/// itself. One that is down keeps what was known of it, across a restart too where the node has a data folder. May be used from any thread.
+/// Finds the names and URLs that members were started with, for etcd's member list. Gossip carries only a node's name and one address, so
+/// each member is queried directly. The last known values of a member that is down are cached, on disk too if the node has a data folder.
+/// Thread-safe.
 /// </summary>
 internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, NodeOptions options, TimeProvider timeProvider)
 {
     public const string FileName = "member-urls.json";
 
-    private const int FileBytesMax = 1 << 20;
+    private const int CacheFileBytesMax = 1 << 20;
 
     /// <summary>Some clients list the members every few seconds, and the attributes change only with a restart.</summary>
     private static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>A member that hangs must not hold up the list. The way to it is added.</summary>
+    /// <summary>A member that hangs must not hold up the list. The network time is added.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(500);
 
     private readonly ConcurrentDictionary<string, KnownMember> known = new(Load(options.Data), StringComparer.Ordinal);
 
     // The members of a cluster are started alike, so a node without attributes of its own asks nobody.
-    private bool AsksMembers => options is not { MemberName: null, AdvertiseClientUrls: [] };
+    private bool QueriesMembers => options is not { MemberName: null, AdvertiseClientUrls: [] };
 
     public async Task<IReadOnlyList<Member>> DescribeAsync(IReadOnlyList<Member> members)
     {
@@ -43,12 +44,12 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
     public string Serialize() =>
         JsonSerializer.Serialize(new SortedDictionary<string, KnownMember>(known, StringComparer.Ordinal), NodeJson.Default.KnownMembers);
 
-    // The file only completes the list, so a damaged one is like none.
+    // The file only completes the list, so a damaged one is ignored.
     private static IEnumerable<KeyValuePair<string, KnownMember>> Load(string? data)
     {
         try
         {
-            return data is not null && new FileInfo($"{data}/{FileName}") is { Exists: true, Length: <= FileBytesMax } file
+            return data is not null && new FileInfo($"{data}/{FileName}") is { Exists: true, Length: <= CacheFileBytesMax } file
                 ? JsonSerializer.Deserialize(File.ReadAllText(file.FullName), NodeJson.Default.KnownMembers)
                     ?.Where(entry => entry.Value is { Name: not null, PeerUrls: not null, ClientUrls: not null }) ?? []
                 : [];
@@ -63,14 +64,15 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
     {
         var last = known.GetValueOrDefault(member.Name);
         var isDue = last?.ReadAt is not { } readAt || timeProvider.GetElapsedTime(readAt) >= AgeMax;
-        var told = AsksMembers && isDue ? await TryReadAsync(member.Name) : null;
-        var keepsUrls = told is null && (AsksMembers || member.PeerURLs.Count == 0);
+        var reported = QueriesMembers && isDue ? await TryReadAsync(member.Name) : null;
+        var keepsUrls = reported is null && (QueriesMembers || member.PeerURLs.Count == 0);
+        var knownPeerUrls = last?.PeerUrls is [_, ..] peers ? peers : FindPeerUrls(member.Name);
         var now = new KnownMember(
-            told?.MemberName ?? last?.Name ?? options.MemberNames.GetValueOrDefault(member.Name, member.Name),
-            member.PeerURLs.Count > 0 ? [.. member.PeerURLs] : last?.PeerUrls is [_, ..] peers ? peers : FindPeerUrls(member.Name),
-            (keepsUrls ? last?.ClientUrls : told?.ClientUrls) is [_, ..] urls ? urls : [.. member.ClientURLs])
+            reported?.MemberName ?? last?.Name ?? options.MemberNames.GetValueOrDefault(member.Name, member.Name),
+            member.PeerURLs.Count > 0 ? [.. member.PeerURLs] : knownPeerUrls,
+            (keepsUrls ? last?.ClientUrls : reported?.ClientUrls) is [_, ..] urls ? urls : [.. member.ClientURLs])
         {
-            ReadAt = told is null ? last?.ReadAt : timeProvider.GetTimestamp(),
+            ReadAt = reported is null ? last?.ReadAt : timeProvider.GetTimestamp(),
         };
 
         // A member that has not started has no name yet.

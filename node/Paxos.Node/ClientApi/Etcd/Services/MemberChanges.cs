@@ -8,8 +8,8 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>
-/// Carries out a call of etcd's member API. etcd's tools make one change right after another and repeat none, so this waits for a change
-/// that is under way, and goes on across a change of leader.
+/// Executes a call of etcd's member API. etcd's tools make changes back to back and never retry, so this waits for a change in progress,
+/// and continues across a change of leader.
 /// </summary>
 internal sealed class MemberChanges(
     AcceptorsService acceptors, INodeStatusSource status, ClientRequests requests, TimeProvider timeProvider)
@@ -70,7 +70,7 @@ internal sealed class MemberChanges(
             catch (RpcException failure) when (failure.StatusCode == StatusCode.Unavailable
                 || (AcceptorsMapping.FindRule(failure) is ChangeRule.OneAtATime or ChangeRule.NewestEpoch && elapsed < CompletionTimeout))
             {
-                // The next attempt reads what holds by then.
+                // The next attempt rereads the state.
             }
 
             await Task.Delay(PollInterval, timeProvider, context.CancellationToken);

@@ -21,7 +21,7 @@ internal sealed class RestoringService(EtcdStore store) : Restoring.RestoringBas
             throw new RpcException(CallerStatus.Find(failed) ?? (OperationRules.Check(advance) is null
                 ? new Status(
                     StatusCode.FailedPrecondition,
-                    "a learner runs an older version, which cannot go on from another revision: upgrade it first")
+                    "a learner runs an older version, which cannot advance the revision: upgrade it first")
                 : new Status(StatusCode.InvalidArgument, failed.Message)));
         }
 

@@ -24,25 +24,25 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
 
     private readonly Credentials credentials = Credentials.Of(context);
 
-    /// <summary>Sends a snapshot from a frozen view, so that a compaction meanwhile does not end it.</summary>
+    /// <summary>Sends a snapshot from a frozen view, so that a compaction meanwhile does not abort it.</summary>
     /// <exception cref="RpcException">The store could not be read, or the caller is too slow.</exception>
     public async Task SendAsync(IServerStreamWriter<SnapshotResponse> target)
     {
         var cancellationToken = context.CancellationToken;
         var (revision, opened) = await OpenAsync(cancellationToken);
-        using var flow = opened;
+        using var stream = opened;
 
-        // The leases are read after the revision is fixed: if a key's lease is not among them, it has ended since.
+        // The leases are read after the revision is fixed: if a key's lease is not among them, it has expired since.
         var leases = await ReadLeasesAsync(cancellationToken);
 
-        // So are the users: keys that were written after authentication was enabled are never saved as an open store.
+        // So are the users: keys that were written after authentication was enabled are never saved without their users.
         var access = await ReadAccessAsync(cancellationToken);
         var quotas = await store.ReadQuotasAsync(credentials, cancellationToken);
-        var keys = new BackupKeys(revision, flow);
+        var keys = new BackupKeys(revision, stream);
         var file = BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access, [.. quotas.Select(use => use.Quota)]);
-        var pace = new SendDeadline(context.GetHttpContext(), callers);
+        var deadline = new SendDeadline(context.GetHttpContext(), callers);
         var head = new SnapshotHead { ClusterId = store.Cluster.Id };
-        await SendFileAsync(file, head, part => pace.WaitAsync(target.WriteAsync(part, cancellationToken), BackupFile.PartBytes));
+        await SendFileAsync(file, head, part => deadline.WaitAsync(target.WriteAsync(part, cancellationToken), BackupFile.PartBytes));
     }
 
     /// <summary>Sends a snapshot of a state in this process's memory.</summary>
@@ -59,7 +59,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
     }
 
     // A compaction may pass the revision before its view is open. Nothing is sent yet, so a newer revision does as well.
-    private async Task<(long Revision, StreamedResponse Flow)> OpenAsync(CancellationToken cancellationToken)
+    private async Task<(long Revision, StreamedResponse Stream)> OpenAsync(CancellationToken cancellationToken)
     {
         for (var attempt = 1; ; attempt++)
         {

@@ -12,8 +12,8 @@ using Entry = Paxos.Protocol.Store.KeyValue;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>
-/// Queues of callers, one for each name, compatible with those that etcd's clients make themselves. A caller has a key below the name,
-/// which exists as long as the caller's lease, and the caller with the oldest key is first.
+/// The wait queues behind locks and elections, compatible with those of etcd's concurrency package. Each caller has a key under the
+/// queue's name, attached to its lease, and the caller with the oldest key is first.
 /// </summary>
 /// <param name="credentials">Of the one call that this object serves.</param>
 internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Credentials credentials)
@@ -21,7 +21,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     /// <summary>The time to live of a lease that is granted for a caller without one. Nothing renews it.</summary>
     public const long LeaseSeconds = 60;
 
-    // How long a failure may be delayed so that the caller's key is deleted first. If the store does not answer, the lease deletes it.
+    // How long a failure may be delayed so that the caller's key is deleted first. If the store does not respond, the lease deletes it.
     private static readonly TimeSpan LeaveTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The <see cref="WatchStream.Evicted"/> of the last watch, for a call that waits for its caller between changes.</summary>
@@ -42,7 +42,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
 
     /// <summary>Joins a queue, and waits until the caller is first.</summary>
     /// <param name="value">The value of the caller's key; null to keep the value of an earlier call with the same lease.</param>
-    /// <returns>The revision of joining, and the caller's key now; null when its lease has ended meanwhile.</returns>
+    /// <returns>The revision of joining, and the caller's key now; null when its lease has expired meanwhile.</returns>
     public async Task<(long Revision, Entry? Own)> JoinAndWaitAsync(
         ByteString name, long lease, ByteString? value, CancellationToken cancellationToken)
     {
@@ -153,7 +153,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         }
         catch (RpcException)
         {
-            // The store does not answer; the key will be deleted with its lease.
+            // The store does not respond; the key will be deleted with its lease.
         }
     }
 

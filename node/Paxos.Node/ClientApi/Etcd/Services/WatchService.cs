@@ -9,7 +9,7 @@ using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
-/// <summary>etcd's service Watch.</summary>
+/// <summary>etcd's Watch service.</summary>
 internal sealed class WatchService(
     WatchRegistry watches,
     EtcdStore store,
@@ -45,7 +45,7 @@ internal sealed class WatchService(
                 if (stream.Evicted.IsCompleted)
                 {
                     throw slowCallers.End(
-                        http, $"its caller took no events for {WatchLimits.StallSeconds} s while the memory for watches was used up");
+                        http, $"its caller read no events for {WatchLimits.StallSeconds} s while the memory for watches was used up");
                 }
             }
             finally

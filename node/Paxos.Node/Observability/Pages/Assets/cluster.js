@@ -1,4 +1,4 @@
-// Keeps the cluster's page current: the tabs, the login, and how often each part asks. A hidden page asks nothing.
+// Keeps the cluster's page current: the tabs, the login, and how often each part polls. A hidden page does not poll.
 
 const statusEveryMs = 2000;
 const overviewEveryMs = 5000;
@@ -21,7 +21,7 @@ let lastStatus = null;
 let lastOverview = null;
 let lastContact = 0;
 
-// The question that is under way or was answered last. An answer to an earlier one is dropped.
+// The newest request. A response to an earlier one is dropped.
 let asked = { isOpen: false, isAnswered: false, slot: -1, isRefused: false };
 
 function currentTab() {
@@ -32,7 +32,7 @@ function currentTab() {
 /** @type {(failure: unknown) => void} */
 function showFailure(failure) {
   const needsLogin = failure instanceof Refusal && failure.code === unauthenticated;
-  const text = needsLogin ? 'Log in to see what your user may read.' : failure instanceof Refusal ? failure.message : 'The node does not answer.';
+  const text = needsLogin ? 'Log in to see what your user may read.' : failure instanceof Refusal ? failure.message : 'The node does not respond.';
   if (needsLogin) forgetUser();
   setText(byId('failure'), text);
   byId('failure').hidden = failure === null;
@@ -53,8 +53,8 @@ async function refreshPart(isNew) {
   const own = { isOpen: true, isAnswered: false, slot, isRefused: false };
   const isFirst = isNew || !asked.isAnswered;
   asked = own;
-  // Until the answer comes, the part shows that of another question, or an old one.
-  const waiting = new Refusal({ message: 'Waiting for an answer.' });
+  // Until the response arrives, the part shows stale data.
+  const waiting = new Refusal({ message: 'Waiting for a response.' });
   const late = setTimeout(() => asked === own && showFailure(waiting), patienceMs * (isNew ? 1 : 5));
   try {
     const render = await parts[tab]?.(isFirst);
@@ -99,8 +99,8 @@ async function refreshStatus() {
   const status = await fetchStatus('api/status');
   document.body.classList.toggle('lost', status === null);
   if (status === null) {
-    const since = lastStatus ? `What is shown is ${shortDuration(performance.now() - lastContact)} old, and the cluster may be well. ` : '';
-    showSummary(`${lastStatus?.name ?? 'This node'} does not answer.`, 'bad', `${since}Every other node has this page too.`, 'trying again');
+    const since = lastStatus ? `What is shown is ${shortDuration(performance.now() - lastContact)} old, and the cluster may be healthy. ` : '';
+    showSummary(`${lastStatus?.name ?? 'This node'} does not respond.`, 'bad', `${since}Every other node has this page too.`, 'trying again');
     return;
   }
   if (asked.slot < 0) asked.slot = status.appliedSlot;
@@ -117,7 +117,7 @@ async function refreshOverview() {
     const response = await fetch(besidePage('api/overview'), { signal: AbortSignal.timeout(overviewEveryMs) });
     lastOverview = await response.json();
   } catch {
-    // The summary says when the node does not answer.
+    // The summary says when the node does not respond.
   }
   renderOverview();
 }

@@ -1,4 +1,4 @@
-// The health summary, the way of a write, and the table of nodes: all from this node's status.
+// The health summary, the path of a write, and the table of nodes: all from this node's status.
 
 /** @type {RoleName[]} */
 const wayOfWrite = ['client', 'proposer', 'acceptor', 'learner'];
@@ -55,7 +55,7 @@ function standingOf(member, role) {
   return { name, tone, works: true, note: member.leader && (role ?? 'proposer') === 'proposer' ? 'leads' : '' };
 }
 
-// What is wrong stands first. An acceptor counts even if this node has never heard of it, and only if it votes.
+// Problems come first. An acceptor counts even if this node has never heard of it, and only if it votes.
 /** @type {(status: Status, role: RoleName) => { nodes: Standing[], count: string }} */
 function columnOf({ members, acceptors }, role) {
   const voters = role === 'acceptor' ? acceptors.map(({ name }) => name) : [];

@@ -62,7 +62,7 @@ function renderVersions({ versions = [], more }) {
     const changes = versions[index + 1]?.version !== undefined && changesOf(values[index + 1].lines, lines);
     const about = remark(`${title}: ${kind}, ${bytes(Number(size ?? 0))}${cut}${lease ? `, lease ${BigInt(lease).toString(16)}` : ''}`);
     const isOpen = (index === 0 || !changes) && whole.textContent.length < 4000;
-    const folded = Object.assign(build('details', '', build('summary', 'soft', 'Whole value'), whole), { open: isOpen });
+    const folded = Object.assign(build('details', '', build('summary', 'soft', 'Full value'), whole), { open: isOpen });
     return build('li', '', about, folded, changes);
   });
   draw(

@@ -145,7 +145,7 @@ function drawIncoming() {
   waiting.push(...added);
   const excess = waiting.length - linesMax;
   if (excess > 0) {
-    waiting.splice(0, excess + 1, { gap: 'Older lines went by during the pause.' });
+    waiting.splice(0, excess + 1, { gap: 'Older lines were dropped during the pause.' });
   }
   showCounts();
 }
@@ -193,7 +193,7 @@ function connect() {
     const hello = JSON.parse(event.data);
     if (instance !== null && instance !== hello.instance) {
       lastSequence = 0;
-      receive({ gap: 'The node has started anew.' });
+      receive({ gap: 'The node has restarted.' });
     }
     instance = hello.instance;
     retryMs = 500;

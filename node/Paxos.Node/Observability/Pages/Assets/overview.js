@@ -2,7 +2,7 @@
 
 const eventsShown = 12;
 
-// As the alert has it.
+// The same threshold as the alert.
 const quotaWarnedAt = 0.8;
 
 /** @type {(points: number[]) => Element} */
@@ -42,7 +42,7 @@ function renderEvents({ events = [], missing }) {
   const shown = filter('events') === 'all' ? events : events.slice(0, eventsShown);
   const rows = shown.flatMap(({ time, text, warning, nodes }, index) => {
     const date = dateOf(Number(time));
-    // A node that is cut off sees all others go.
+    // A node that is cut off sees all others as down.
     const witness = nodes.length === 1 && !text.includes(nodes[0]) && build('span', 'soft', ` seen by ${nodes[0]}`);
     return [
       (index === 0 || date !== dateOf(Number(shown[index - 1].time))) && build('h3', 'soft', zone() ? `${date}, UTC` : date),
@@ -61,7 +61,7 @@ function renderNotices(status, overview) {
   draw(
     'notices',
     share >= quotaWarnedAt && build(
-      'p', 'notice', `A prefix uses ${Math.floor(100 * share)}% of its quota. Writes beyond the quota are refused, and other prefixes go on. `,
+      'p', 'notice', `A prefix uses ${Math.floor(100 * share)}% of its quota. Writes beyond the quota are refused, and other prefixes are not affected. `,
       link(addressWith({ tab: 'usage' }), '', 'See which one')),
     ...(status?.warnings ?? []).map((warning) => build('p', 'notice', warning)));
 }

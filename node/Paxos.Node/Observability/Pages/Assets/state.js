@@ -47,7 +47,7 @@ function tlsState({ tls }) {
 function renderWarnings({ tls, warnings, pageIsOpen }) {
   const ports = Object.entries(tls?.plainConnections ?? {}).filter(([port]) => tls?.allowPlain.includes(port));
   const open = ports.map(([port, connections]) => `${port} (${count(connections)} open)`).join(', ');
-  const texts = open ? [`TLS: moving. These ports still take plaintext: ${open}.`, ...warnings] : warnings;
+  const texts = open ? [`TLS: migrating. These ports still accept plaintext: ${open}.`, ...warnings] : warnings;
   const list = byId('warnings');
   if (list.childElementCount !== texts.length) list.replaceChildren(...texts.map(() => create('p', 'notice')));
   texts.forEach((text, index) => setText(list.children[index], text));
@@ -156,7 +156,7 @@ const sections = {
     { term: 'Journal', value: bytes(acceptor.journalBytes) },
     { term: 'Groups written', value: count(acceptor.journalGroups) },
     { term: 'fsync, last', value: milliseconds(acceptor.fsyncLastMs) },
-    { term: 'fsync, under way', value: milliseconds(acceptor.fsyncUnderWayMs), tone: toneIfAny(acceptor.fsyncUnderWayMs - 1000, 'bad') },
+    { term: 'fsync, in flight', value: milliseconds(acceptor.fsyncUnderWayMs), tone: toneIfAny(acceptor.fsyncUnderWayMs - 1000, 'bad') },
     { term: 'fsync, slowest', value: milliseconds(acceptor.fsyncMaxMs), tone: slowTone(acceptor.fsyncMaxMs) },
     { term: 'Promised ballot', value: acceptor.promisedBallot, wide: true },
     { term: 'Disk id', value: acceptor.diskId || '–', wide: true },
@@ -168,7 +168,7 @@ const sections = {
     { term: 'Compacted to', value: learner.compactRevision === 0 ? '–' : count(learner.compactRevision) },
     { term: 'Keys', value: count(learner.keys) },
     { term: 'Sessions', value: count(learner.sessions) },
-    { term: 'Store', value: `${bytes(learner.storeBytes)}${memory ? `, room for ${bytes(memory.storeRoomBytes)}` : ''}` },
+    { term: 'Store', value: `${bytes(learner.storeBytes)}${memory ? `, capacity ${bytes(memory.storeRoomBytes)}` : ''}` },
     { term: 'Snapshot to', value: learner.snapshotSlot === 0 ? '–' : count(learner.snapshotSlot) },
     { term: 'Snapshot', value: bytes(learner.snapshotBytes) },
     { term: 'Snapshots', value: learner.snapshotState, tone: learner.snapshotState === 'Failed' ? 'bad' : undefined },
@@ -215,12 +215,12 @@ function showContact(answered) {
   document.body.classList.toggle('lost', !answered);
   if (answered) {
     lastContact = performance.now();
-    if (lost) announce('The node answers again.');
+    if (lost) announce('The node responds again.');
     lost = false;
     return;
   }
   if (!lost) {
-    announce('The node does not answer.');
+    announce('The node does not respond.');
     // A node that hangs keeps its connections open, so the log would still be called live.
     connect();
     showTail('reconnecting', 'warn');
@@ -228,8 +228,8 @@ function showContact(answered) {
   lost = true;
   const name = byId('name').textContent;
   const silent = lastContact === 0 ? '' : ` for ${duration(performance.now() - lastContact)}. What is shown is its last state`;
-  showService(`No answer · ${name}`, `This node does not answer${silent}. Trying again.`, 'bad');
-  setText(byId('condition'), 'No answer');
+  showService(`No response · ${name}`, `This node does not respond${silent}. Trying again.`, 'bad');
+  setText(byId('condition'), 'No response');
   setTone(byId('condition'), 'bad');
 }
 

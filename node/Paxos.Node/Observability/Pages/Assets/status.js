@@ -16,7 +16,7 @@ const awayStates = ['Suspect', 'Dead', 'Left'];
 /** @type {(member: Member) => boolean} */
 const isAway = (member) => awayStates.includes(member.state);
 
-// Null where the node does not answer.
+// Null where the node does not respond.
 /** @type {(path: string) => Promise<Status | null>} */
 async function fetchStatus(path) {
   try {

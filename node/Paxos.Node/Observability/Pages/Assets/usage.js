@@ -16,7 +16,7 @@ function renderSizes({ rows = [], total }) {
   /** @type {(name: Child, row: KeyGroup) => Child[]} */
   const cells = (name, row) => [name, count(Number(row.keys ?? 0)), bytes(Number(row.bytes ?? 0)), bytes(Number(row.history_bytes ?? 0))];
   draw(
-    'sizes', build('h3', '', 'What fills it ', build('span', 'soft', 'the largest first, measured at '), build('span', 'soft', clock(Date.now()))),
+    'sizes', build('h3', '', 'Space usage ', build('span', 'soft', 'the largest first, measured at '), build('span', 'soft', clock(Date.now()))),
     pathOf('usage'),
     table(['Prefix', 'Keys .number', 'Size .number', 'History .number'], [...rows.map((row) => cells(groupLink('usage', row, ''), row)), cells('Total', total)]));
 }
@@ -40,7 +40,7 @@ function renderTop({ callers = [], prefixes = [], slow = [], lagging = [], missi
     table(['Call', 'Caller', 'Prefix', 'Time .number'], delays.map((one) => [one.verb, callerOf(one), prefixCell(one), milliseconds(1000 * one.seconds)])),
   ]);
   draw(
-    'top', build('h3', '', 'Who loads it ', build('span', 'soft', 'in the last 20 seconds')), callers.length === 0 && remark('No requests.'),
+    'top', build('h3', '', 'Top callers ', build('span', 'soft', 'in the last 20 seconds')), callers.length === 0 && remark('No requests.'),
     loadTable('Caller', callers, callerOf), loadTable('Prefix', prefixes, prefixCell),
     ...delayTable('Slow requests', slow), ...delayTable('Watches that lag', lagging), withoutNodes(missing));
 }

@@ -1,8 +1,8 @@
-// What the parts of the cluster's page share: the address, questions to the node, and building elements.
+// What the parts of the cluster's page share: the address, requests to the node, and building elements.
 
 const questionTimeoutMs = 35000;
 
-// Filters stand behind the #, so that no proxy logs the name of a key.
+// Filters come after the #, so that no proxy logs the name of a key.
 const address = () => new URLSearchParams(location.hash.slice(1));
 
 /** @type {(name: string) => string} */
@@ -42,7 +42,7 @@ const remark = (text) => build('p', 'soft', text);
 /** @type {Record<Tone, string>} */
 const signs = { good: '●', warn: '◐', bad: '✕', quiet: '○', accent: '●' };
 
-// A word always stands beside it.
+// It always has a text label.
 /** @type {(tone: Tone) => HTMLElement} */
 function sign(tone) {
   const element = toned(tone, create('span', 'sign', signs[tone]));
@@ -73,7 +73,7 @@ function draw(id, ...children) {
   if (focused) [...part.querySelectorAll('a')].find((one) => one.textContent === focused)?.focus({ preventScroll: true });
 }
 
-/** A question that the node refused, with the code of gRPC. */
+/** A request that the node refused, with the code of gRPC. */
 class Refusal extends Error {
   /** @param {{ code?: number, message: string }} status */
   constructor({ code, message }) {
@@ -105,4 +105,4 @@ const clock = (time) => Object.assign(
   create('time', '', new Date(time).toLocaleTimeString('en-GB', { timeZone: zone() })), { dateTime: new Date(time).toISOString() });
 
 /** @type {(names: string[] | undefined) => Child} */
-const withoutNodes = (names) => names !== undefined && remark(`Without ${names.join(', ')}: no answer.`);
+const withoutNodes = (names) => names !== undefined && remark(`Without ${names.join(', ')}: no response.`);

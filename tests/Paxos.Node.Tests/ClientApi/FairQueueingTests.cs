@@ -12,7 +12,7 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.Tests.ClientApi;
 
 /// <summary>In which order, and how many at a time, requests reach the client role.</summary>
-public sealed class RequestTurnsTests
+public sealed class FairQueueingTests
 {
     private const int Large = 64 << 10;
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(4);
@@ -21,7 +21,7 @@ public sealed class RequestTurnsTests
     private readonly FakeTimeProvider clock = new();
     private readonly ClientRequests requests;
 
-    public RequestTurnsTests()
+    public FairQueueingTests()
     {
         requests = new ClientRequests(inbox, new NodeId("c1", Role.Client), clock);
         requests.Open();
@@ -31,7 +31,7 @@ public sealed class RequestTurnsTests
     [InlineData(RequestKind.Write)]
     [InlineData(RequestKind.LinearizableRead)]
     [InlineData(RequestKind.SerializableRead)]
-    public void Few_requests_of_a_flood_are_under_way_and_a_newcomer_is_the_next(RequestKind kind)
+    public void Few_requests_of_a_flood_are_in_flight_and_a_newcomer_is_the_next(RequestKind kind)
     {
         Send(Connection(), count: 100, Large, kind);
         var underWay = Taken();
@@ -44,7 +44,7 @@ public sealed class RequestTurnsTests
     }
 
     [Fact]
-    public void User_with_many_connections_gets_no_more_turns_than_one_with_a_single()
+    public void User_with_many_connections_gets_no_larger_share_than_one_with_a_single()
     {
         for (var connection = 0; connection < 20; connection++)
         {
@@ -85,7 +85,7 @@ public sealed class RequestTurnsTests
     }
 
     [Fact]
-    public void Reads_weigh_what_the_last_answer_of_their_connection_did()
+    public void Reads_weigh_what_the_last_response_of_their_connection_did()
     {
         var lister = Connection();
         Send(lister, count: 1, bytes: 10, RequestKind.LinearizableRead);
@@ -124,11 +124,11 @@ public sealed class RequestTurnsTests
     }
 
     [Theory]
-    [InlineData(true, ClientResponseKind.Overloaded, "within 3000 ms")]
-    [InlineData(false, ClientResponseKind.Unavailable, "no answer in time")]
-    public async Task Request_whose_turn_does_not_come_is_refused_and_never_sent(bool isServing, ClientResponseKind kind, string reason)
+    [InlineData(true, ClientResponseKind.Overloaded, "still queued after 3000 ms")]
+    [InlineData(false, ClientResponseKind.Unavailable, "no response in time")]
+    public async Task Request_that_times_out_in_the_queue_is_refused_and_never_sent(bool isServing, ClientResponseKind kind, string reason)
     {
-        // A fast answer shows that the delays below are a queue, and not the distance.
+        // A fast response shows that the delays below are a queue, and not the distance.
         Send(Connection(), count: 1, bytes: 10);
         Answer(Assert.Single(Taken()));
         var flood = Send(Connection(), count: 10, Large);
@@ -148,7 +148,7 @@ public sealed class RequestTurnsTests
     }
 
     [Fact]
-    public async Task Cancelling_withdraws_what_waits_and_makes_no_room_for_more()
+    public async Task Cancelling_withdraws_what_waits_and_frees_no_capacity()
     {
         using var cancellation = new CancellationTokenSource();
         var flood = Send(Connection(), count: 10, Large, cancellationToken: cancellation.Token);
@@ -164,7 +164,7 @@ public sealed class RequestTurnsTests
     }
 
     [Fact]
-    public async Task Stopping_node_tells_what_still_waits_that_it_was_not_done()
+    public async Task Stopping_node_rejects_queued_requests_as_not_executed()
     {
         var flood = Send(Connection(), InFlightWindow.CountMin + 1, Large);
 
@@ -177,7 +177,8 @@ public sealed class RequestTurnsTests
     [Fact]
     public void Operation_gives_the_user_and_the_class()
     {
-        var (delete, put) = (new DeleteRangeOperation(default, default), new PutOperation(default, default));
+        var delete = new DeleteRangeOperation(default, default);
+        var put = new PutOperation(default, default);
         Operation[] operations =
         [
             new RenewLeaseOperation(1), new RevokeLeaseOperation(1), new StatisticsOperation(),

@@ -10,8 +10,8 @@ using Target = Paxos.Node.Protos.Etcd.RangeRequest.Types.SortTarget;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
-/// <summary>Answers that flow from a view: by every way into the node, through compactions, and when the view is lost.</summary>
-public sealed class LargeAnswerTests
+/// <summary>Responses that are streamed from a view: through every API, across compactions, and when the view is lost.</summary>
+public sealed class LargeResponseTests
 {
     private const int Keys = 120;
 
@@ -33,7 +33,8 @@ public sealed class LargeAnswerTests
         var most = All;
         most.Limit = Keys - 1;
 
-        var (whole, limited) = (await ReadAsync(port, way, All), await ReadAsync(port, way, most));
+        var whole = await ReadAsync(port, way, All);
+        var limited = await ReadAsync(port, way, most);
 
         Assert.Equal(written, whole.Kvs);
         Assert.Equal((Keys + 1L, false, Keys), (whole.Header.Revision, whole.More, whole.Count));
@@ -46,7 +47,7 @@ public sealed class LargeAnswerTests
     [InlineData("fast")]
     [InlineData("stream")]
     [InlineData("txn")]
-    public async Task A_read_that_has_begun_outlasts_a_compaction(string way)
+    public async Task A_read_that_has_started_outlasts_a_compaction(string way)
     {
         await using var port = await StartAsync();
         var written = await FillAsync(port);
@@ -76,7 +77,7 @@ public sealed class LargeAnswerTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_read_goes_on_at_another_learner(bool isOtherOlder)
+    public async Task A_read_continues_at_another_learner(bool isOtherOlder)
     {
         await using var port = await StartAsync();
         var written = await FillAsync(port);
@@ -84,7 +85,8 @@ public sealed class LargeAnswerTests
         {
             if (operation is ReadSliceOperation { Index: 17 })
             {
-                (port.Role.Instead, port.Role.IsOlder) = (null, isOtherOlder);
+                port.Role.Instead = null;
+                port.Role.IsOlder = isOtherOlder;
                 port.Role.LoseViews();
             }
 
@@ -133,7 +135,7 @@ public sealed class LargeAnswerTests
     [InlineData(false, false)]
     [InlineData(true, false)]
     [InlineData(false, true)]
-    public async Task The_events_of_a_large_deletion_flow_to_the_watches_that_it_concerns(bool inFragments, bool isLearnerOlder)
+    public async Task The_events_of_a_large_deletion_are_streamed_to_the_watches_that_it_concerns(bool inFragments, bool isLearnerOlder)
     {
         await using var port = await StartAsync();
         var written = await FillAsync(port);
@@ -207,7 +209,9 @@ public sealed class LargeAnswerTests
     {
         await using var port = await StartAsync();
         var request = All;
-        (request.SortTarget, request.SortOrder, request.MinModRevision) = (target, order, minModRevision);
+        request.SortTarget = target;
+        request.SortOrder = order;
+        request.MinModRevision = minModRevision;
 
         var failure = await Assert.ThrowsAsync<RpcException>(() => ReadAsync(port, "stream", request));
 
@@ -220,7 +224,8 @@ public sealed class LargeAnswerTests
         var written = new List<KeyValue>();
         for (var number = 0; number < Keys; number++)
         {
-            var (key, value) = ($"k{number:D3}", new string((char)('a' + (number % 26)), number % 4 * number % 7 * 25_000 * scale));
+            var key = $"k{number:D3}";
+            var value = new string((char)('a' + (number % 26)), number % 4 * number % 7 * 25_000 * scale);
             await port.PutAsync(key, value);
             var revision = number + 2;
             written.Add(new() { Key = Bytes(key), Value = Bytes(value), CreateRevision = revision, ModRevision = revision, Version = 1 });
