@@ -5,7 +5,7 @@ using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Disk;
-using Paxos.Node.Tests.Monitoring.Pages;
+using Paxos.Node.Tests.Observability.Pages;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Tests.Planning;
 using Paxos.Processes;

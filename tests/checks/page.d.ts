@@ -1,7 +1,7 @@
 // Types of the web page's scripts. Those of /status.json are read off the expected documents of the node's own tests, so that a field
 // that the node renames or removes is an error in the script that reads it.
 
-type Everything = typeof import('../Paxos.Node.Tests/Monitoring/status-everything.json');
+type Everything = typeof import('../Paxos.Node.Tests/Telemetry/status-everything.json');
 type RoleName = 'proposer' | 'acceptor' | 'learner' | 'client';
 type Member = Everything['members'][number];
 

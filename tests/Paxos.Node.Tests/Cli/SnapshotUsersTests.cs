@@ -7,13 +7,13 @@ using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
+using Paxos.Node.Tests.ClientApi.Users;
 using Paxos.Node.Tests.Disk;
-using Paxos.Node.Tests.Users;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
-using static Paxos.Node.Tests.Users.SampleUsers;
+using static Paxos.Node.Tests.ClientApi.Users.SampleUsers;
 
 namespace Paxos.Node.Tests.Cli;
 

@@ -15,7 +15,7 @@ using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Node.Tests.Cli;
-using Paxos.Node.Tests.Monitoring.Pages;
+using Paxos.Node.Tests.Observability.Pages;
 
 namespace Paxos.Node.Tests.ClientApi;
 
@@ -82,7 +82,7 @@ public sealed class AdminRelayTests
         var meters = new NodeMeters();
         meters.ForPeer("far").RecentRoundTrip.Add(TimeSpan.FromSeconds(1));
         var source = Source("far", admin.Address, leader: null);
-        var relay = new AdminRelay(source, new([]), Peers.TestDialler.Create(), meters);
+        var relay = new AdminRelay(source, new([]), Network.Peers.TestDialler.Create(), meters);
         using var members = new MemberCalls(source, relay, TimeProvider.System);
         string[] settings = ["--name", "c", "--role", "client", "--acceptors", "a=127.0.0.1:1", "--advertise-client-urls", "http://c:1"];
         var options = NodeOptionsReader.Read(settings, new Dictionary<string, string>(), out _)!;
@@ -155,7 +155,7 @@ public sealed class AdminRelayTests
     }
 
     private static AdminRelay Relay(string member, string address, string? leader = null) =>
-        new(Source(member, address, leader), new([]), Peers.TestDialler.Create(), new NodeMeters());
+        new(Source(member, address, leader), new([]), Network.Peers.TestDialler.Create(), new NodeMeters());
 
     // The relay runs on proposer1, and gossip knows one other member.
     private static FakeSource Source(string member, string address, string? leader) => new(StatusSamples.Everything with

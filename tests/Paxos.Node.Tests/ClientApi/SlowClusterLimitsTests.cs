@@ -10,7 +10,7 @@ using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Node.Tests.ClientApi.Etcd;
-using Paxos.Node.Tests.Monitoring.Pages;
+using Paxos.Node.Tests.Observability.Pages;
 using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;

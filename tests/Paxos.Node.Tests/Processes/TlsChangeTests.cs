@@ -2,7 +2,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Tests.Tls;
+using Paxos.Node.Tests.Network.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
 

@@ -6,7 +6,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Paxos.Api.Certificates;
-using Paxos.Node.Tests.Tls;
+using Paxos.Node.Tests.Network.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
 

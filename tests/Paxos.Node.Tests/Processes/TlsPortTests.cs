@@ -6,10 +6,10 @@ using Google.Protobuf;
 using Grpc.Net.Client;
 using Paxos.Node.Hosting;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Tests.Tls;
+using Paxos.Node.Tests.Network.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
-using static Paxos.Node.Tests.Tls.TlsFiles;
+using static Paxos.Node.Tests.Network.Tls.TlsFiles;
 
 namespace Paxos.Node.Tests.Processes;
 

@@ -7,10 +7,10 @@ using Grpc.Net.Client;
 using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Observability.Pages;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Node.Tests.Users;
+using Paxos.Node.Tests.ClientApi.Users;
 using Paxos.Processes;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
-using static Paxos.Node.Tests.Users.SampleUsers;
+using static Paxos.Node.Tests.ClientApi.Users.SampleUsers;
 
 namespace Paxos.Node.Tests.Processes;
 

@@ -13,7 +13,7 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
-using Paxos.Node.Tests.Monitoring.Pages;
+using Paxos.Node.Tests.Observability.Pages;
 
 namespace Paxos.Node.Tests.Released;
 

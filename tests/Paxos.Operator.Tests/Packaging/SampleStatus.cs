@@ -8,7 +8,7 @@ internal static class SampleStatus
 {
     public static NodeStatus Read()
     {
-        var path = Path.Combine(Repository.Root, "tests", "Paxos.Node.Tests", "Monitoring", "status-everything.json");
+        var path = Path.Combine(Repository.Root, "tests", "Paxos.Node.Tests", "Telemetry", "status-everything.json");
         var status = JsonSerializer.Deserialize(File.ReadAllText(path), NodeJson.Default.NodeStatus)!;
 
         // The document names no prefix, and the metrics of quotas need one.

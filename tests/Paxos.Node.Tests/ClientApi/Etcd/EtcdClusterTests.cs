@@ -1,6 +1,6 @@
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.Telemetry;
-using Paxos.Node.Tests.Monitoring.Pages;
+using Paxos.Node.Tests.Observability.Pages;
 using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;

@@ -29,7 +29,7 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Node.Tests.Monitoring.Pages;
+using Paxos.Node.Tests.Observability.Pages;
 using Paxos.Protocol;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
@@ -116,7 +116,7 @@ internal sealed class EtcdPort : IAsyncDisposable
             provider.GetRequiredService<Inbox>(), new NodeId("client1", Paxos.Protocol.Role.Client), TimeProvider.System));
         services.AddSingleton<ResponseLog>();
         services.AddSingleton<NodeFailure>();
-        services.AddSingleton(Tests.Peers.TestDialler.Create());
+        services.AddSingleton(Tests.Network.Peers.TestDialler.Create());
         services.AddSingleton<AdminRelay>();
         services.AddSingleton<INodeStatusSource>(new FakeStatusSource(StatusSamples.Everything with { Name = "client1" }));
         services.AddSingleton(new LogRing(new LogRingOptions(), TimeProvider.System));

@@ -1,0 +1,178 @@
+using Grpc.Core;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Node.Tests.ClientApi.Etcd;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store;
+using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
+using static Paxos.Node.Tests.ClientApi.Users.SampleUsers;
+
+namespace Paxos.Node.Tests.ClientApi.Users;
+
+public sealed class WatchRightsTests
+{
+    [Theory]
+    [InlineData("b", "")]
+    [InlineData("a", "\0")]
+    [InlineData("a", "b\0")]
+    [InlineData("", "b")]
+    [InlineData("c", "a")]
+    public async Task A_watch_beyond_the_callers_keys_is_not_created(string key, string end)
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        await using var watch = users.Watch(users.Alice);
+
+        var response = await watch.CreateAsync(key, end);
+
+        Assert.Equal((-1, $"rpc error: code = PermissionDenied desc = {Denied}"), (response.WatchId, response.CancelReason));
+    }
+
+    [Fact]
+    public async Task Changes_wait_until_the_callers_are_confirmed_and_reach_only_those_who_kept_their_right()
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        await using var alice = users.Watch(users.Alice);
+        await using var root = users.Watch(users.Root);
+        await Task.WhenAll(alice.CreateAsync("a", "b"), root.CreateAsync("a", "b"));
+        await users.PutAsync(users.Root, "a1");
+        Assert.Equal(["2 a1"], await alice.EventsAsync(1));
+
+        Withhold(port, operation => operation is AuthorizeOperation { Right: Right.Read });
+        await users.RevokeAsync();
+        await users.PutAsync(users.Root, "a2");
+        port.Role.Instead = null;
+
+        Assert.Empty(await UntilEndedAsync(alice, Denied));
+        Assert.Equal(["2 a1", "3 a2"], await root.EventsAsync(2));
+    }
+
+    [Fact]
+    public async Task A_stream_without_a_user_must_be_opened_again_and_a_watch_ends_with_its_user()
+    {
+        await using var port = await StartPortAsync();
+        await using var nobody = port.Watch();
+        await nobody.CreateAsync("a");
+
+        var users = await EnableAsync(port.Channel);
+        Assert.Equal(StatusCode.Unavailable, (await Assert.ThrowsAsync<RpcException>(nobody.NextAsync)).StatusCode);
+        await using var again = port.Watch();
+        Assert.EndsWith(NoUser, (await again.CreateAsync("a")).CancelReason, StringComparison.Ordinal);
+
+        await using var alice = users.Watch(users.Alice);
+        await alice.CreateAsync("a");
+        await users.Auth.UserDeleteAsync(new() { Name = "alice" }, users.Root);
+        Assert.Empty(await UntilEndedAsync(alice, Denied));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Watches_renewals_and_locks_outlast_their_token_and_no_new_watch_does(bool isNewPassword)
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        await using var watch = users.Watch(users.Alice);
+        await watch.CreateAsync("a1");
+        var lease = new LeaseKeepAliveRequest { ID = (await port.Lease.LeaseGrantAsync(new() { TTL = 600 }, users.Alice)).ID };
+        using var renewals = port.Lease.LeaseKeepAlive(users.Alice);
+        await RenewAsync();
+        var locks = new Protos.Etcd.Lock.LockClient(port.Channel);
+        var held = await locks.LockAsync(new() { Name = Bytes("a") }, users.Root);
+        var waiting = locks.LockAsync(new() { Name = Bytes("a"), Lease = lease.ID }, users.Alice);
+        var queue = new RangeRequest { Key = Bytes("a/"), RangeEnd = Bytes("a0") };
+        await Wait.UntilAsync("alice is in the queue", async () => (await port.Kv.RangeAsync(queue, users.Root)).Count == 2);
+
+        if (isNewPassword)
+        {
+            await users.Auth.UserChangePasswordAsync(new() { Name = "alice", Password = "another" }, users.Root);
+        }
+        else
+        {
+            await users.Auth.AuthDisableAsync(new(), users.Root);
+            await users.Auth.AuthEnableAsync(new());
+        }
+
+        var root = await users.LogInAsync("root");
+        await users.PutAsync(root, "a1", valueBytes: 1 << 20);
+        await locks.UnlockAsync(new() { Key = held.Key }, root);
+
+        Assert.Equal(["4 a1"], await watch.EventsAsync(1));
+        await RenewAsync();
+        await waiting;
+        Assert.EndsWith(InvalidToken, (await watch.CreateAsync("a2")).CancelReason, StringComparison.Ordinal);
+
+        async Task RenewAsync()
+        {
+            await renewals.RequestStream.WriteAsync(lease);
+            Assert.True(await renewals.ResponseStream.MoveNext());
+        }
+    }
+
+    [Fact]
+    public async Task A_watch_that_catches_up_reads_in_its_callers_name()
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        await users.PutAsync(users.Root, "a1");
+        await using var root = users.Watch(users.Root);
+        await root.CreateAsync("a", "b");
+        Withhold(port, operation => operation is ChangesOperation { From: 2 });
+        await using var alice = users.Watch(users.Alice);
+        await alice.CreateAsync("a", "b", from: 2);
+
+        await users.RevokeAsync();
+        port.Role.Instead = null;
+
+        Assert.Empty(await UntilEndedAsync(alice, Denied));
+    }
+
+    [Fact]
+    public async Task A_caller_who_does_not_read_gets_nothing_that_happened_after_the_revocation()
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        await using var alice = users.Watch(users.Alice);
+        await alice.CreateAsync("a", "b");
+        for (var count = 0; count < 8; count++)
+        {
+            await users.PutAsync(users.Root, "a-before", valueBytes: 1 << 20);
+        }
+
+        await users.RevokeAsync();
+        await users.PutAsync(users.Root, "a-after");
+
+        Assert.DoesNotContain("a-after", await UntilEndedAsync(alice, Denied));
+    }
+
+    [Fact]
+    public async Task A_caller_who_waits_for_a_lock_is_refused_when_the_right_is_revoked()
+    {
+        await using var port = await StartPortAsync();
+        var users = await EnableAsync(port.Channel);
+        var locks = new Protos.Etcd.Lock.LockClient(port.Channel);
+        await locks.LockAsync(new() { Name = Bytes("a") }, users.Root);
+        var waiting = locks.LockAsync(new() { Name = Bytes("a") }, users.Alice);
+        await Wait.UntilAsync("the waiter watches the lock", () => port.Role.WatchQueries > 0);
+
+        await users.RevokeAsync();
+
+        Assert.Equal(Denied, await RefusalOfAsync(waiting));
+    }
+
+    private static void Withhold(EtcdPort port, Func<Operation, bool> isWithheld) => port.Role.Instead = (request, operation) =>
+        isWithheld(Caller.Unwrap(operation).Inner) ? new(request.RequestId, ClientResponseKind.Unavailable, default, "withheld") : null;
+
+    internal static async Task<List<string>> UntilEndedAsync(WatchCaller watch, string reason)
+    {
+        var keys = new List<string>();
+        WatchResponse response;
+        while (!(response = await watch.NextAsync()).Canceled)
+        {
+            keys.AddRange(response.Events.Select(change => change.Kv.Key.ToStringUtf8()));
+        }
+
+        Assert.EndsWith(reason, response.CancelReason, StringComparison.Ordinal);
+        return keys;
+    }
+}
