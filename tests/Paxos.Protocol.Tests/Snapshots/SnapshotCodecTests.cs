@@ -139,7 +139,7 @@ public sealed class SnapshotCodecTests
         var unknown = Assert.Throws<EncodingException>(() => manifest.Check(chunks.Count, new SnapshotChunk(chunks[0])));
 
         Assert.Contains($"must have {ChunkBytes} bytes. It has {ChunkBytes - 1}", shortened.Message, StringComparison.Ordinal);
-        Assert.Contains($"has {chunks.Count} chunks. Chunk {chunks.Count} is none", unknown.Message, StringComparison.Ordinal);
+        Assert.Contains($"has {chunks.Count} chunks. Chunk {chunks.Count} does not exist", unknown.Message, StringComparison.Ordinal);
     }
 
     [Fact]
