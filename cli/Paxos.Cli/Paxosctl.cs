@@ -35,11 +35,11 @@ internal sealed class Paxosctl
         paxosctl talks to a Paxos cluster through its client nodes.
 
         Both forms work:
-          paxosctl HOST PORT VERB …
-          paxosctl [--endpoints HOST:PORT,…] VERB …
+          paxosctl HOST PORT COMMAND …
+          paxosctl [--endpoints HOST:PORT,…] COMMAND …
 
-        An endpoint that cannot be reached, or answers nothing, is skipped for the next; for a write only when it is certain
-        that it did not happen.
+        An endpoint that is unreachable or does not respond is skipped. A write is retried at the next one
+        only if it certainly did not happen.
 
         Exit codes:
           0  done
@@ -48,7 +48,7 @@ internal sealed class Paxosctl
           3  unreachable or timed out; the message says whether the write may have happened
 
         get, put, del, compaction, txn, watch, lease, lock, elect, member, move-leader, endpoint, alarm, defrag, check, auth, user, role,
-        snapshot and make-mirror are etcdctl's verbs, with its options, formats (-w) and exit codes: 1 refused or unreachable,
+        snapshot and make-mirror are etcdctl's commands, with its options, formats (-w) and exit codes: 1 refused or unreachable,
         2 login failed, 3 invalid input, 4 an invalid value of an option, 5 interrupted by the server or the disk,
         128 wrong arguments.
         """;
@@ -57,7 +57,7 @@ internal sealed class Paxosctl
     private readonly ProgramInvocation invocation;
     private readonly GlobalOptions globals = new();
     private readonly RootCommand root = new(Description);
-    private readonly Command[] offlineVerbs;
+    private readonly Command[] offlineCommands;
 
     public Paxosctl(CommandEnvironment environment)
     {
@@ -69,30 +69,61 @@ internal sealed class Paxosctl
         }
 
         var binder = new VerbBinder(environment, globals, new EndpointResolver(environment, globals, new LocalDiscovery(environment)));
-        Command[] verbs =
+        Command[] commands =
         [
-            WriteVerb.Create(binder), ReadVerb.Create(binder), ResponsesVerb.Create(binder), StatusVerb.Create(binder),
-            NodesVerb.Create(binder), ActivityVerbs.CreateEvents(binder), ActivityVerbs.CreateLogs(binder), DiskUsageVerb.Create(binder),
-            TopVerb.Create(binder), QuotaVerb.Create(binder), AcceptorsVerb.Create(binder), CompareAndSetVerb.Create(binder),
-            WatchValuesVerb.Create(binder), .. KeyVerbs.Create(binder), TxnVerb.Create(binder), WatchVerb.Create(binder),
-            LeaseVerb.Create(binder), LockVerb.Create(binder), ElectVerb.Create(binder), MemberVerb.Create(binder),
-            MoveLeaderVerb.Create(binder), EndpointVerb.Create(binder), BackupVerb.Create(binder), HistoryVerb.Create(binder),
-            UndoVerb.Create(binder), SnapshotVerb.Create(binder), RescueVerb.Create(binder), AlarmVerb.Create(binder),
-            DefragVerb.Create(binder), AuthVerb.Create(binder), UserVerb.Create(binder), RoleVerb.Create(binder), MirrorVerb.Create(binder),
-            CheckVerb.Create(binder), BenchVerb.Create(binder),
+            WriteCommand.Create(binder),
+            ReadCommand.Create(binder),
+            ResponsesCommand.Create(binder),
+            StatusCommand.Create(binder),
+            NodesCommand.Create(binder),
+            ActivityCommands.CreateEvents(binder),
+            ActivityCommands.CreateLogs(binder),
+            DiskUsageCommand.Create(binder),
+            TopCommand.Create(binder),
+            QuotaCommand.Create(binder),
+            AcceptorsCommand.Create(binder),
+            CompareAndSetCommand.Create(binder),
+            WatchValuesCommand.Create(binder),
+            .. KeyCommands.Create(binder),
+            TxnCommand.Create(binder),
+            WatchCommand.Create(binder),
+            LeaseCommand.Create(binder),
+            LockCommand.Create(binder),
+            ElectCommand.Create(binder),
+            MemberCommand.Create(binder),
+            MoveLeaderCommand.Create(binder),
+            EndpointCommand.Create(binder),
+            BackupCommand.Create(binder),
+            HistoryCommand.Create(binder),
+            UndoCommand.Create(binder),
+            SnapshotCommand.Create(binder),
+            RescueCommand.Create(binder),
+            AlarmCommand.Create(binder),
+            DefragCommand.Create(binder),
+            AuthCommand.Create(binder),
+            UserCommand.Create(binder),
+            RoleCommand.Create(binder),
+            MirrorCommand.Create(binder),
+            CheckVerb.Create(binder),
+            BenchCommand.Create(binder),
         ];
-        Array.ForEach(verbs, root.Add);
+        Array.ForEach(commands, root.Add);
         var offline = binder.Offline;
-        offlineVerbs =
+        offlineCommands =
         [
-            new TlsVerb([.. LocalLayout.Documented.Select(node => node.Name)]).Create(offline),
-            LocalVerb.Create(offline), SwarmVerb.Create(offline), OperatorVerb.Create(offline),
-            PluginVerb.Create(offline), CompletionVerb.Create(offline), CreateVersionVerb(), CreateHelpVerb(),
+            new TlsCommand([.. LocalLayout.Documented.Select(node => node.Name)]).Create(offline),
+            LocalCommand.Create(offline),
+            SwarmVerb.Create(offline),
+            OperatorVerb.Create(offline),
+            PluginVerb.Create(offline),
+            CompletionCommand.Create(offline),
+            CreateVersionCommand(),
+            CreateHelpCommand(),
         ];
-        Array.ForEach(offlineVerbs, root.Add);
+        Array.ForEach(offlineCommands, root.Add);
     }
 
-    /// <summary>The root command with all verbs and options.</summary>
+    /// <summary>The root command with all commands and options.</summary>
     public Command Grammar => root;
 
     /// <summary>Runs one command line.</summary>
@@ -130,7 +161,7 @@ internal sealed class Paxosctl
         }
     }
 
-    private Command CreateVersionVerb()
+    private Command CreateVersionCommand()
     {
         var command = new Command("version", "Prints the version of paxosctl.");
         command.SetAction(async (_, cancellationToken) =>
@@ -147,12 +178,16 @@ internal sealed class Paxosctl
         return command;
     }
 
-    private Command CreateHelpVerb()
+    private Command CreateHelpCommand()
     {
-        var verbs = new Argument<string[]>("VERB") { Description = "The verb, such as put or lease grant; without it all are listed." };
-        var command = new Command("help", "Shows the arguments and options of a verb.") { verbs };
+        var commands = new Argument<string[]>("COMMAND")
+        {
+            Description = "Such as put or lease grant; without it all commands are listed.",
+        };
+        var command = new Command("help", "Shows the arguments and options of a command.") { commands };
         command.SetAction((parsed, cancellationToken) =>
-            RunParsedAsync(new LeadingArguments(root, globals).Normalise([.. parsed.GetValue(verbs) ?? [], "--help"]), cancellationToken));
+            RunParsedAsync(
+                new LeadingArguments(root, globals).Normalise([.. parsed.GetValue(commands) ?? [], "--help"]), cancellationToken));
         return command;
     }
 
@@ -209,19 +244,19 @@ internal sealed class Paxosctl
             : await parsed.InvokeAsync(Configuration(environment.Output), cancellationToken);
     }
 
-    // The grammar has paxosctl's commands. A plugin's user must read commands that work.
+    // The help text names paxosctl's commands, so it is rewritten when running as the kubectl plugin.
     private async Task<int> PrintHelpAsync(ParseResult parsed, HelpAction action, CancellationToken cancellationToken)
     {
         // Without a width the parser asks .NET's Console, which changes the terminal's settings.
         action.MaxWidth = environment.Columns ?? int.MaxValue;
         foreach (var option in globals.Security.All)
         {
-            option.Hidden |= offlineVerbs.Any(verb => parsed.GetResult(verb) is not null);
+            option.Hidden |= offlineCommands.Any(verb => parsed.GetResult(verb) is not null);
         }
 
         using var help = new StringWriter { NewLine = "\n" };
         var exitCode = await parsed.InvokeAsync(Configuration(help), cancellationToken);
-        var text = parsed.CommandResult.Command == root ? RootHelp.GroupVerbs(help.ToString(), root) : help.ToString();
+        var text = parsed.CommandResult.Command == root ? RootHelp.GroupCommands(help.ToString(), root) : help.ToString();
         await environment.Output.WriteAsync(invocation.AdaptCommands(text, RootCommand.ExecutableName));
         return exitCode;
     }
@@ -235,12 +270,12 @@ internal sealed class Paxosctl
         ProcessTerminationTimeout = null,
     };
 
-    // The parser only reports that a verb is missing, even when there is an unknown word in its place.
+    // The parser only reports that a command is missing, even when there is an unknown word in its place.
     private static string DescribeError(ParseResult parsed)
     {
-        var verbs = parsed.CommandResult.Command.Subcommands.Select(command => command.Name).ToList();
-        return verbs.Count > 0 && parsed.UnmatchedTokens is [var word, ..]
-            ? $"Unknown verb '{word}'.{WordSuggestion.Suggest(word, verbs)} The verbs are {string.Join(", ", verbs)}."
+        var commands = parsed.CommandResult.Command.Subcommands.Select(command => command.Name).ToList();
+        return commands.Count > 0 && parsed.UnmatchedTokens is [var word, ..]
+            ? $"Unknown command '{word}'.{WordSuggestion.Suggest(word, commands)} The commands are {string.Join(", ", commands)}."
             : parsed.Errors[0].Message;
     }
 

@@ -2,7 +2,10 @@ using System.Runtime.InteropServices;
 
 namespace Paxos.Api;
 
-/// <summary>On Linux the runtime loads OpenSSL at the first use of any cryptography, and aborts the process if there is none.</summary>
+/// <summary>
+/// Checks that OpenSSL is installed. On Linux the runtime loads OpenSSL at the first use of any cryptography, and aborts the process if
+/// there is none.
+/// </summary>
 public static class OpenSsl
 {
     private static readonly Lazy<bool> Loaded =

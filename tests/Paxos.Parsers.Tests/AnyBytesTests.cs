@@ -14,7 +14,9 @@ public sealed class AnyBytesTests
     [MemberData(nameof(Names))]
     public async Task Bytes_are_read_or_clearly_refused_within_bounds(string name)
     {
-        var (count, taken, current) = (AllTargets.InputsInTests(name), 0, Array.Empty<byte>());
+        var count = AllTargets.InputsInTests(name);
+        var taken = 0;
+        var current = Array.Empty<byte>();
 
         var run = Task.Run(() =>
         {
@@ -25,7 +27,7 @@ public sealed class AnyBytesTests
         Assert.True(await Task.WhenAny(run, Task.Delay(TimeLimits.Parsing)) == run, $"No end of reading {Convert.ToHexString(current)}");
         await run;
 
-        // Inputs that are all refused, or all taken, would try one half of a parser only.
+        // Inputs that are all refused, or all accepted, would try one half of a parser only.
         Assert.InRange(taken, count / 50, count - (count / 50));
     }
 }

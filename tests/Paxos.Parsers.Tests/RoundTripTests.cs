@@ -67,7 +67,8 @@ public sealed class RoundTripTests
     [Fact]
     public void A_journal_gives_back_its_records() => Seeded.ForAll(Gen.Int[0, 5_000].Array[1, 3].Array[0, 12], count: 60, groups =>
     {
-        var (disk, written) = (new CrashableDisk(), new List<byte[]>());
+        var disk = new CrashableDisk();
+        var written = new List<byte[]>();
         using (var journal = JournalBench.Open(disk).Journal)
         {
             foreach (var (number, lengths) in groups.Index())
@@ -85,12 +86,12 @@ public sealed class RoundTripTests
     });
 
     [Fact]
-    public void A_restored_store_answers_as_before() => Seeded.ForAll(Gen.Select(Writes.Array[0, 30], Gen.Int[1, 500]), 200, each =>
+    public void A_restored_store_responds_as_before() => Seeded.ForAll(Gen.Select(Writes.Array[0, 30], Gen.Int[1, 500]), 200, each =>
     {
         var (operations, chunkBytes) = each;
         var original = SampleLearner.After(operations).Machine;
 
-        var restored = WholeSnapshot.Of(original, chunkBytes).Restore();
+        var restored = CompleteSnapshot.Of(original, chunkBytes).Restore();
 
         Assert.All(StoreSamples.Probes, probe => Assert.Equal(
             OperationResultCodec.Encode(original.Store.Apply(probe)).ToArray(),
@@ -134,7 +135,7 @@ public sealed class RoundTripTests
     });
 
     [Fact]
-    public void Any_transaction_is_answered_alike_with_and_without_the_fast_path()
+    public void Any_transaction_gets_the_same_response_with_and_without_the_fast_path()
     {
         using var target = (FastPathTarget)AllTargets.Create("fast-path");
 

@@ -14,7 +14,7 @@ internal readonly record struct Endpoint(string Host, int Port)
     /// <summary>The client nodes of a local cluster.</summary>
     public static IReadOnlyList<Endpoint> Defaults { get; } = [new("localhost", 6001), new("localhost", 6002)];
 
-    /// <summary><c>http</c> or <c>https</c>; null where the settings decide.</summary>
+    /// <summary><c>http</c> or <c>https</c>; null if the settings decide.</summary>
     public string? Scheme { get; init; }
 
     public ClientSettings Settings { get; init; } = ClientSettings.None;

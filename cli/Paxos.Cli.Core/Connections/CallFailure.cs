@@ -4,7 +4,7 @@ using Paxos.Cli.Failures;
 
 namespace Paxos.Cli.Connections;
 
-/// <summary>The meaning of a failed call.</summary>
+/// <summary>A failed gRPC call, classified for retries and for the error message.</summary>
 /// <param name="Reason">A clause with the endpoint and the cause, without a full stop.</param>
 /// <param name="MayHaveHappened">Whether a change may have been made although no response came.</param>
 /// <param name="TryAnotherEndpoint">Whether another client node may succeed.</param>
@@ -20,10 +20,10 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
     private static readonly (string Words, string Advice)[] KnownAdvice =
     [
         ("database space exceeded",
-            "Make room first: delete keys or forget old revisions ('paxosctl compaction REVISION'). "
-            + "Then end the alarm: 'paxosctl alarm disarm'."),
+            "Free some space first: delete keys or compact old revisions ('paxosctl compaction REVISION'). Then clear the alarm: "
+            + "'paxosctl alarm disarm'."),
         ("request is too large", "Key and value may have 1.5 MiB together, less a few bytes."),
-        ("unknown service", "It is no node of Paxos: etcd knows only the verbs that are etcdctl's, such as get and put."),
+        ("unknown service", "It is not a Paxos node: etcd supports only etcdctl's commands, such as get and put."),
         ("user name is empty", "The cluster has users: give --user NAME, or a user's certificate with --cert and --key."),
         ("etcdserver: permission denied", "'paxosctl user get NAME --detail' shows what a user may do."),
         ("root user does not exist", "Add it first: 'paxosctl user add root'."),
@@ -37,17 +37,17 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
     // A node sends this message shortly before the caller's deadline.
     private const string NodeTimeoutPrefix = "Not answered in time";
 
-    /// <summary>The state of the whole cluster, as the end of a sentence; null where it is unknown.</summary>
+    /// <summary>The state of the whole cluster, as the end of a sentence; null if it is unknown.</summary>
     public string? ClusterHealth { get; init; }
 
-    /// <summary>What to do about the failure, in whole sentences; null where the reason is enough.</summary>
+    /// <summary>What to do about the failure, in whole sentences; null if the reason is enough.</summary>
     public string? Advice { get; init; }
 
     /// <summary>Whether the endpoint has responded on a connection.</summary>
     public bool IsConnected { get; init; } = true;
 
-    /// <summary>Whether something accepted the connection and then ended it, as after a refused certificate.</summary>
-    public bool IsTurnedAway { get; init; }
+    /// <summary>Whether something accepted the connection and then closed it, as after a refused certificate.</summary>
+    public bool WasClosedByServer { get; init; }
 
     /// <summary>Whether the endpoint was connected and did not respond in time.</summary>
     public bool IsTimeout { get; init; }
@@ -75,16 +75,16 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
             StatusCode.DeadlineExceeded when !broken && exception.Status.Detail.StartsWith(NodeTimeoutPrefix, StringComparison.Ordinal) =>
                 NoResponse($"{endpoint}: {detail}", mayHaveHappened: true),
             StatusCode.DeadlineExceeded =>
-                NoResponse($"{endpoint} did not answer in time", mayHaveHappened: true) with { IsTimeout = true },
+                NoResponse($"{endpoint} did not respond in time", mayHaveHappened: true) with { IsTimeout = true },
             StatusCode.Aborted => NoResponse($"{endpoint} aborted the request: {detail}", mayHaveHappened: true),
             StatusCode.Unavailable when !broken && detail.StartsWith(EtcdTimeout, StringComparison.Ordinal) =>
-                NoResponse($"{endpoint} has no answer: {detail}", mayHaveHappened: true),
+                NoResponse($"{endpoint} timed out: {detail}", mayHaveHappened: true),
             StatusCode.Unavailable when !broken =>
                 NoResponse($"{endpoint} cannot serve now: {detail}", mayHaveHappened: false),
             _ when broken => NoResponse($"{endpoint} broke the connection", mayHaveHappened: true),
             StatusCode.ResourceExhausted when detail.StartsWith("Received message exceeds", StringComparison.Ordinal)
                 && endpoint.Settings.ResponseBytesMax is { } limit => new(
-                $"{endpoint} answered with more than --max-recv-bytes {limit}",
+                $"{endpoint} sent a response larger than --max-recv-bytes {limit}",
                 PaxosctlExitCode.Rejected, MayHaveHappened: true, TryAnotherEndpoint: false),
             StatusCode.Unknown or StatusCode.Internal => new(
                 $"{endpoint} failed: {detail}", PaxosctlExitCode.Rejected, MayHaveHappened: true, TryAnotherEndpoint: false),
@@ -93,7 +93,7 @@ internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHapp
                 PaxosctlExitCode.Rejected, MayHaveHappened: false, TryAnotherEndpoint: false),
         };
 
-        // The cluster's own words name the limit, which need not have an alarm.
+        // The cluster's own message is preferred: it names the limit, which may not have raised an alarm.
         var health = exception.Trailers.GetValue(ServiceTrailer)?.TrimEnd('.', ' ');
         var known = Array.Find(KnownAdvice, advice => detail.Contains(advice.Words, StringComparison.Ordinal)).Advice;
         return failure with

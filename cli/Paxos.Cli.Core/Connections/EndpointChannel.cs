@@ -117,10 +117,10 @@ internal sealed class EndpointChannel : IDisposable
         IsHandshakeDone
             && exception.Status.DebugException is not HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError }
             ? CallFailure.FromException(Endpoint, exception)
-            : CallFailure.NotConnected(Endpoint, refusal ?? connectError) with { IsTurnedAway = refusal is not null };
+            : CallFailure.NotConnected(Endpoint, refusal ?? connectError) with { WasClosedByServer = refusal is not null };
 
     /// <summary>
-    /// The end of a sentence, such as <c>does not serve: no majority, …</c>; null where the cluster serves or the node does not tell.
+    /// The end of a sentence, such as <c>does not serve: no majority, …</c>; null if the cluster serves or the node does not report it.
     /// </summary>
     public async Task<string?> ReadServiceProblemAsync()
     {
@@ -133,7 +133,7 @@ internal sealed class EndpointChannel : IDisposable
         }
         catch (RpcException)
         {
-            // etcd and older nodes do not know this call, and a hanging node does not answer.
+            // etcd and older nodes do not know this call, and a hanging node does not respond.
             return null;
         }
     }
@@ -177,7 +177,7 @@ internal sealed class EndpointChannel : IDisposable
             throw;
         }
 
-        // What a server did says more than that nothing listens at the name's other address.
+        // A server's refusal is more informative than "nothing listens" at the name's other address.
         async Task<Stream> AttemptAsync(IPAddress address, CancellationToken token)
         {
             try
@@ -195,7 +195,7 @@ internal sealed class EndpointChannel : IDisposable
     private static string DescribeError(Exception exception) => exception switch
     {
         SocketException { SocketErrorCode: SocketError.HostNotFound or SocketError.NoData } => "there is no host of that name",
-        SocketException { SocketErrorCode: SocketError.TryAgain } => "no name server answers for it",
+        SocketException { SocketErrorCode: SocketError.TryAgain } => "no name server responds",
         _ => exception.Message,
     };
 

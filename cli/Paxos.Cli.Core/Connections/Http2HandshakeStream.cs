@@ -25,7 +25,7 @@ internal sealed class Http2HandshakeStream(Stream connection, ReadOnlyMemory<byt
 
     /// <summary>Sends the client's preface and waits for the server's.</summary>
     /// <param name="connection">A new connection; the result owns it. After a failure the caller closes its socket.</param>
-    /// <returns>Null where the server closed the connection instead.</returns>
+    /// <returns>Null if the server closed the connection instead.</returns>
     /// <exception cref="IOException">The server does not speak HTTP/2.</exception>
     public static async Task<Http2HandshakeStream?> OpenAsync(Stream connection, CancellationToken cancellationToken)
     {
@@ -42,10 +42,17 @@ internal sealed class Http2HandshakeStream(Stream connection, ReadOnlyMemory<byt
             return null;
         }
 
-        return length == 0 || serverPreface[0] == TlsAlert ? null
-            : length < FrameHeaderBytes || serverPreface[FrameTypeOffset] != SettingsFrame
-                ? throw new IOException("it does not speak gRPC; is it a client port (6001, 6002)")
-            : new Http2HandshakeStream(connection, serverPreface.AsMemory(0, length));
+        if (length == 0 || serverPreface[0] == TlsAlert)
+        {
+            return null;
+        }
+
+        if (length < FrameHeaderBytes || serverPreface[FrameTypeOffset] != SettingsFrame)
+        {
+            throw new IOException("it does not speak gRPC; is it a client port (6001, 6002)");
+        }
+
+        return new Http2HandshakeStream(connection, serverPreface.AsMemory(0, length));
     }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)

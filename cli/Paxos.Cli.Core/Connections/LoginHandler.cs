@@ -20,10 +20,20 @@ internal sealed class LoginHandler(
     /// <summary>Whether a server's error text asks for a new login.</summary>
     public static bool IsStaleToken(string error) => StaleTokenErrors.Any(text => error.Contains(text, StringComparison.Ordinal));
 
-    protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
-        request.RequestUri!.AbsolutePath == LoginPath ? base.SendAsync(request, cancellationToken)
-        : credentials.Token is { } token ? SendWithTokenAsync(request, token, cancellationToken)
-        : LogInAndSendAsync(request, cancellationToken);
+    protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        if (request.RequestUri!.AbsolutePath == LoginPath)
+        {
+            return base.SendAsync(request, cancellationToken);
+        }
+
+        if (credentials.Token is { } token)
+        {
+            return SendWithTokenAsync(request, token, cancellationToken);
+        }
+
+        return LogInAndSendAsync(request, cancellationToken);
+    }
 
     private Task<HttpResponseMessage> SendWithTokenAsync(HttpRequestMessage request, string token, CancellationToken cancellationToken)
     {

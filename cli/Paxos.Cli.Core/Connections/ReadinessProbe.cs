@@ -3,8 +3,8 @@ using Paxos.Cli.Security;
 
 namespace Paxos.Cli.Connections;
 
-/// <summary>Reads from nodes' pages whether they are ready.</summary>
-/// <param name="timeout">The longest time that one node may take to answer.</param>
+/// <summary>Checks nodes' readiness at their <c>/readyz</c> endpoints.</summary>
+/// <param name="timeout">The longest time that one node may take to respond.</param>
 /// <param name="tls">Null for plaintext.</param>
 internal sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : IDisposable
 {
@@ -29,7 +29,7 @@ internal sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : 
             // The lines after the first are about the whole cluster.
             using var page = new StringReader(await response.Content.ReadAsStringAsync(cancellationToken));
             var reason = (await page.ReadLineAsync(cancellationToken))?.Trim() ?? "";
-            return reason.Length is > 0 and <= ReasonLengthMax ? reason : $"/readyz answers {(int)response.StatusCode}";
+            return reason.Length is > 0 and <= ReasonLengthMax ? reason : $"/readyz returns {(int)response.StatusCode}";
         }
         catch (HttpRequestException exception) when (exception.InnerException is AuthenticationException)
         {
@@ -37,11 +37,11 @@ internal sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : 
         }
         catch (HttpRequestException)
         {
-            return "does not answer yet";
+            return "does not respond yet";
         }
         catch (TaskCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return "does not answer in time";
+            return "does not respond in time";
         }
     }
 

@@ -2,6 +2,7 @@ using Grpc.Core;
 
 namespace Paxos.Cli.Connections;
 
+/// <summary>Helpers for the request stream of a gRPC call.</summary>
 internal static class RequestStreams
 {
     /// <summary>

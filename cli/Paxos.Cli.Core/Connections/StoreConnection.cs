@@ -8,8 +8,8 @@ namespace Paxos.Cli.Connections;
 
 /// <summary>
 /// Sends each request to an endpoint that can execute it. Reads may go to several endpoints until one responds. A write goes to an endpoint
-/// that has just answered a read, so that it is not lost in a node that is cut off. It is repeated at another endpoint only when it
-/// certainly was not executed, so a lost response never makes it happen twice.
+/// that has just served a read, so that it is not lost in a node that is cut off. It is repeated at another endpoint only when it certainly
+/// was not executed, so a lost response never makes it happen twice.
 /// </summary>
 /// <param name="endpoints">At least one; the last one that responded is tried first.</param>
 /// <param name="timeout">The longest time for one request, over all endpoints.</param>
@@ -96,9 +96,13 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
             try
             {
                 // A user may lack the right to that key, and each command would leave a refusal in the audit log.
-                await (!channel.Endpoint.Settings.HasIdentity ? channel.Etcd.Keys.RangeAsync(read, options).ResponseAsync
-                    : effect == Effect.None ? channel.Etcd.Members.MemberListAsync(new(), options).ResponseAsync
-                    : (Task)channel.Etcd.Maintenance.AlarmAsync(new(), options).ResponseAsync);
+                Task probe = (channel.Endpoint.Settings.HasIdentity, effect) switch
+                {
+                    (false, _) => channel.Etcd.Keys.RangeAsync(read, options).ResponseAsync,
+                    (true, Effect.None) => channel.Etcd.Members.MemberListAsync(new(), options).ResponseAsync,
+                    _ => channel.Etcd.Maintenance.AlarmAsync(new(), options).ResponseAsync,
+                };
+                await probe;
             }
             catch (RpcException exception) when (!channel.ToCallFailure(exception).TryAnotherEndpoint)
             {
@@ -145,7 +149,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
                 }
                 catch (RpcException) when (token.IsCancellationRequested)
                 {
-                    // Another attempt was faster, which is no failure of this endpoint.
+                    // Another attempt was faster, which is not a failure of this endpoint.
                     throw;
                 }
                 catch (RpcException exception) when (channel.ToCallFailure(exception) is { TryAnotherEndpoint: false } rejection)
@@ -211,7 +215,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
             }
         }
 
-        return advice is not null && !Array.Exists(known, failure => failure.IsConnected || failure.IsTurnedAway)
+        return advice is not null && !Array.Exists(known, failure => failure.IsConnected || failure.WasClosedByServer)
             ? new CommandFailure(known[^1].ExitCode, $"{advice}{DescribeEffect(effect, known)}")
             : CreateFailure(effect, known, service);
     }
@@ -231,9 +235,20 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
         };
     }
 
-    private static string DescribeEffect(Effect effect, CallFailure[] failures) => effect == Effect.None ? ""
-        : Array.Exists(failures, failure => failure.MayHaveHappened) ? " The write may or may not have happened."
-        : " Nothing was written.";
+    private static string DescribeEffect(Effect effect, CallFailure[] failures)
+    {
+        if (effect == Effect.None)
+        {
+            return "";
+        }
+
+        if (Array.Exists(failures, failure => failure.MayHaveHappened))
+        {
+            return " The write may or may not have happened.";
+        }
+
+        return " Nothing was written.";
+    }
 }
 
 /// <summary>Whether a request may be sent again when its response was lost.</summary>

@@ -7,7 +7,7 @@ internal class CommandFailure(int exitCode, string message) : Exception(message)
 {
     public int ExitCode { get; } = exitCode;
 
-    /// <summary>Whether a write was sent and not answered, so that it may still be executed.</summary>
+    /// <summary>Whether a write was sent and got no response, so that it may still be executed.</summary>
     public bool MayHaveHappened { get; init; }
 
     /// <summary>The command line is wrong.</summary>

@@ -1,6 +1,6 @@
 namespace Paxos.Cli.Failures;
 
-/// <summary>Ends a verb of etcdctl with etcdctl's exit code.</summary>
+/// <summary>Fails an etcdctl-compatible command with etcdctl's exit code.</summary>
 /// <param name="exitCode">One of <see cref="EtcdctlExitCode"/>.</param>
 /// <param name="message">etcdctl's own text where it has one.</param>
 internal sealed class EtcdctlFailure(int exitCode, string message) : CommandFailure(exitCode, message)
@@ -11,13 +11,24 @@ internal sealed class EtcdctlFailure(int exitCode, string message) : CommandFail
 
     public static EtcdctlFailure InvalidInput(string message) => new(EtcdctlExitCode.InvalidInput, message);
 
-    /// <summary>Converts a failure of paxosctl's own verbs.</summary>
+    /// <summary>Converts a failure of paxosctl's own commands.</summary>
     public static EtcdctlFailure FromCommandFailure(CommandFailure failure) => failure as EtcdctlFailure
         ?? new(ExitCodeOf(failure), failure.Message);
 
-    private static int ExitCodeOf(CommandFailure failure) => failure.ExitCode == PaxosctlExitCode.Usage ? EtcdctlExitCode.BadArguments
-        : failure.Message.Contains("etcdserver: authentication failed", StringComparison.Ordinal) ? EtcdctlExitCode.BadConnection
-        : EtcdctlExitCode.Error;
+    private static int ExitCodeOf(CommandFailure failure)
+    {
+        if (failure.ExitCode == PaxosctlExitCode.Usage)
+        {
+            return EtcdctlExitCode.BadArguments;
+        }
+
+        if (failure.Message.Contains("etcdserver: authentication failed", StringComparison.Ordinal))
+        {
+            return EtcdctlExitCode.BadConnection;
+        }
+
+        return EtcdctlExitCode.Error;
+    }
 }
 
 /// <summary>etcdctl's exit codes, which scripts rely on.</summary>
@@ -35,7 +46,7 @@ internal static class EtcdctlExitCode
     /// <summary>An option has an invalid value.</summary>
     public const int BadFeature = 4;
 
-    /// <summary>A file cannot be written, or the server ended a watch.</summary>
+    /// <summary>A file cannot be written, or the server cancelled a watch.</summary>
     public const int Interrupted = 5;
 
     /// <summary>Arguments are missing, superfluous or wrong.</summary>

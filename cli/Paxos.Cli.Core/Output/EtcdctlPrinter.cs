@@ -17,7 +17,7 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
     /// <summary>Whether the format simple shows keys and values in hexadecimal.</summary>
     public bool InHexadecimal { get; init; }
 
-    /// <summary>Refuses formats that a verb does not have, before it changes or waits for anything.</summary>
+    /// <summary>Refuses formats that a command does not have, before it changes or waits for anything.</summary>
     /// <exception cref="CommandFailure">One of them was requested.</exception>
     public void Reject(params OutputFormat[] formats)
     {

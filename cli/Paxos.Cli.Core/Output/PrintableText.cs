@@ -11,7 +11,7 @@ namespace Paxos.Cli.Output;
 /// </summary>
 internal static class PrintableText
 {
-    /// <summary>The bytes as text; null where they are not UTF-8.</summary>
+    /// <summary>The bytes as text; null if they are not UTF-8.</summary>
     public static string? DecodeUtf8(ReadOnlySpan<byte> bytes) => Utf8.IsValid(bytes) ? Encoding.UTF8.GetString(bytes) : null;
 
     public static string FromText(string text) => FromBytes(Encoding.UTF8.GetBytes(text));

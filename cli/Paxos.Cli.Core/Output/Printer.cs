@@ -11,7 +11,7 @@ internal sealed class Printer(OutputFormat format, TextWriter output)
     private static readonly JsonSerializerOptions Indented = new()
     {
         WriteIndented = true,
-        // The output is no web page, so characters outside ASCII need no escapes.
+        // The output is not HTML, so characters outside ASCII need no escapes.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 

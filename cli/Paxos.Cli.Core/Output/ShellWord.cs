@@ -1,5 +1,6 @@
 namespace Paxos.Cli.Output;
 
+/// <summary>Quotes arguments for the shell commands that messages suggest.</summary>
 internal static class ShellWord
 {
     /// <summary>Returns a text as one word of a command that can be pasted into a shell.</summary>

@@ -9,55 +9,55 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Reconfiguring;
 
 /// <summary>
-/// Reads and changes the acceptors, across elections and lost answers. A change is only ever repeated from the epoch that it first started
-/// from, so it cannot happen twice.
+/// Reads and changes the set of acceptors, retrying across leader elections and lost responses. A retry always names the original epoch, so
+/// a change cannot happen twice.
 /// </summary>
 internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnvironment environment)
 {
     private const string RuleTrailer = "paxos-rule";
-    private const string Uncertain = "The change may or may not be decided; 'paxosctl acceptors' shows what holds.";
+    private const string Uncertain = "The change may or may not be decided; 'paxosctl acceptors' shows the current state.";
     private const string Unchanged = "The acceptors were not changed.";
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    // Most waits are shorter, and need no comment.
+    // Shorter waits are not reported.
     private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(1);
 
     private readonly ProgressLine progress = new(environment);
     private volatile bool wasConnected;
     private bool mayBeDecided;
 
-    /// <summary>Whether a change waits for acceptors that do not answer yet, as suits a caller that has just started them.</summary>
+    /// <summary>Whether a change waits for acceptors that do not respond yet, for a caller that has just started them.</summary>
     public bool AwaitsAcceptors { get; init; }
 
-    /// <exception cref="CommandFailure">No node can be reached, no leader answers in time, or the nodes are too old.</exception>
-    public Task<AcceptorsState> ReadAsync(TimeSpan patience, CancellationToken cancellationToken) =>
-        PollAsync(state => state.Phase != AcceptorsPhase.Recovering, patience, cancellationToken);
+    /// <exception cref="CommandFailure">No node can be reached, no leader responds in time, or the nodes are too old.</exception>
+    public Task<AcceptorsState> ReadAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        PollAsync(state => state.Phase != AcceptorsPhase.Recovering, timeout, cancellationToken);
 
-    /// <summary>Reads the acceptors once no change is under way.</summary>
-    /// <exception cref="CommandFailure">No leader answers, or a change does not end in time.</exception>
-    public async Task<AcceptorsState> ReadCompleteAsync(TimeSpan patience, CancellationToken cancellationToken)
+    /// <summary>Reads the acceptors once no change is in progress.</summary>
+    /// <exception cref="CommandFailure">No leader responds, or a change does not complete in time.</exception>
+    public async Task<AcceptorsState> ReadCompleteAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var state = await PollAsync(state => state.Phase == AcceptorsPhase.Complete, patience, cancellationToken);
+        var state = await PollAsync(state => state.Phase == AcceptorsPhase.Complete, timeout, cancellationToken);
         return state.Phase == AcceptorsPhase.Complete ? state : throw CommandFailure.Unreachable(
-            $"A change of the acceptors is not complete after {DurationText.FormatAge(patience)}: {state.WaitsFor}. "
+            $"A change of the acceptors is not complete after {DurationText.FormatAge(timeout)}: {state.WaitsFor}. "
             + "Repair that and run the same command again.");
     }
 
     /// <summary>Waits until an epoch that is decided has reached a phase.</summary>
-    /// <exception cref="CommandFailure">It has not in time.</exception>
-    public async Task<AcceptorsState> WaitAsync(uint epoch, AcceptorsPhase phase, TimeSpan patience, CancellationToken cancellationToken)
+    /// <exception cref="CommandFailure">The wait timed out.</exception>
+    public async Task<AcceptorsState> WaitAsync(uint epoch, AcceptorsPhase phase, TimeSpan timeout, CancellationToken cancellationToken)
     {
         string obstacle;
         try
         {
-            var state = await PollAsync(state => state.HasReached(epoch, phase), patience, cancellationToken);
+            var state = await PollAsync(state => state.HasReached(epoch, phase), timeout, cancellationToken);
             if (state.HasReached(epoch, phase))
             {
                 return state;
             }
 
-            obstacle = $" after {DurationText.FormatAge(patience)}: {state.WaitsFor}.";
+            obstacle = $" after {DurationText.FormatAge(timeout)}: {state.WaitsFor}.";
         }
         catch (CommandFailure failure)
         {
@@ -68,20 +68,20 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
             obstacle = ": the wait was interrupted.";
         }
 
-        throw CommandFailure.Unreachable($"Epoch {epoch} is decided, and not known to be {phase.ToWord()}{obstacle} "
-            + "The cluster goes on by itself; keep all disks until 'paxosctl acceptors' says complete.");
+        throw CommandFailure.Unreachable($"Epoch {epoch} is decided, and not known to be {phase.ToWord()}{obstacle} The cluster continues "
+            + "the change by itself; keep all disks until 'paxosctl acceptors' says complete.");
     }
 
     /// <summary>Returns when the change is decided, or a dry run has passed.</summary>
     /// <param name="before">The state from which <paramref name="request"/> was made.</param>
-    /// <exception cref="CommandFailure">The change was refused, another one won, or its fate is unknown.</exception>
+    /// <exception cref="CommandFailure">The change was refused, another one won, or its outcome is unknown.</exception>
     public async Task<AcceptorsState> ChangeAsync(
-        AcceptorsState before, ChangeAcceptorsRequest request, TimeSpan patience, CancellationToken cancellationToken)
+        AcceptorsState before, ChangeAcceptorsRequest request, TimeSpan timeout, CancellationToken cancellationToken)
     {
         mayBeDecided = false;
         try
         {
-            return await RepeatAsync(before, request, patience, cancellationToken);
+            return await RepeatAsync(before, request, timeout, cancellationToken);
         }
         catch (CommandFailure failure) when (mayBeDecided)
         {
@@ -102,29 +102,29 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
     }
 
     private async Task<AcceptorsState> RepeatAsync(
-        AcceptorsState before, ChangeAcceptorsRequest request, TimeSpan patience, CancellationToken cancellationToken)
+        AcceptorsState before, ChangeAcceptorsRequest request, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
         while (true)
         {
-            var answer = await AskAsync(request, cancellationToken);
-            if (answer.Failure is not { } failure)
+            var result = await SendAsync(request, cancellationToken);
+            if (result.Failure is not { } failure)
             {
-                return answer.State!;
+                return result.State!;
             }
 
-            if ((await AskAsync(null, cancellationToken)).State is { } state && state.Epoch > before.Epoch)
+            if ((await SendAsync(null, cancellationToken)).State is { } state && state.Epoch > before.Epoch)
             {
-                // After two changes nothing tells which one was the first.
+                // After two changes it is unknown which came first.
                 mayBeDecided &= state.Epoch > before.Epoch + 1;
                 var isWanted = state.HasNames(request.Names)
                     && request.Replace.All(name => state.DiskOf(name)?.DiskId != before.DiskOf(name)?.DiskId);
                 return isWanted && !request.DryRun ? state : throw CommandFailure.Rejected(
                     $"Another change was decided meanwhile: epoch {state.Epoch} has {string.Join(", ", state.Names)}. "
-                    + "Check whether this one is still wanted, and ask again.");
+                    + "Check whether this one is still wanted, and run it again.");
             }
 
-            if (!MayPass(answer, request) || clock.Elapsed >= patience)
+            if (!IsRetryable(result, request) || clock.Elapsed >= timeout)
             {
                 throw failure;
             }
@@ -133,30 +133,30 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         }
     }
 
-    // After a lost answer the leader may be a new one, which has not heard from all acceptors yet.
-    private bool MayPass(Answer answer, ChangeAcceptorsRequest request) => answer.Rule switch
+    // After a lost response the leader may be a new one, which has not heard from all acceptors yet.
+    private bool IsRetryable(CallResult result, ChangeAcceptorsRequest request) => result.Rule switch
     {
         "OneAtATime" or "NewestEpoch" => !request.DryRun,
         "BlankDisk" or "KeepsQuorum" or "HealthyToGrow" or "AllUpgraded" => AwaitsAcceptors || mayBeDecided,
-        _ => answer.Failure?.ExitCode == PaxosctlExitCode.Unreachable,
+        _ => result.Failure?.ExitCode == PaxosctlExitCode.Unreachable,
     };
 
     // Returns the last state when the time is up.
-    private async Task<AcceptorsState> PollAsync(Func<AcceptorsState, bool> isDone, TimeSpan patience, CancellationToken cancellationToken)
+    private async Task<AcceptorsState> PollAsync(Func<AcceptorsState, bool> isDone, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
         try
         {
             while (true)
             {
-                var (state, failure, _) = await AskAsync(null, cancellationToken);
+                var (state, failure, _) = await SendAsync(null, cancellationToken);
                 var isFinal = state is null ? !wasConnected || failure!.ExitCode != PaxosctlExitCode.Unreachable : isDone(state);
-                if (isFinal || clock.Elapsed >= patience)
+                if (isFinal || clock.Elapsed >= timeout)
                 {
                     return state ?? throw failure!;
                 }
 
-                await PauseAsync(clock, state?.WaitsFor ?? "no leader answers", cancellationToken);
+                await PauseAsync(clock, state?.WaitsFor ?? "no leader responds", cancellationToken);
             }
         }
         finally
@@ -176,7 +176,7 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
     }
 
     // Without a change it only reads. A change may be sent to one endpoint after the other, because it names its epoch.
-    private async Task<Answer> AskAsync(ChangeAcceptorsRequest? change, CancellationToken cancellationToken)
+    private async Task<CallResult> SendAsync(ChangeAcceptorsRequest? change, CancellationToken cancellationToken)
     {
         try
         {
@@ -186,26 +186,26 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         }
         catch (CommandFailure failure)
         {
-            return new Answer(null, failure);
+            return new CallResult(null, failure);
         }
     }
 
-    private async Task<Answer> CallAsync(EndpointChannel channel, ChangeAcceptorsRequest? change, CallOptions options)
+    private async Task<CallResult> CallAsync(EndpointChannel channel, ChangeAcceptorsRequest? change, CallOptions options)
     {
         try
         {
-            return new Answer(await (change is null
+            return new CallResult(await (change is null
                 ? channel.Acceptors.GetAcceptorsAsync(new GetAcceptorsRequest(), options)
                 : channel.Acceptors.ChangeAcceptorsAsync(change, options)));
         }
         catch (RpcException exception) when (exception.Trailers.GetValue(RuleTrailer) is { } rule)
         {
-            return new Answer(null, CommandFailure.Rejected(exception.Status.Detail), rule);
+            return new CallResult(null, CommandFailure.Rejected(exception.Status.Detail), rule);
         }
         catch (RpcException exception) when (exception.StatusCode == StatusCode.Unimplemented)
         {
-            return new Answer(null, CommandFailure.Rejected(
-                $"{channel.Endpoint} cannot show or change acceptors: that takes version 0.3.0 or later. Upgrade all nodes first."));
+            return new CallResult(null, CommandFailure.Rejected(
+                $"{channel.Endpoint} cannot show or change acceptors: that needs version 0.3.0 or later. Upgrade all nodes first."));
         }
         catch (RpcException exception)
         {
@@ -222,5 +222,5 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
     }
 
     /// <param name="Rule">The rule of acceptors.proto by which the leader refused.</param>
-    private sealed record Answer(AcceptorsState? State, CommandFailure? Failure = null, string? Rule = null);
+    private sealed record CallResult(AcceptorsState? State, CommandFailure? Failure = null, string? Rule = null);
 }

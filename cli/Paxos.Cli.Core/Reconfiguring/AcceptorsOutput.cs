@@ -51,7 +51,7 @@ internal static class AcceptorsOutput
     {
         if (count % 2 == 0)
         {
-            yield return $"{count} acceptors survive no more failures than {count - 1}. Go on to an odd number.";
+            yield return $"{count} acceptors survive no more failures than {count - 1}. Change to an odd number.";
         }
 
         if (epoch == 0)
@@ -74,8 +74,9 @@ internal static class AcceptorsOutput
             }
 
             output.WriteLine(after.HasReached(before.Epoch + 1, AcceptorsPhase.Complete)
-                ? $"The former disk of {disk.Name} ({disk.DiskId}) is needed no more, and may be deleted."
-                : $"The former disk of {disk.Name} ({disk.DiskId}) may go when the change is complete: paxosctl acceptors --wait-complete");
+                ? $"The former disk of {disk.Name} ({disk.DiskId}) is no longer needed and may be deleted."
+                : $"The former disk of {disk.Name} ({disk.DiskId}) may be deleted when the change is complete: "
+                    + "paxosctl acceptors --wait-complete");
         }
 
         if (before.Names.Except(after.Names).ToArray() is [_, ..] gone)

@@ -2,7 +2,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Reconfiguring;
 
-/// <summary>Questions to what a leader reports of the acceptors.</summary>
+/// <summary>Queries on the state of the acceptors that the leader reports.</summary>
 internal static class AcceptorsStates
 {
     /// <summary>The disk that a name has in the newest epoch. While a replacement is only proposed, that is still the member's.</summary>
@@ -13,7 +13,7 @@ internal static class AcceptorsStates
     public static AcceptorDiskState? Find(this AcceptorsState state, string name, AcceptorStanding standing) =>
         state.Disks.FirstOrDefault(disk => disk.Name == name && disk.Standing == standing);
 
-    /// <summary>Whether an epoch has come so far. A further change is proposed only from an epoch that is complete.</summary>
+    /// <summary>Whether an epoch has reached a phase. A further change is proposed only from an epoch that is complete.</summary>
     public static bool HasReached(this AcceptorsState state, uint epoch, AcceptorsPhase phase) =>
         state.Epoch > epoch || (state.Epoch == epoch && (state.Phase >= phase || state.Phase == AcceptorsPhase.Proposed));
 

@@ -8,17 +8,29 @@ internal static class ChangeRequests
 {
     /// <summary>Names are separated by commas or spaces.</summary>
     /// <exception cref="CommandFailure">Usage: there is no name, or one is empty, repeated or has an address.</exception>
-    public static string[] ParseNames(string verb, IReadOnlyList<string> words)
+    public static string[] ParseNames(string commandName, IReadOnlyList<string> words)
     {
         var names = words.SelectMany(word => word.Split(',', StringSplitOptions.TrimEntries)).ToArray();
-        var fault = names.Length == 0 ? $"'acceptors {verb}' needs at least one name, and has none. 'paxosctl acceptors' lists them."
-            : names.Contains("") ? $"A name must not be empty, and one in '{string.Join(' ', words)}' is. Fill it in or leave it out."
-            : names.FirstOrDefault(name => name.Contains('=') || name.Contains(':')) is { } address
-                ? $"An acceptor is named without its address, and '{address}' has one. Give only the node's --name."
-            : names.CountBy(name => name).FirstOrDefault(name => name.Value > 1).Key is { } twice
-                ? $"Each acceptor is named once, and {twice} is named more often. Remove the repetition."
-            : null;
-        return fault is null ? names : throw CommandFailure.Usage(fault);
+        if (names.Length == 0)
+        {
+            throw CommandFailure.Usage(
+                $"'acceptors {commandName}' needs at least one name, and has none. 'paxosctl acceptors' lists them.");
+        }
+
+        if (names.Contains(""))
+        {
+            throw CommandFailure.Usage(
+                $"A name must not be empty, and one in '{string.Join(' ', words)}' is. Fill it in or leave it out.");
+        }
+
+        if (names.FirstOrDefault(name => name.Contains('=') || name.Contains(':')) is { } address)
+        {
+            throw CommandFailure.Usage($"An acceptor is named without its address, and '{address}' has one. Give only the node's --name.");
+        }
+
+        return names.CountBy(name => name).FirstOrDefault(name => name.Value > 1).Key is { } twice
+            ? throw CommandFailure.Usage($"The acceptor {twice} is named more than once. Remove the duplicate.")
+            : names;
     }
 
     public static ChangeAcceptorsRequest Set(AcceptorsState state, IEnumerable<string> names) =>
@@ -33,12 +45,20 @@ internal static class ChangeRequests
                 + $"or, if it has a blank disk, run 'paxosctl acceptors replace {member}'.")
             : Set(state, state.Names.Concat(names));
 
-    public static ChangeAcceptorsRequest Remove(AcceptorsState state, IReadOnlyList<string> names) =>
-        names.Except(state.Names).FirstOrDefault() is { } stranger
-            ? throw CommandFailure.Rejected($"Only a member can be removed, and {stranger} is none. "
-                + $"The acceptors are {string.Join(", ", state.Names)}: name one of them.")
-        : names.Count == state.Names.Count
-            ? throw CommandFailure.Rejected($"A cluster needs an acceptor, and without {string.Join(", ", names)} it has none. "
-                + "Keep one, or move to others with 'paxosctl acceptors set'.")
-        : Set(state, state.Names.Except(names));
+    public static ChangeAcceptorsRequest Remove(AcceptorsState state, IReadOnlyList<string> names)
+    {
+        if (names.Except(state.Names).FirstOrDefault() is { } stranger)
+        {
+            throw CommandFailure.Rejected($"Only a member can be removed, and {stranger} is not one. "
+                + $"The acceptors are {string.Join(", ", state.Names)}: name one of them.");
+        }
+
+        if (names.Count == state.Names.Count)
+        {
+            throw CommandFailure.Rejected($"A cluster needs an acceptor, and without {string.Join(", ", names)} it has none. "
+                + "Keep one, or move to others with 'paxosctl acceptors set'.");
+        }
+
+        return Set(state, state.Names.Except(names));
+    }
 }

@@ -34,7 +34,7 @@ internal sealed class Credentials(string user, string password)
     /// <summary>False if only a token was given.</summary>
     public bool CanLogIn => user.Length > 0;
 
-    /// <summary>Null before a login; empty where the cluster has authentication switched off.</summary>
+    /// <summary>Null before a login; empty if the cluster has authentication switched off.</summary>
     public string? Token { get => token; set => token = value; }
 
     /// <summary>Forgets a token that was rejected, unless another call has replaced it already.</summary>

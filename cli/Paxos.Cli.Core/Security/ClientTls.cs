@@ -20,7 +20,7 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
 
     public bool SkipsVerification { get; init; }
 
-    /// <summary>What the options that messages recommend begin with.</summary>
+    /// <summary>The prefix of the options that error messages recommend.</summary>
     public string OptionPrefix { get; init; } = "--";
 
     public CertificateFacts? Certificate => material.Certificate;
@@ -40,8 +40,13 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
     /// <exception cref="IOException">It failed; the message is a clause about the server.</exception>
     public async Task AuthenticateAsync(SslStream stream, string host, CancellationToken cancellationToken)
     {
-        var (isTls, problem) = (false, (string?)null);
-        var options = CreateOptions(found => (isTls, problem) = (true, found));
+        var isTls = false;
+        string? problem = null;
+        var options = CreateOptions(found =>
+        {
+            isTls = true;
+            problem = found;
+        });
         options.TargetHost = ServerName ?? host;
         options.ApplicationProtocols = [SslApplicationProtocol.Http2];
         try
@@ -52,10 +57,13 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
         {
             // Up to TLS 1.2 a server refuses the client's certificate by an alert, before its own is checked here.
             var cause = exception.GetBaseException().Message.TrimEnd('.');
-            throw new IOException(problem ?? (isTls || cause.Contains("certificate", StringComparison.Ordinal) ? ExplainRefusal()
-                : cause.Contains("no application protocol", StringComparison.Ordinal) ? NotGrpc
-                : cause.Contains("alert", StringComparison.Ordinal) ? $"it refused the TLS handshake ({cause}); its log says why"
-                : "it does not answer in TLS; if it takes plaintext, write http:// before it"));
+            throw new IOException(problem ?? cause switch
+            {
+                _ when isTls || cause.Contains("certificate", StringComparison.Ordinal) => ExplainRefusal(),
+                _ when cause.Contains("no application protocol", StringComparison.Ordinal) => NotGrpc,
+                _ when cause.Contains("alert", StringComparison.Ordinal) => $"it refused the TLS handshake ({cause}); its log says why",
+                _ => "it does not speak TLS; if it accepts plaintext, write http:// before it",
+            });
         }
 
         if (stream.NegotiatedApplicationProtocol != SslApplicationProtocol.Http2)
@@ -64,7 +72,7 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
         }
     }
 
-    /// <summary>Says why a server may have closed the connection after the handshake: it does not tell.</summary>
+    /// <summary>Guesses why a server closed the connection after the handshake, since TLS gives no reason.</summary>
     public string ExplainRefusal()
     {
         const string Closed = "it closed the connection after the TLS handshake";
@@ -74,19 +82,32 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
         }
 
         var problem = DescribeValidity(own)
-            ?? (!own.Profile.Usages.HasFlag(CertificateUsages.Client) ? "is not for clients; give a user's certificate"
-            : trusted is not null && !own.IsIssuedBy(trusted.Text, file.Text)
-                ? $"was issued by {Quote(own.Issuer)}, which is not in {trusted}; give one from a CA that the server trusts"
-            : $"is valid and was issued by {Quote(own.Issuer)}; the server's log says why");
+            ?? own.Profile.Usages.HasFlag(CertificateUsages.Client) switch
+            {
+                false => "is not for clients; give a user's certificate",
+                true when trusted is not null && !own.IsIssuedBy(trusted.Text, file.Text) =>
+                    $"was issued by {Quote(own.Issuer)}, which is not in {trusted}; give one from a CA that the server trusts",
+                true => $"is valid and was issued by {Quote(own.Issuer)}; the server's log says why",
+            };
         return $"{Closed}: {file} ({Quote(own.Subject)}) {problem}";
     }
 
     private static string Quote(string name) => PrintableText.FromText(name);
 
-    private static string? DescribeValidity(CertificateFacts facts) =>
-        DateTimeOffset.UtcNow > facts.Validity.NotAfter ? $"expired at {facts.Validity.NotAfter:u}; renew it"
-        : DateTimeOffset.UtcNow < facts.Validity.NotBefore ? $"is not valid before {facts.Validity.NotBefore:u}; check the clocks"
-        : null;
+    private static string? DescribeValidity(CertificateFacts facts)
+    {
+        if (DateTimeOffset.UtcNow > facts.Validity.NotAfter)
+        {
+            return $"expired at {facts.Validity.NotAfter:u}; renew it";
+        }
+
+        if (DateTimeOffset.UtcNow < facts.Validity.NotBefore)
+        {
+            return $"is not valid before {facts.Validity.NotBefore:u}; check the clocks";
+        }
+
+        return null;
+    }
 
     private SslClientAuthenticationOptions CreateOptions(Action<string?> report)
     {
@@ -103,19 +124,24 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
             AllowTlsResume = false,
             RemoteCertificateValidationCallback = (stream, shown, chain, _) =>
             {
-                var problem = SkipsVerification ? null
-                    : shown is not X509Certificate2 server || chain is null ? "it shows no certificate"
-                    : CheckChain(server, chain, current.Authorities) ?? CheckName(server, ServerName ?? ((SslStream)stream).TargetHostName);
+                var problem = shown switch
+                {
+                    _ when SkipsVerification => null,
+                    X509Certificate2 server when chain is not null => CheckChain(server, chain, current.Authorities)
+                        ?? CheckName(server, ServerName ?? ((SslStream)stream).TargetHostName),
+                    _ => "it presents no certificate",
+                };
                 report(problem);
                 return problem is null;
             },
         };
     }
 
-    // Without CAs of its own the handshake's chain counts, which was built with the system's.
+    // Without configured CAs, the handshake's own chain is used, which was built with the system's CAs.
     private string? CheckChain(X509Certificate2 leaf, X509Chain shown, X509Certificate2Collection? trusted)
     {
-        var (intermediates, usage) = (shown.ChainPolicy.ExtraStore, CertificateChain.ServerUsage);
+        var intermediates = shown.ChainPolicy.ExtraStore;
+        var usage = CertificateChain.ServerUsage;
         var faults = trusted is null
             ? shown.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, (all, status) => all | status.Status)
             : CertificateChain.Find(leaf, intermediates, trusted, usage, DateTimeOffset.UtcNow).Faults;

@@ -17,7 +17,7 @@ internal sealed record ConnectionFiles(string? Authority = null, string? Certifi
     private static string Option(string name, string? value) => value is null ? "" : $" --{name} {ShellWord.Quote(value)}";
 }
 
-/// <summary>What <c>kubectl paxos connect</c> keeps of a cluster: a folder with a file for each value, named as in the Secrets.</summary>
+/// <summary>A connection saved by <c>kubectl paxos connect</c>: a folder with a file for each value, named as in the Secrets.</summary>
 /// <param name="root">The folder of all saved connections.</param>
 internal sealed class SavedConnection(string root, string name)
 {

@@ -17,7 +17,7 @@ internal sealed class SecretFile(string source, string text)
     public string Text => text;
 
     /// <param name="purpose">The option that names the file, or what the file is.</param>
-    /// <exception cref="CommandFailure">Usage: the file cannot be read, or is no text.</exception>
+    /// <exception cref="CommandFailure">Usage: the file cannot be read, or is not text.</exception>
     public static SecretFile Read(string purpose, string path)
     {
         if (path.Contains("-----BEGIN", StringComparison.Ordinal))
@@ -48,7 +48,7 @@ internal sealed class SecretFile(string source, string text)
         ? Directory.CreateDirectory(path)
         : Directory.CreateDirectory(path, OwnerOnly | UnixFileMode.UserExecute);
 
-    /// <summary>Writes all files before it replaces the first, so that a full disk never parts a key from its certificate.</summary>
+    /// <summary>Writes all files before it replaces the first, so that a full disk never separates a key from its certificate.</summary>
     /// <remarks>New files are for their owner only. A replaced file keeps its mode, which may let a node's group read it.</remarks>
     public static void WriteAll(params IReadOnlyList<(string Path, string Text)> files)
     {

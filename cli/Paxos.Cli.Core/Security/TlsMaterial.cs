@@ -16,7 +16,9 @@ internal sealed class TlsMaterial
     public TlsMaterial(SecretFile? authorities, SecretFile? certificate, SecretFile? key)
     {
         RequireOpenSsl();
-        (AuthoritiesFile, CertificateFile, this.key) = (authorities, certificate, key);
+        AuthoritiesFile = authorities;
+        CertificateFile = certificate;
+        this.key = key;
         Authorities = authorities is null ? null : Load(authorities);
         if (certificate is not null && key is not null)
         {
@@ -59,12 +61,13 @@ internal sealed class TlsMaterial
         }
     }
 
-    /// <summary>Returns what the files hold by now; this material while they are unusable, as in the middle of a renewal.</summary>
+    /// <summary>Reloads the files. Returns this instance while they are unusable, as in the middle of a renewal.</summary>
     public TlsMaterial Refresh()
     {
         try
         {
-            var (authorities, certificate) = (AuthoritiesFile?.ReadAgain(), CertificateFile?.ReadAgain());
+            var authorities = AuthoritiesFile?.ReadAgain();
+            var certificate = CertificateFile?.ReadAgain();
             return authorities?.Text == AuthoritiesFile?.Text && certificate?.Text == CertificateFile?.Text
                 ? this
                 : new(authorities, certificate, key?.ReadAgain());
@@ -88,10 +91,13 @@ internal sealed class TlsMaterial
         }
         catch (CryptographicException)
         {
-            throw CommandFailure.Usage(
-                !HasKey(key) ? $"{key} must hold a private key as PEM (-----BEGIN PRIVATE KEY-----). It has none."
-                : key.Text.Contains("ENCRYPTED", StringComparison.Ordinal) ? $"{key} is encrypted. Decrypt it: openssl pkey -in FILE"
-                : $"{key} is not the key of {certificate}. Give the ECDSA or RSA key that was issued with it.");
+            throw CommandFailure.Usage(HasKey(key) switch
+            {
+                false => $"{key} must hold a private key as PEM (-----BEGIN PRIVATE KEY-----). It has none.",
+                true when key.Text.Contains("ENCRYPTED", StringComparison.Ordinal) =>
+                    $"{key} is encrypted. Decrypt it: openssl pkey -in FILE",
+                true => $"{key} is not the key of {certificate}. Give the ECDSA or RSA key that was issued with it.",
+            });
         }
     }
 }

@@ -6,7 +6,7 @@ internal sealed class CommandEnvironment
     /// <summary>Standard input, which is read only for a password, a value <c>-</c>, a transaction or a file <c>-</c>.</summary>
     public required Stream Input { get; init; }
 
-    /// <summary>Switches the echo of standard input off, and returns what restores it; null where it is no terminal.</summary>
+    /// <summary>Switches the echo of standard input off, and returns what restores it; null if it is not a terminal.</summary>
     public Func<Action?> HideInput { get; init; } = () => null;
 
     /// <summary>Standard output, which has results only.</summary>
@@ -21,7 +21,7 @@ internal sealed class CommandEnvironment
     /// <summary>Whether standard error is a terminal, on which a progress line may overwrite itself.</summary>
     public bool ErrorIsTerminal { get; init; }
 
-    /// <summary>The terminal's width; null where standard output is no terminal.</summary>
+    /// <summary>The terminal's width; null if standard output is not a terminal.</summary>
     public int? Columns { get; init; }
 
     /// <summary>The path or name that the program was called by. A link with another name turns it into a kubectl plugin.</summary>
@@ -29,6 +29,6 @@ internal sealed class CommandEnvironment
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>Returns the value of an environment variable; null where it is not set.</summary>
+    /// <summary>Returns the value of an environment variable; null if it is not set.</summary>
     public required Func<string, string?> ReadVariable { get; init; }
 }

@@ -12,7 +12,7 @@ internal static class DescriptorCalls
     /// <summary>EINTR: a signal interrupted the call.</summary>
     public const int Interrupted = 4;
 
-    /// <summary>EAGAIN: there is no data or no room yet.</summary>
+    /// <summary>EAGAIN: there is no data or no buffer space yet.</summary>
     public const int TryAgain = 11;
 
     /// <summary>EPIPE: the reader has closed the pipe.</summary>
@@ -26,7 +26,7 @@ internal static class DescriptorCalls
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static extern nint Read(int descriptor, ref byte buffer, nint count);
 
-    /// <summary>Writes as many bytes as there is room for.</summary>
+    /// <summary>Writes as many bytes as fit.</summary>
     [DllImport("libc", EntryPoint = "write", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static extern nint Write(int descriptor, ref byte buffer, nint count);
@@ -40,7 +40,7 @@ internal static class DescriptorCalls
         _ = Poll(ref wanted, 1, -1);
     }
 
-    /// <summary>The width of a terminal; null where it is unknown.</summary>
+    /// <summary>The width of a terminal; null if it is unknown.</summary>
     public static int? Columns(int descriptor)
     {
         var size = default(WindowSize);

@@ -9,7 +9,7 @@ internal static class PasswordPrompt
     private const int LineBytesMax = 4096;
 
     /// <param name="alternative">How else the password can be given.</param>
-    /// <exception cref="CommandFailure">Usage: the line is missing, empty, too long or no text.</exception>
+    /// <exception cref="CommandFailure">Usage: the line is missing, empty, too long or not text.</exception>
     public static async Task<string> ReadAsync(
         CommandEnvironment environment, string prompt, string alternative, CancellationToken cancellationToken)
     {
@@ -18,10 +18,17 @@ internal static class PasswordPrompt
         {
             await environment.Error.WriteAsync(restoreEcho is null ? "" : prompt);
             var line = await ReadLineAsync(environment.Input, cancellationToken);
-            return line.Length == LineBytesMax || !TextFile.TryRead(line.Span, out var text, out _)
-                ? throw CommandFailure.Usage($"A password must be a line of UTF-8 text below {LineBytesMax} bytes. Standard input is not.")
-                : text.TrimEnd('\n') is { Length: > 0 } password ? password
-                : throw CommandFailure.Usage($"empty password; give it as a line on standard input, or {alternative}");
+            if (line.Length == LineBytesMax || !TextFile.TryRead(line.Span, out var text, out _))
+            {
+                throw CommandFailure.Usage($"A password must be a line of UTF-8 text below {LineBytesMax} bytes. Standard input is not.");
+            }
+
+            if (text.TrimEnd('\n') is { Length: > 0 } password)
+            {
+                return password;
+            }
+
+            throw CommandFailure.Usage($"empty password; give it as a line on standard input, or {alternative}");
         }
         finally
         {
@@ -30,7 +37,7 @@ internal static class PasswordPrompt
         }
     }
 
-    // One byte at a time, because what follows the line is the verb's: a value, a transaction or another password.
+    // One byte at a time, because what follows the line belongs to the command: a value, a transaction or another password.
     private static async Task<ReadOnlyMemory<byte>> ReadLineAsync(Stream input, CancellationToken cancellationToken)
     {
         var line = new byte[LineBytesMax];

@@ -9,7 +9,7 @@ internal static class StandardStreams
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
-    /// <summary>Standard input; empty where it is closed.</summary>
+    /// <summary>Standard input; empty if it is closed.</summary>
     public static Stream Input() => IsOpen(DescriptorCalls.Input) ? new DescriptorStream(DescriptorCalls.Input) : Stream.Null;
 
     /// <param name="whenClosed">Called when the reader has closed standard output.</param>

@@ -6,7 +6,7 @@ using Paxos.Operator.Api.Certificates;
 
 namespace Paxos.Cli.Tls;
 
-/// <summary>The steps that replace a CA. Everybody must have the files of one step before the next is taken.</summary>
+/// <summary>The steps of a CA rotation. All nodes and clients must have the files of one step before the next is taken.</summary>
 internal enum ReplacementStep
 {
     /// <summary>Creates the new CA, and trusts it beside the old one.</summary>
@@ -15,11 +15,11 @@ internal enum ReplacementStep
     /// <summary>Issues every certificate again, from the new CA.</summary>
     Issue,
 
-    /// <summary>Ends the trust in the old CA.</summary>
+    /// <summary>Stops trusting the old CA.</summary>
     Drop,
 }
 
-/// <summary>The files of one of a cluster's two CAs. They alone say how far a replacement has come.</summary>
+/// <summary>The files of one of a cluster's two CAs. The progress of a CA rotation is derived from which of them exist.</summary>
 /// <param name="name"><c>nodes</c> or <c>clients</c>.</param>
 internal sealed class AuthorityFiles(string folder, string name)
 {
@@ -35,10 +35,24 @@ internal sealed class AuthorityFiles(string folder, string name)
 
     public IReadOnlyList<CertificateFacts> Trusted => TlsMaterial.ReadCertificates(SecretFile.Read("The CA", TrustFile));
 
-    /// <summary><see cref="ReplacementStep.Trust"/> where no replacement is under way.</summary>
-    public ReplacementStep DueStep => File.Exists(SuccessorFile) ? ReplacementStep.Issue
-        : Trusted.Count > 1 && File.Exists(SignerFile) ? ReplacementStep.Drop
-        : ReplacementStep.Trust;
+    /// <summary>The next step of a rotation; <see cref="ReplacementStep.Trust"/> if none is in progress.</summary>
+    public ReplacementStep DueStep
+    {
+        get
+        {
+            if (File.Exists(SuccessorFile))
+            {
+                return ReplacementStep.Issue;
+            }
+
+            if (Trusted.Count > 1 && File.Exists(SignerFile))
+            {
+                return ReplacementStep.Drop;
+            }
+
+            return ReplacementStep.Trust;
+        }
+    }
 
     public string CommandFor(ReplacementStep step) =>
         $"paxosctl tls renew {ShellWord.Quote(folder)} --ca {name} --step {step.ToString().ToLowerInvariant()}";

@@ -18,8 +18,15 @@ internal sealed record PairFiles(string Stem, AuthorityFiles Authority)
     /// <exception cref="CommandFailure">The certificate is missing or damaged.</exception>
     public CertificateFacts Facts => TlsMaterial.ReadCertificates(ReadCertificate())[0];
 
-    public static string? CheckValidity(CertificateFacts facts, DateTimeOffset now) =>
-        now > facts.Validity.NotAfter ? "expired" : now < facts.Validity.NotBefore ? "not valid yet" : null;
+    public static string? CheckValidity(CertificateFacts facts, DateTimeOffset now)
+    {
+        if (now > facts.Validity.NotAfter)
+        {
+            return "expired";
+        }
+
+        return now < facts.Validity.NotBefore ? "not valid yet" : null;
+    }
 
     public SecretFile ReadCertificate() => SecretFile.Read("the certificate", CertificateFile);
 
@@ -27,7 +34,7 @@ internal sealed record PairFiles(string Stem, AuthorityFiles Authority)
 
     public CertificatePair Read() => new(ReadCertificate().Text, ReadKey().Text);
 
-    /// <summary>Why the pair cannot be used, in a few words; null where it can.</summary>
+    /// <summary>Why the pair cannot be used, in a few words; null if it can.</summary>
     public string? FindProblem(DateTimeOffset now)
     {
         try

@@ -14,7 +14,7 @@ internal sealed record TlsRequest(
     public TimeSpan Lifetime { get; init; } = TlsFolder.DefaultLifetime;
 }
 
-/// <summary>A folder with a cluster's two CAs, the certificates that they issued, and the password of the web pages.</summary>
+/// <summary>A folder with a cluster's two CAs, the certificates that they issued, and the password of the web UI.</summary>
 /// <remarks>Every change can be repeated after an interruption.</remarks>
 internal sealed class TlsFolder
 {
@@ -32,8 +32,10 @@ internal sealed class TlsFolder
     public TlsFolder(string root, TimeProvider time)
     {
         TlsMaterial.RequireOpenSsl();
-        (Root, this.time) = (root, time);
-        (NodesAuthority, ClientsAuthority) = (new(root, "nodes"), new(root, "clients"));
+        Root = root;
+        this.time = time;
+        NodesAuthority = new(root, "nodes");
+        ClientsAuthority = new(root, "clients");
     }
 
     public string Root { get; }
@@ -73,7 +75,9 @@ internal sealed class TlsFolder
 
     public PairFiles User(string name) => new(Path.Combine(Root, "users", name), ClientsAuthority);
 
-    /// <summary>After two thirds of a certificate's life, from when on nodes warn; after four fifths of a CA's.</summary>
+    /// <summary>
+    /// When renewal is due: after two thirds of a certificate's lifetime, when nodes start to warn, or four fifths of a CA's.
+    /// </summary>
     public static DateTimeOffset RenewalTime(CertificateFacts facts) => facts.Validity.At(facts.IsAuthority ? 4 / 5.0 : 2 / 3.0);
 
     public bool IsDue(CertificateFacts facts) => time.GetUtcNow() >= RenewalTime(facts);
@@ -143,7 +147,7 @@ internal sealed class TlsFolder
         SecretFile.WriteAll([.. pairs.SelectMany(pair => Issue(pair, pair.Facts.Profile, pair.Authority.SignerFile, lifetime))]);
     }
 
-    /// <exception cref="CommandFailure">Another step is the next one.</exception>
+    /// <exception cref="CommandFailure">The step is out of order.</exception>
     public void Replace(AuthorityFiles authority, ReplacementStep step, TimeSpan lifetime)
     {
         using var alone = Lock();
@@ -177,7 +181,8 @@ internal sealed class TlsFolder
 
     private (string, string)[] Issue(PairFiles pair, CertificateProfile profile, string signerFile, TimeSpan lifetime)
     {
-        var (signer, now) = (pair.Authority.Open(signerFile), time.GetUtcNow());
+        var signer = pair.Authority.Open(signerFile);
+        var now = time.GetUtcNow();
         var left = signer.Facts.Validity.NotAfter - now;
         if (left <= TimeSpan.Zero)
         {
@@ -206,7 +211,7 @@ internal sealed class TlsFolder
         var held = new FileStream(LockFile, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
         if (isNew)
         {
-            // The folder often stands in a repository, beside the cluster's other files.
+            // The folder often is in a repository, beside the cluster's other files.
             File.WriteAllText(Path.Combine(Root, ".gitignore"), "*\n");
         }
 

@@ -7,18 +7,18 @@ using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Verbs;
 
-/// <summary>Everything that one run of a verb uses.</summary>
+/// <summary>Everything that one run of a command uses.</summary>
 /// <param name="endpoints">The client nodes, in the order in which they are tried.</param>
-/// <param name="timeout">The value of <c>--timeout</c>; null where it is not given.</param>
-/// <param name="advice">The message when no endpoint can be reached; null where the user chose the endpoints.</param>
+/// <param name="timeout">The value of <c>--timeout</c>; null if it is not given.</param>
+/// <param name="advice">The message when no endpoint can be reached; null if the user chose the endpoints.</param>
 internal sealed class CommandContext(
     CommandEnvironment environment, IReadOnlyList<Endpoint> endpoints, OutputFormat format, TimeSpan? timeout, string? advice)
         : IDisposable
 {
-    /// <summary>How often a verb that follows the cluster asks again.</summary>
+    /// <summary>How often a command that follows the cluster polls it.</summary>
     public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The time between attempts of verbs that outlast a failure.</summary>
+    /// <summary>The time between attempts of commands that retry after a failure.</summary>
     public static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
 
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(5);
@@ -70,7 +70,7 @@ internal sealed class CommandContext(
         }
     }
 
-    /// <summary>A context with connections of its own, for work beside this one's: a connection serves one request at a time.</summary>
+    /// <summary>A context with connections of its own, for concurrent work: a connection serves one request at a time.</summary>
     public CommandContext Fork(TimeSpan? otherTimeout = null) => new(environment, endpoints, format, otherTimeout ?? timeout, advice);
 
     public void WriteWarning(string text) => WriteError($"paxosctl: {text}");
@@ -84,7 +84,7 @@ internal sealed class CommandContext(
         }
     }
 
-    /// <summary>Repeats a call for as long as no endpoint serves, and says so once. An unanswered write is not repeated.</summary>
+    /// <summary>Retries a call while no endpoint is available, and warns once. A write with an unknown outcome is not retried.</summary>
     public async Task<TResult> RetryAsync<TResult>(Func<Task<TResult>> call, CancellationToken cancellationToken)
     {
         for (var isFirst = true; ; isFirst = false)
@@ -104,7 +104,9 @@ internal sealed class CommandContext(
         }
     }
 
-    /// <summary>Runs a verb that ends only by Ctrl-C, or when the reader of standard output has closed it. Neither is a failure.</summary>
+    /// <summary>
+    /// Runs a command that ends only by Ctrl-C, or when the reader of standard output has closed it. Neither is a failure.
+    /// </summary>
     public async Task FollowAsync(Func<CancellationToken, Task> follow, CancellationToken cancellationToken)
     {
         using var following = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.OutputClosed);
@@ -118,7 +120,7 @@ internal sealed class CommandContext(
     }
 
     /// <summary>
-    /// Returns the endpoints for verbs that call each of them. Of the default endpoints only those that listen count, because a cluster
+    /// Returns the endpoints for commands that call each of them. Of the default endpoints only those that listen count, because a cluster
     /// need not have all.
     /// </summary>
     public async Task<IReadOnlyList<Endpoint>> FindEndpointsAsync(CancellationToken cancellationToken)

@@ -23,26 +23,26 @@ internal sealed class ArchiveArguments
 
     private readonly Option<string?> keyFile = new("--archive-key-file")
     {
-        Description = "Its keys, if it is encrypted. [PAXOS_ARCHIVE_KEY_FILE]",
+        Description = "The archive's encryption keys. [PAXOS_ARCHIVE_KEY_FILE]",
         HelpName = "FILE",
     };
 
     private readonly Option<string?> credentials = new("--archive-credentials")
     {
-        Description = "A file with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. [PAXOS_ARCHIVE_CREDENTIALS; default: as any S3 program]",
+        Description = "A file with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. [PAXOS_ARCHIVE_CREDENTIALS; default: AWS's usual sources]",
         HelpName = "FILE",
     };
 
     private readonly Option<string?> caFile = new("--archive-ca-file")
     {
-        Description = "The private CA of its S3 server, as PEM. [PAXOS_ARCHIVE_CA_FILE]",
+        Description = "The private CA of the archive's S3 server, as PEM. [PAXOS_ARCHIVE_CA_FILE]",
         HelpName = "FILE",
     };
 
     public ArchiveArguments(Command command) => Array.ForEach<Option>([url, keyFile, credentials, caFile], command.Add);
 
-    /// <exception cref="CommandFailure">The text is no moment of the past.</exception>
-    public static DateTimeOffset ParseMoment(string option, string text, CommandEnvironment environment) =>
+    /// <exception cref="CommandFailure">The text is not a point in time in the past.</exception>
+    public static DateTimeOffset ParsePointInTime(string option, string text, CommandEnvironment environment) =>
         AsUsage(option, () => Moment.Parse(text, environment.Time.GetUtcNow(), environment.Time.LocalTimeZone));
 
     public static TResult AsUsage<TResult>(string option, Func<TResult> parse)
@@ -79,13 +79,13 @@ internal sealed class ArchiveArguments
     /// <summary>Whether the command line or a variable names an archive.</summary>
     public bool IsNamed(ParseResult parsed, CommandContext context) => Read(url, parsed, context) is not null;
 
-    /// <exception cref="CommandFailure">None is named, and no cluster tells one.</exception>
+    /// <exception cref="CommandFailure">No archive is given, and the cluster reports none.</exception>
     public async Task<ArchiveAccess> ResolveAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
     {
         try
         {
             return await FindAsync(parsed, context, cancellationToken)
-                ?? throw CommandFailure.Rejected("The cluster names no archive: its learners have none, or only root may ask.");
+                ?? throw CommandFailure.Rejected("The cluster reports no archive: its learners have none, or this user is not root.");
         }
         catch (CommandFailure failure) when (failure.ExitCode != PaxosctlExitCode.Usage)
         {
@@ -97,10 +97,10 @@ internal sealed class ArchiveArguments
     public async Task<Archive> OpenAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken) =>
         (await ResolveAsync(parsed, context, cancellationToken)).Open(context.Environment.ReadVariable, cancellationToken);
 
-    /// <returns>Null if none is named, and the cluster tells none.</returns>
+    /// <returns>Null if no archive is given, and the cluster reports none.</returns>
     public async Task<ArchiveAccess?> FindAsync(ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
     {
-        var text = Read(url, parsed, context) ?? (await context.QueryAsync(AskAsync, cancellationToken))?.Url;
+        var text = Read(url, parsed, context) ?? (await context.QueryAsync(RequestStateAsync, cancellationToken))?.Url;
         return text is null ? null : new ArchiveAccess(
             ArchiveLocation.Parse(text)
                 ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{Output.PrintableText.FromText(text)}'."),
@@ -109,18 +109,19 @@ internal sealed class ArchiveArguments
             Read(caFile, parsed, context));
     }
 
-    /// <summary>The history of the cluster at the endpoint; null if it does not tell.</summary>
-    public static async Task<HistoryId?> AskHistoryAsync(CommandContext context, CancellationToken cancellationToken) =>
-        await context.QueryAsync(AskAsync, cancellationToken) is { } state && Archive.ParseClusterId(state.ClusterId) is { } clusterId
+    /// <summary>The history of the cluster at the endpoint; null if it reports none.</summary>
+    public static async Task<HistoryId?> QueryHistoryAsync(CommandContext context, CancellationToken cancellationToken) =>
+        await context.QueryAsync(RequestStateAsync, cancellationToken) is { } state
+        && Archive.ParseClusterId(state.ClusterId) is { } clusterId
             ? new HistoryId(clusterId, HistoryId.ParseTimeline(state.Timeline) ?? 0)
             : null;
 
-    /// <summary>A command that takes the archive from a running cluster means that cluster, unless it names another.</summary>
+    /// <summary>If the archive's URL came from a running cluster, makes that cluster the default of the restore point.</summary>
     public async Task<RestorePoint> CompleteAsync(
         RestorePoint point, ParseResult parsed, CommandContext context, CancellationToken cancellationToken) =>
-        IsNamed(parsed, context) ? point : point with { Running = await AskHistoryAsync(context, cancellationToken) };
+        IsNamed(parsed, context) ? point : point with { Running = await QueryHistoryAsync(context, cancellationToken) };
 
-    private static async Task<ArchiveState?> AskAsync(EndpointChannel channel, CallOptions options)
+    private static async Task<ArchiveState?> RequestStateAsync(EndpointChannel channel, CallOptions options)
     {
         try
         {

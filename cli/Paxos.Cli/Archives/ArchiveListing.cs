@@ -55,10 +55,12 @@ internal sealed class ArchiveListing
             output.WriteLine($"{(isSuperseded ? "Superseded" : "Current")}: {PrintableText.FromText(text)}.");
         }
 
-        chains.ForEach(chain => output.WriteLine($"Cluster {chain.Archive.Id}: any moment {chain.Window}. {chain.GapText}".TrimEnd()));
+        chains.ForEach(chain =>
+            output.WriteLine($"Cluster {chain.Archive.Id}: any point in time {chain.Window}. {chain.GapText}".TrimEnd()));
     }
 }
 
+/// <summary>A row of <c>backup list</c>.</summary>
 /// <param name="Check">The last verification that included it.</param>
 internal sealed record ListedBackup(BaseName Name, HistoryId History, CheckName? Check)
 {

@@ -9,10 +9,10 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Cli.Archives;
 
-/// <summary>A key, or all keys with a prefix.</summary>
+/// <summary>The command-line arguments that select a key, or all keys with a prefix.</summary>
 internal sealed class KeyArguments
 {
-    private readonly Argument<string> key = new("KEY") { Description = "The key, or with --prefix the beginning of keys." };
+    private readonly Argument<string> key = new("KEY") { Description = "The key, or with --prefix a key prefix." };
     private readonly Option<bool> prefix = new("--prefix") { Description = "All keys that begin with KEY." };
 
     public KeyArguments(Command command)
@@ -29,12 +29,12 @@ internal sealed class KeyArguments
     };
 }
 
-/// <summary>A range as etcd's requests have it.</summary>
+/// <summary>A key range in the form of etcd's requests.</summary>
 internal sealed record KeySelection(ByteString Key, ByteString End)
 {
     public bool Contains(ReadOnlySpan<byte> key) => new KeyRange(Key.Memory, End.Memory).Contains(key);
 
-    /// <summary>The cluster's id and revision, by a read that needs the right to these keys.</summary>
+    /// <summary>Reads the cluster's ID and revision. This requires permission to read these keys.</summary>
     public async Task<ResponseHeader> ReadHeaderAsync(CommandContext context, CancellationToken cancellationToken)
     {
         var request = new RangeRequest { Key = Key, RangeEnd = End, CountOnly = true };

@@ -8,30 +8,30 @@ using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Archives;
 
-/// <summary>The options that choose a state of an archive.</summary>
+/// <summary>The options that select a recovery point in an archive.</summary>
 internal sealed class PointArguments
 {
     private readonly Option<string?> at = new("--at")
     {
-        Description = $"The moment, {Moment.Forms}; local unless it has a zone. [default: the newest state]",
+        Description = $"The point in time, {Moment.Forms}; local unless it has a zone. [default: the newest state]",
         HelpName = "MOMENT",
     };
 
-    private readonly Option<long> revision = TypedOptions.Number("--revision", "The revision, in place of a moment.", 0, long.MaxValue);
-    private readonly Option<string?> backup = new("--backup") { Description = "A backup's name, likewise.", HelpName = "NAME" };
+    private readonly Option<long> revision = TypedOptions.Number("--revision", "The revision, instead of a time.", 0, long.MaxValue);
+    private readonly Option<string?> backup = new("--backup") { Description = "A backup's name, instead of a time.", HelpName = "NAME" };
     private readonly Option<string?> cluster = CreateCluster();
     private readonly Option<string?> timeline = CreateTimeline();
 
     public PointArguments(Command command) => Array.ForEach<Option>([at, revision, backup, cluster, timeline], command.Add);
 
     public static Option<string?> CreateCluster() =>
-        new("--cluster-id") { Description = "Which cluster, where the archive has several.", HelpName = "ID" };
+        new("--cluster-id") { Description = "The cluster, if the archive has several.", HelpName = "ID" };
 
     public static ulong? ParseCluster(string? text) => text is null ? null : Archive.ParseClusterId(text) ?? throw CommandFailure.Usage(
         $"--cluster-id must be 16 hexadecimal digits, as 'paxosctl backup list' shows them. It is '{PrintableText.FromText(text)}'.");
 
     public static Option<string?> CreateTimeline() =>
-        new("--timeline") { Description = "Which of its timelines, where it has several.", HelpName = "ID" };
+        new("--timeline") { Description = "The timeline, if the cluster has several.", HelpName = "ID" };
 
     public static uint? ParseTimeline(string? text) => text is null ? null : HistoryId.ParseTimeline(text) ?? throw CommandFailure.Usage(
         $"--timeline must be 8 hexadecimal digits, as 'paxosctl backup list' shows them. It is '{PrintableText.FromText(text)}'.");
@@ -42,12 +42,12 @@ internal sealed class PointArguments
         {
             ClusterId = ParseCluster(parsed.GetValue(cluster)),
             Timeline = ParseTimeline(parsed.GetValue(timeline)),
-            At = parsed.GetValue(at) is { } text ? ArchiveArguments.ParseMoment(at.Name, text, environment) : null,
+            At = parsed.GetValue(at) is { } text ? ArchiveArguments.ParsePointInTime(at.Name, text, environment) : null,
             Revision = parsed.GetValue(revision) is > 0 and var number ? number : null,
             Backup = parsed.GetValue(backup),
         };
         return new object?[] { point.At, point.Revision, point.Backup }.Count(given => given is not null) <= 1
             ? point
-            : throw CommandFailure.Usage("--at, --revision and --backup each name a state. Give one of them.");
+            : throw CommandFailure.Usage("--at, --revision and --backup each name a recovery point. Give one of them.");
     }
 }

@@ -6,14 +6,14 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Archives;
 
-/// <summary>How many keys an undo creates, overwrites and deletes, and how many it leaves because their leases have ended.</summary>
-internal sealed record UndoPlan(long ComeBack, long Change, long Go, long Expired)
+/// <summary>How many keys an undo creates, overwrites and deletes, and how many it skips because their leases have expired.</summary>
+internal sealed record UndoPlan(long Recreated, long Change, long Deleted, long Expired)
 {
-    public long Writes => ComeBack + Change + Go;
+    public long Writes => Recreated + Change + Deleted;
 }
 
-/// <summary>The difference between two states of some keys, as writes. All are planned and checked before the first is made.</summary>
-/// <param name="dropsLeases">Whether a key whose lease has ended is written without one.</param>
+/// <summary>Reverts keys to an earlier state with ordinary writes. All writes are planned and checked before the first is made.</summary>
+/// <param name="dropsLeases">Whether a key whose lease has expired is written without one.</param>
 internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposable
 {
     private readonly UndoCalls calls = new(context, dropsLeases);
@@ -27,8 +27,8 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     private IEnumerable<UndoStep[]> Batches => freeing.ReadBatches().Concat(enlarging.ReadBatches());
 
     /// <param name="seen">The later state, by key.</param>
-    /// <param name="wanted">The earlier one.</param>
-    /// <param name="present">The newest one; null if that is <paramref name="seen"/>.</param>
+    /// <param name="wanted">The earlier state, to revert to.</param>
+    /// <param name="present">The current state; null if that is <paramref name="seen"/>.</param>
     public async Task PlanAsync(
         IAsyncEnumerable<KeyValue> seen,
         IAsyncEnumerable<KeyValue> wanted,
@@ -40,7 +40,9 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         await foreach (var (key, states) in JoinAsync([seen, wanted, present ?? AsyncEnumerable.Empty<KeyValue>()], cancellationToken))
         {
             progress.Update();
-            var (later, earlier, newest) = (states[0], states[1], states[2]);
+            var later = states[0];
+            var earlier = states[1];
+            var newest = states[2];
             var step = new UndoStep(key, later?.ModRevision ?? 0, earlier?.Value, earlier?.Lease ?? 0);
             var isExpired = !step.IsDone(later) && !await calls.IsAliveAsync(step.Lease, cancellationToken);
             step = isExpired ? step with { Lease = 0 } : step;
@@ -55,15 +57,15 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         }
     }
 
-    /// <summary>Sentences about what would stop the writes; null if nothing would.</summary>
-    public async Task<string?> FindObstacleAsync(CancellationToken cancellationToken)
+    /// <summary>Explains what would make the writes fail; null if nothing would.</summary>
+    public async Task<string?> FindBlockerAsync(CancellationToken cancellationToken)
     {
         if (capacity.FindExcess() is { } excess)
         {
             return excess;
         }
 
-        // A probe passes through the log, so only the largest step has its value.
+        // A probe is replicated through the log, so only the largest step is probed with its value.
         var probes = Batches.Select(batch => Array.ConvertAll(batch, it => it.Value is null ? it : it with { Value = ByteString.Empty }));
         var probed = 0L;
         using (var progress = new SlowProgress(context.Environment, () => $"Checking: {probed} of {Plan.Writes} keys"))
@@ -81,13 +83,14 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
 
         if (capacity.NeedsCompaction)
         {
-            context.WriteWarning("The store compacts its history to free space for these writes. Only an archive has earlier states then.");
+            context.WriteWarning("The store will compact its history to free space for these writes. "
+                + "After that, earlier states exist only in an archive.");
         }
 
         return null;
     }
 
-    /// <returns>How many keys were written, and how many somebody else has changed; those are named.</returns>
+    /// <returns>How many keys were written, and how many were skipped with a warning because they had changed.</returns>
     public async Task<(long Written, long Left)> WriteAsync(CancellationToken cancellationToken)
     {
         using var progress = new SlowProgress(context.Environment, () => $"Writing: {calls.Written} of {Plan.Writes} keys");
@@ -111,7 +114,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         enlarging.Dispose();
     }
 
-    // Each key of any state, with what each state has of it.
+    // Merge-joins sorted states: yields each key with its version in each state.
     private static async IAsyncEnumerable<(ByteString Key, KeyValue?[] States)> JoinAsync(
         IAsyncEnumerable<KeyValue>[] states, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -139,9 +142,12 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     /// <param name="isOpen">False if its guard will fail, as after an interrupted run. It then neither needs nor frees space.</param>
     private void Add(UndoStep step, int? seenBytes, bool isOpen)
     {
-        Plan = step.Value is null ? Plan with { Go = Plan.Go + 1 }
-            : seenBytes is null ? Plan with { ComeBack = Plan.ComeBack + 1 }
-            : Plan with { Change = Plan.Change + 1 };
+        Plan = (step.Value, seenBytes) switch
+        {
+            (null, _) => Plan with { Deleted = Plan.Deleted + 1 },
+            (_, null) => Plan with { Recreated = Plan.Recreated + 1 },
+            _ => Plan with { Change = Plan.Change + 1 },
+        };
         (step.Value is null || step.Value.Length <= seenBytes ? freeing : enlarging).Add(step);
         var bytes = step.ToOperation().CalculateSize();
         largest = bytes > largest.Bytes ? (step, bytes) : largest;

@@ -9,20 +9,22 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Archives;
 
-/// <summary>What an undo asks of the cluster. Its limits for a transaction are not known, so one that is refused is halved.</summary>
-/// <param name="dropsLeases">Whether a key whose lease has ended is written without one.</param>
+/// <summary>
+/// The requests that an undo sends. The cluster's transaction limits are unknown, so a refused transaction is split in half.
+/// </summary>
+/// <param name="dropsLeases">Whether a key whose lease has expired is written without one.</param>
 internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
 {
     private const int ShownKeyBytes = 200;
 
-    /// <summary>After this time the next write meets the cause itself.</summary>
+    /// <summary>After this time the next write is sent anyway, and reports the error.</summary>
     private static readonly TimeSpan CompactionWaitMax = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<long, bool> leases = new() { [0] = true };
 
     public long Written { get; private set; }
 
-    /// <summary>How many keys have changed since the plan, or lost their leases. Each was named.</summary>
+    /// <summary>How many keys were skipped with a warning, because they changed or lost their leases since the plan.</summary>
     public long Left { get; private set; }
 
     public async Task<bool> IsAliveAsync(long lease, CancellationToken cancellationToken) => leases.TryGetValue(lease, out var isAlive)
@@ -45,25 +47,35 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         }
     }
 
-    /// <summary>Lets the cluster judge rights, alarms and sizes, which it does even for a branch that never runs.</summary>
-    /// <returns>Sentences about the first step that it refuses; null if there is none.</returns>
+    /// <summary>
+    /// Has the cluster validate permissions, alarms and sizes, which it does even for a transaction branch that never runs.
+    /// </summary>
+    /// <returns>Why the first refused step was refused; null if all pass.</returns>
     public async Task<string?> ProbeAsync(UndoStep[] steps, CancellationToken cancellationToken)
     {
         var request = new TxnRequest { Failure = { steps.Select(step => step.ToOperation()) } };
-        var (_, refusal) = await SendAsync(request, IsVerdict, cancellationToken);
-        return refusal is null ? null
-            : steps is [var only] ? Explain(only, refusal.Value)
-            : await ProbeAsync(steps[..(steps.Length / 2)], cancellationToken)
-                ?? await ProbeAsync(steps[(steps.Length / 2)..], cancellationToken);
+        var (_, refusal) = await SendAsync(request, IsRefusal, cancellationToken);
+        if (refusal is null)
+        {
+            return null;
+        }
 
-        static bool IsVerdict(StatusCode code) =>
+        if (steps is [var only])
+        {
+            return Explain(only, refusal.Value);
+        }
+
+        return await ProbeAsync(steps[..(steps.Length / 2)], cancellationToken)
+            ?? await ProbeAsync(steps[(steps.Length / 2)..], cancellationToken);
+
+        static bool IsRefusal(StatusCode code) =>
             code is StatusCode.InvalidArgument or StatusCode.PermissionDenied or StatusCode.ResourceExhausted or StatusCode.DataLoss;
     }
 
     public async Task WriteAsync(UndoStep[] steps, CancellationToken cancellationToken)
     {
         var request = new TxnRequest { Success = { steps.Select(step => step.ToOperation()) } };
-        var (response, _) = await SendAsync(request, IsCurable, cancellationToken);
+        var (response, _) = await SendAsync(request, IsRetryable, cancellationToken);
         if (response is not null)
         {
             Count(steps, response);
@@ -79,10 +91,10 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         }
         else
         {
-            Leave(steps[0], "has lost its lease");
+            Skip(steps[0], "has lost its lease");
         }
 
-        bool IsCurable(StatusCode code) => code == StatusCode.NotFound
+        bool IsRetryable(StatusCode code) => code == StatusCode.NotFound
             ? steps.Any(step => step.Lease != 0)
             : steps.Length > 1 && code is StatusCode.InvalidArgument or StatusCode.ResourceExhausted;
     }
@@ -107,7 +119,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         return limits;
     }
 
-    // This is all that etcd and older nodes tell, and etcd may tell only root.
+    // etcd and older nodes report only this quota, and etcd may report it only to root.
     private static async Task<StoreBound?> ReadQuotaAsync(EndpointChannel channel, CallOptions options)
     {
         try
@@ -130,7 +142,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         {
             StatusCode.PermissionDenied => "Undo as a user who may write it and the other keys of its lease, or undo fewer keys.",
             _ when refusal.StatusCode == StatusCode.DataLoss || Says("space exceeded") =>
-                "'paxosctl status' names the cause. Remove it, and end an alarm with 'paxosctl alarm disarm'.",
+                "'paxosctl status' names the cause. Remove it, and clear any alarm with 'paxosctl alarm disarm'.",
             _ when Says("too many requests") => "Try again when the cluster has less load.",
             _ when Says("too many operations") => "Raise max-txn-ops.",
             _ => $"Its value has {step.Value?.Length ?? 0} bytes, and the request has the key three times. Raise max-request-bytes.",
@@ -148,12 +160,12 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
             Written += result.Succeeded ? 1 : 0;
             if (!result.Succeeded && !step.IsDone(result.Responses[0].ResponseRange.Kvs.FirstOrDefault()))
             {
-                Leave(step, "has changed");
+                Skip(step, "has changed");
             }
         }
     }
 
-    private void Leave(UndoStep step, string reason)
+    private void Skip(UndoStep step, string reason)
     {
         Left++;
         context.WriteWarning($"{PrintableText.FromBytes(step.Key.Span)} {reason} since the plan, and is left as it is.");

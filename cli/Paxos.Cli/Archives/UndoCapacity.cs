@@ -6,13 +6,13 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Archives;
 
 /// <summary>
-/// Whether the writes of an undo fit into quotas, memory and disks. Those that free space come first, so the present keys never take more
-/// than at the start or at the end.
+/// Checks that the writes of an undo fit the quotas, memory and disks. Writes that free space come first, so the live keys never use more
+/// space than at the start or at the end.
 /// </summary>
 internal sealed class UndoCapacity(ListQuotasResponse limits)
 {
-    // What the store counts beside the bytes of a key, and of each of its versions.
-    private const int KeyOverheadBytes = 160;
+    // The overhead that the store accounts for each key, and for each of its versions.
+    private const int StoredKeyOverheadBytes = 160;
     private const int VersionOverheadBytes = 80;
 
     private readonly List<(Quota Quota, Growth Growth)> prefixes = [.. limits.Quotas.Select(quota => (quota, new Growth(0)))];
@@ -36,7 +36,7 @@ internal sealed class UndoCapacity(ListQuotasResponse limits)
         }
     }
 
-    /// <summary>Sentences about the limit that would refuse a write; null if none would.</summary>
+    /// <summary>Describes the limit that would refuse a write; null if none would.</summary>
     public string? FindExcess()
     {
         foreach (var (quota, growth) in prefixes.Where(it => it.Growth.HasLargerKey))
@@ -48,7 +48,7 @@ internal sealed class UndoCapacity(ListQuotasResponse limits)
             }
         }
 
-        // A full store still takes deletions.
+        // A full store still accepts deletions.
         foreach (var (bound, growth) in hasPuts ? bounds : [])
         {
             var needed = bound.HasCompactedBytes ? bound.CompactedBytes + growth.Live : bound.UsedBytes + growth.WithHistory;
@@ -79,7 +79,7 @@ internal sealed class UndoCapacity(ListQuotasResponse limits)
             HasLargerKey |= change > 0;
         }
 
-        private long SizeOf(int keyBytes, int? value) => value is { } bytes ? keyBytes + KeyOverheadBytes + SizeOfVersion(bytes) : 0;
+        private long SizeOf(int keyBytes, int? value) => value is { } bytes ? keyBytes + StoredKeyOverheadBytes + SizeOfVersion(bytes) : 0;
 
         private long SizeOfVersion(int bytes) => VersionOverheadBytes + (valueBytesMax == 0 || bytes <= valueBytesMax ? bytes : 0);
     }

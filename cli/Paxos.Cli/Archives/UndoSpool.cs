@@ -4,8 +4,8 @@ using Paxos.Cli.Failures;
 namespace Paxos.Cli.Archives;
 
 /// <summary>
-/// Keeps steps from the plan to their writes, because the writes can make the store compact the states that they come from. Many go to a
-/// file without a name, which ends with the process.
+/// Buffers the planned steps until they are written, because the writes may make the store compact the revisions they were read from. A
+/// large plan spills to an unlinked temporary file.
 /// </summary>
 internal sealed class UndoSpool : IDisposable
 {

@@ -3,12 +3,12 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Archives;
 
-/// <summary>One write of an undo. It is guarded by the revision that the later state has of its key, so repeating it is harmless.</summary>
+/// <summary>One write of an undo. It is guarded by the key's mod revision at planning time, so repeating it is harmless.</summary>
 /// <param name="SeenRevision">0 if the key did not exist.</param>
-/// <param name="Value">Null if the key is to go.</param>
+/// <param name="Value">Null if the key is to be deleted.</param>
 internal sealed record UndoStep(ByteString Key, long SeenRevision, ByteString? Value, long Lease)
 {
-    /// <summary>About its size in a request.</summary>
+    /// <summary>Its approximate size in a request.</summary>
     public int Bytes => (3 * Key.Length) + (Value?.Length ?? 0);
 
     /// <param name="present">Null if the key does not exist.</param>

@@ -3,6 +3,7 @@ using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Bench;
 
+/// <summary>The throughput and latencies that <c>bench</c> measured, as a table or JSON.</summary>
 /// <param name="Elapsed">The time that was measured; shorter than requested after an interruption.</param>
 internal sealed record BenchReport(BenchOptions Options, TimeSpan Elapsed, BenchCounters Counters)
 {

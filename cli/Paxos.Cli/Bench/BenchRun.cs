@@ -55,7 +55,7 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
 
         foreach (var failure in failures)
         {
-            context.WriteWarning($"{failure.Message} Going on without it.");
+            context.WriteWarning($"{failure.Message} Continuing without it.");
         }
 
         return [.. endpoints.Where((_, index) => checks[index].Failure is null)];

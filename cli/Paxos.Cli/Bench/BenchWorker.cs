@@ -5,14 +5,14 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Bench;
 
-/// <summary>A closed loop: it sends the next request when the last one was answered.</summary>
+/// <summary>A closed loop: it sends the next request after the previous response.</summary>
 /// <param name="number">From 0; selects the channel and the random sequence of keys.</param>
 internal sealed class BenchWorker(
     int number, BenchOptions options, BenchKeys keys, ByteString value, BenchChannels channels, TimeSpan timeout)
 {
     private readonly Random random = new(number);
 
-    // Only one request is under way, so its message can be reused.
+    // Only one request is in flight, so its message can be reused.
     private readonly PutRequest put = new() { Value = value };
     private readonly RangeRequest range = new() { Consistency = Consistency.Linearizable };
     private int failures;

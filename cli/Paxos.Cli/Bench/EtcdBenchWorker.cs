@@ -50,9 +50,9 @@ internal sealed class EtcdBenchWorker(
         var response = await CallAsync((store, options) => store.TxnAsync(transaction, options));
 
         // After a failure the key may be newer than the last known revision.
-        ownRevision = response.Succeeded ? response.Header.Revision
-            : response.Responses[0].ResponseRange.Kvs is [var pair] ? pair.ModRevision
-            : 0;
+        ownRevision = response.Succeeded
+            ? response.Header.Revision
+            : response.Responses[0].ResponseRange.Kvs.FirstOrDefault()?.ModRevision ?? 0;
     }
 
     private async Task PutAndWatchAsync()

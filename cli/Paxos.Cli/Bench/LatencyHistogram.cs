@@ -20,7 +20,7 @@ internal sealed class LatencyHistogram
 
     public long Count => buckets.Sum();
 
-    /// <summary>The longest latency; zero where none was recorded.</summary>
+    /// <summary>The longest latency; zero if none was recorded.</summary>
     public TimeSpan Longest => TimeSpan.FromMicroseconds(longest);
 
     /// <summary>Records a latency. Negative ones count as zero, and ones above three days as three days.</summary>
@@ -35,7 +35,7 @@ internal sealed class LatencyHistogram
         }
     }
 
-    /// <summary>The latency that the given fraction of all samples does not exceed; zero where none was recorded.</summary>
+    /// <summary>The latency that the given fraction of all samples does not exceed; zero if none was recorded.</summary>
     /// <param name="fraction">Above 0, at most 1: 0.99 is the 99th percentile.</param>
     public TimeSpan Quantile(double fraction)
     {
@@ -53,7 +53,7 @@ internal sealed class LatencyHistogram
         return TimeSpan.Zero;
     }
 
-    /// <summary>The standard deviation of all samples; zero where none was recorded.</summary>
+    /// <summary>The standard deviation of all samples; zero if none was recorded.</summary>
     public TimeSpan StandardDeviation()
     {
         var count = Math.Max(1, Count);

@@ -47,9 +47,17 @@ internal sealed class ArgumentNormaliser(Command root)
             CheckUtf8(Command.Arguments.ElementAtOrDefault(position)?.Name ?? "An argument", arguments[position]);
         }
 
-        return arguments.Count == 0 ? options
-            : Command.Subcommands.Count > 0 ? [.. options, .. arguments]
-            : [.. options, "--", .. arguments];
+        if (arguments.Count == 0)
+        {
+            return options;
+        }
+
+        if (Command.Subcommands.Count > 0)
+        {
+            return [.. options, .. arguments];
+        }
+
+        return [.. options, "--", .. arguments];
     }
 
     /// <summary>Whether a word is meant as an option. A negative number is not.</summary>
@@ -120,13 +128,12 @@ internal sealed class ArgumentNormaliser(Command root)
             return (option, name, value);
         }
 
-        // A long name after one dash is a mistake, and not a short option with its value.
+        // A long name after one dash is an error, and not a short option with its value.
         return word[1] != '-' && FindOption($"-{name}") is null && FindOption(word[..2]) is { } letter
             && letter.ValueType != typeof(bool) && letter.Arity.MaximumNumberOfValues > 0
                 ? (letter, word[..2], word[2..])
                 : throw CommandFailure.Usage(
-                    $"Unknown option '{name}'.{WordSuggestion.Suggest(name, OptionNames())} "
-                    + "A value that starts with '-' goes behind '--'.");
+                    $"Unknown option '{name}'.{WordSuggestion.Suggest(name, OptionNames())} A value that starts with '-' goes after '--'.");
     }
 
     private Option? FindOption(string name) => Options().FirstOrDefault(option => option.Name == name || option.Aliases.Contains(name));

@@ -2,10 +2,10 @@ using System.CommandLine;
 
 namespace Paxos.Cli.CommandLine;
 
-/// <summary>A verb with the options, formats and exit codes of etcdctl's verb of the same name.</summary>
+/// <summary>A command with the options, formats and exit codes of etcdctl's command of the same name.</summary>
 internal sealed class EtcdctlCommand : Command
 {
-    /// <param name="showsKeys">Whether the verb prints keys and values, and so takes <c>--hex</c>.</param>
+    /// <param name="showsKeys">Whether the command prints keys and values, and so takes <c>--hex</c>.</param>
     public EtcdctlCommand(string name, string description, bool showsKeys = false)
         : base(name, description)
     {
@@ -15,7 +15,7 @@ internal sealed class EtcdctlCommand : Command
         }
     }
 
-    /// <summary>Whether the verb gets <c>--</c> among its arguments, and assigns and checks them itself.</summary>
+    /// <summary>Whether the command gets <c>--</c> among its arguments, and assigns and checks them itself.</summary>
     public bool KeepsSeparator { get; init; }
 
     public Option<bool> Hexadecimal { get; } = new("--hex") { Description = "Prints keys and values as hexadecimal numbers." };

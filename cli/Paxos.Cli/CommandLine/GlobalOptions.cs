@@ -3,7 +3,7 @@ using Paxos.Cli.Output;
 
 namespace Paxos.Cli.CommandLine;
 
-/// <summary>Options of every verb.</summary>
+/// <summary>Options of every command.</summary>
 internal sealed class GlobalOptions
 {
     /// <summary>The environment variable that replaces <c>--endpoints</c>.</summary>
@@ -11,15 +11,15 @@ internal sealed class GlobalOptions
 
     public Option<string?> Endpoints { get; } = new("--endpoints")
     {
-        Description = $"Client nodes to ask, in this order. [{EndpointsVariable}; default: {string.Join(',', Endpoint.Defaults)}]",
+        Description = $"Client nodes to try, in this order. [{EndpointsVariable}; default: {string.Join(',', Endpoint.Defaults)}]",
         HelpName = "HOST:PORT,…",
     };
 
-    /// <summary><c>-o</c>, which etcdctl calls <c>-w</c>. Its default depends on the verb.</summary>
+    /// <summary><c>-o</c>, which etcdctl calls <c>-w</c>. Its default depends on the command.</summary>
     public Option<OutputFormat?> Output { get; } = TypedOptions.OptionalChoice<OutputFormat>(
-        "--output", ["-o", "-w", "--write-out"], "FORMAT", "table, wide, json or yaml; verbs of etcdctl: simple, table, json or fields.");
+        "--output", ["-o", "-w", "--write-out"], "FORMAT", "table, wide, json or yaml; etcdctl's commands: simple, table, json or fields.");
 
-    /// <summary><c>--timeout</c>. Its default depends on the verb.</summary>
+    /// <summary><c>--timeout</c>. Its default depends on the command.</summary>
     public Option<TimeSpan?> Timeout { get; } = TypedOptions.Duration(
         "--timeout", "How long one request may take, such as 500ms, 5s or 1m30s. [default: 5s; local: 60s]");
 

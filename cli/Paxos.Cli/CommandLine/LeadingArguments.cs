@@ -6,12 +6,12 @@ using Paxos.Cli.Failures;
 namespace Paxos.Cli.CommandLine;
 
 /// <summary>
-/// Converts the form <c>HOST PORT VERB …</c> to <c>--endpoints HOST:PORT VERB …</c>. Mistakes before the verb are found here, because only
-/// here it is known which form was meant.
+/// Converts the form <c>HOST PORT COMMAND …</c> to <c>--endpoints HOST:PORT COMMAND …</c>. Errors before the command are found here,
+/// because only here it is known which form was meant.
 /// </summary>
 internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
 {
-    // Names of the same verbs in other programs, which are spelt too differently to be suggested.
+    // Names of the same commands in other programs, which are spelt too differently to be suggested.
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
     {
         ["delete"] = "del",
@@ -34,7 +34,7 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
 
     private IEnumerable<string> Verbs => root.Subcommands.Select(command => command.Name);
 
-    /// <exception cref="CommandFailure">Usage: the verb is missing or unknown, or the port is invalid.</exception>
+    /// <exception cref="CommandFailure">Usage: the command is missing or unknown, or the port is invalid.</exception>
     public IReadOnlyList<string> Normalise(IReadOnlyList<string> arguments)
     {
         var first = IndexOfFirstWord(arguments);
@@ -42,7 +42,7 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
         {
             return arguments.Any(IsRootOption)
                 ? arguments
-                : throw CommandFailure.Usage("A verb is missing; 'paxosctl --help' lists them.");
+                : throw CommandFailure.Usage("A command is missing; 'paxosctl --help' lists them.");
         }
 
         // These two ignore what they do not need, as in 'help get --prefix' and kubectl's 'version --client'.
@@ -54,14 +54,14 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
                 return [.. arguments.Skip(first).TakeWhile(word => !word.StartsWith('-'))];
             case "version":
                 return ["version"];
-            case var word when IsVerb(word):
+            case var word when IsCommand(word):
                 return arguments;
         }
 
         var rest = arguments.Skip(first).ToArray();
         if (!BeginsWithEndpoint(rest))
         {
-            throw UnknownVerb(rest[0]);
+            throw UnknownCommand(rest[0]);
         }
 
         var endpoint = Endpoint.Parse(rest[0], rest[1]);
@@ -77,23 +77,27 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
     private string[] Normalise(string[] afterEndpoint, string host, string port)
     {
         var first = IndexOfFirstWord(afterEndpoint);
-        return first == afterEndpoint.Length
-            ? throw CommandFailure.Usage($"A verb is missing after '{host} {port}'; 'paxosctl --help' lists them.")
-            : IsVerb(afterEndpoint[first]) ? afterEndpoint : throw UnknownVerb(afterEndpoint[first]);
+        if (first == afterEndpoint.Length)
+        {
+            throw CommandFailure.Usage($"A command is missing after '{host} {port}'; 'paxosctl --help' lists them.");
+        }
+
+        return IsCommand(afterEndpoint[first]) ? afterEndpoint : throw UnknownCommand(afterEndpoint[first]);
     }
 
-    private bool IsVerb(string word) => root.Subcommands.Any(command => command.Name == word || command.Aliases.Contains(word));
+    private bool IsCommand(string word) => root.Subcommands.Any(command => command.Name == word || command.Aliases.Contains(word));
 
-    // The first two words are a host and a port when the second is a number, or when the third is a verb and the first is no misspelt one.
+    // The first two words are a host and a port when the second is a number, or when the third is a command and the first is no misspelt
+    // one.
     private bool BeginsWithEndpoint(string[] rest) =>
         rest.Length >= 2
         && (long.TryParse(rest[1], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)
-            || (rest.Length >= 3 && IsVerb(rest[2]) && WordSuggestion.FindNearest(rest[0], Verbs) is null));
+            || (rest.Length >= 3 && IsCommand(rest[2]) && WordSuggestion.FindNearest(rest[0], Verbs) is null));
 
-    private CommandFailure UnknownVerb(string word)
+    private CommandFailure UnknownCommand(string word)
     {
         TypographicDash.Check(word, globals.All.SelectMany(option => option.Aliases.Append(option.Name)));
-        return CommandFailure.Usage($"Unknown verb '{word}'.{Hint(word)} The verbs are {string.Join(", ", Verbs)}.");
+        return CommandFailure.Usage($"Unknown command '{word}'.{Hint(word)} The commands are {string.Join(", ", Verbs)}.");
     }
 
     private string Hint(string word) =>

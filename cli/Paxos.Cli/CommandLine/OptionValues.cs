@@ -4,13 +4,13 @@ using Paxos.Cli.Failures;
 namespace Paxos.Cli.CommandLine;
 
 /// <summary>The values of options, from the command line or else from etcdctl's environment variables.</summary>
-/// <param name="readVariable">Null where variables do not count.</param>
+/// <param name="readVariable">Null if environment variables do not apply.</param>
 internal sealed class OptionValues(ParseResult parsed, Func<string, string?>? readVariable = null)
 {
     /// <summary>The option or the variable that gives the value, for messages.</summary>
     public string SourceOf(Option option) => ReadVariable(option) is null ? EtcdctlName(option) : VariableOf(option);
 
-    /// <summary>Null where the value is missing or empty.</summary>
+    /// <summary>Null if the value is missing or empty.</summary>
     public string? Text(Option<string?> option) => (ReadVariable(option) ?? parsed.GetValue(option)) is { Length: > 0 } text ? text : null;
 
     public bool IsSet(Option<bool> option) =>

@@ -1,8 +1,8 @@
 namespace Paxos.Cli.CommandLine;
 
 /// <summary>
-/// The command line as the system has it. .NET replaces bytes that are not UTF-8, so that two keys could become one, and hides the name
-/// that the program was called by.
+/// The command line as raw bytes from the kernel. .NET replaces bytes that are not UTF-8, so that two keys could become one, and hides the
+/// name that the program was called by.
 /// </summary>
 /// <param name="Arguments">The arguments without the program, encoded by <see cref="ByteText"/>.</param>
 internal sealed record ProcessArguments(string ProgramPath, IReadOnlyList<string> Arguments)

@@ -2,7 +2,7 @@ namespace Paxos.Cli.CommandLine;
 
 /// <summary>
 /// The name that the program was called by. For <c>kubectl paxos</c> kubectl runs a program <c>kubectl-paxos</c> from the PATH: a link of
-/// that name makes paxosctl a plugin, whose verbs are those of <c>paxosctl operator</c>.
+/// that name makes paxosctl a plugin, whose commands are those of <c>paxosctl operator</c>.
 /// </summary>
 internal sealed record ProgramInvocation(string FileName)
 {
@@ -11,7 +11,7 @@ internal sealed record ProgramInvocation(string FileName)
     /// <summary>The program that kubectl runs to complete the plugin's command line.</summary>
     public const string PluginCompletionFile = "kubectl_complete-paxos";
 
-    /// <summary>The hidden verb that completion scripts call.</summary>
+    /// <summary>The hidden command that completion scripts call.</summary>
     public const string CompleteCommand = "__complete";
 
     private const string ProgramName = "paxosctl";
@@ -19,7 +19,7 @@ internal sealed record ProgramInvocation(string FileName)
 
     public bool IsPlugin => FileName is PluginFile or PluginCompletionFile;
 
-    /// <summary>Whether a link has put the program in etcdctl's place.</summary>
+    /// <summary>Whether the program was invoked as <c>etcdctl</c>, through a link.</summary>
     public bool IsEtcdctl => FileName == "etcdctl";
 
     /// <summary>The command as a user types it.</summary>

@@ -2,14 +2,14 @@ using System.CommandLine;
 
 namespace Paxos.Cli.CommandLine;
 
-/// <summary>Prints the program's verbs in groups, where the parser's help has one long list.</summary>
+/// <summary>Prints the program's commands in groups, where the parser's help has one long list.</summary>
 internal static class RootHelp
 {
     private const string Commands = "Commands:";
 
     private static readonly (string Title, string[] Verbs)[] Groups =
     [
-        ("Keys and values, as etcdctl has them", ["get", "put", "del", "txn", "watch", "lease", "compaction"]),
+        ("Keys and values, as in etcdctl", ["get", "put", "del", "txn", "watch", "lease", "compaction"]),
         ("Locks and elections", ["lock", "elect"]),
         ("Values, the simple way", ["write", "read", "cas", "watch-values"]),
         ("Inspecting a cluster", ["status", "nodes", "events", "logs", "responses", "endpoint", "member", "alarm"]),
@@ -28,12 +28,12 @@ internal static class RootHelp
           paxosctl get app/ --prefix              reads all keys that begin with app/
           paxosctl watch app/ --prefix            follows them
           paxosctl nodes                          who belongs to the cluster, who leads, who is down
-          paxosctl help put                       all about a verb
+          paxosctl help put                       shows a command's options
         """;
 
-    /// <summary>Groups the verbs of a help text.</summary>
-    /// <param name="help">The parser's help, which ends with the verbs.</param>
-    public static string GroupVerbs(string help, Command root)
+    /// <summary>Groups the commands of a help text.</summary>
+    /// <param name="help">The parser's help, which ends with the commands.</param>
+    public static string GroupCommands(string help, Command root)
     {
         var start = help.LastIndexOf(Commands, StringComparison.Ordinal) + Commands.Length;
         var entries = Entries(help[start..].Split('\n', StringSplitOptions.RemoveEmptyEntries));
@@ -41,7 +41,7 @@ internal static class RootHelp
         return $"{help[..start]}\n{string.Join('\n', groups)}{string.Concat(entries)}\n{Examples.ReplaceLineEndings("\n")}\n";
     }
 
-    // On a narrow terminal a verb's description continues on further lines, which are indented more.
+    // On a narrow terminal a command's description continues on further lines, which are indented more.
     private static List<string> Entries(string[] lines)
     {
         var entries = new List<string>();

@@ -14,11 +14,13 @@ internal sealed class SecurityOptions
 
     private SecurityOptions(string prefix, string whose, Option<string?> key)
     {
-        (this.prefix, this.key) = (prefix, key);
-        authority = new($"{prefix}cacert") { Description = $"Uses TLS, and verifies {whose} by these CAs.", HelpName = "FILE" };
-        certificate = new($"{prefix}cert") { Description = $"The client certificate to show to {whose}.", HelpName = "FILE" };
-        (key.Description, key.HelpName) = ($"The private key of {prefix}cert.", "FILE");
-        user = new($"{prefix}user") { Description = $"Logs in at {whose}; asks for a missing password.", HelpName = "NAME[:PASSWORD]" };
+        this.prefix = prefix;
+        this.key = key;
+        authority = new($"{prefix}cacert") { Description = $"Uses TLS, and verifies {whose} with these CAs.", HelpName = "FILE" };
+        certificate = new($"{prefix}cert") { Description = $"The client certificate to present to {whose}.", HelpName = "FILE" };
+        key.Description = $"The private key of {prefix}cert.";
+        key.HelpName = "FILE";
+        user = new($"{prefix}user") { Description = $"Logs in to {whose}; asks for a missing password.", HelpName = "NAME[:PASSWORD]" };
         password = new($"{prefix}password") { Description = $"The password of {prefix}user.", HelpName = "PASSWORD" };
         token = new($"{prefix}auth-jwt-token") { Description = $"A token of {whose}, in place of a login.", HelpName = "TOKEN" };
         skipVerification = new($"{prefix}insecure-skip-tls-verify") { Description = $"Uses TLS without verifying {whose}." };
@@ -27,16 +29,18 @@ internal sealed class SecurityOptions
 
     public IReadOnlyList<Option> All => [authority, certificate, key, user, password, token, skipVerification, plaintext];
 
-    /// <summary>The key has a second name, because behind <c>write</c>, <c>read</c> and <c>cas</c> --key is the store's.</summary>
+    /// <summary>
+    /// The private key has a second option name, because for <c>write</c>, <c>read</c> and <c>cas</c> --key is a store key.
+    /// </summary>
     public static SecurityOptions Global() => new("--", "the cluster", new("--key-file", "--key"));
 
-    /// <summary>Adds the options for a second cluster to a verb. That cluster never gets the first one's credentials.</summary>
-    public static SecurityOptions AddForDestination(Command verb)
+    /// <summary>Adds the options for a second cluster to a command. That cluster never gets the first one's credentials.</summary>
+    public static SecurityOptions AddForDestination(Command command)
     {
         var options = new SecurityOptions("--dest-", "the destination", new("--dest-key"));
         foreach (var option in options.All)
         {
-            verb.Add(option);
+            command.Add(option);
         }
 
         return options;
@@ -51,9 +55,10 @@ internal sealed class SecurityOptions
         Require(values, key, certificate);
         Require(values, password, user);
 
-        // Whoever names an identity gets no part of the default one.
+        // An explicit identity is never mixed with parts of the default one.
         var identity = (values.Text(certificate) ?? values.Text(user) ?? values.Text(token)) is null ? defaults : null;
-        var (trusted, own) = (Read(authority, defaults?.Authority), Read(certificate, identity?.Certificate));
+        var trusted = Read(authority, defaults?.Authority);
+        var own = Read(certificate, identity?.Certificate);
         var skips = values.IsSet(skipVerification);
         var tls = (trusted ?? own) is null && !skips && values.IsSet(plaintext)
             ? null
@@ -79,7 +84,7 @@ internal sealed class SecurityOptions
     {
         if (values.Text(given) is not null && values.Text(needed) is null)
         {
-            var hint = needed.Aliases.Count == 0 ? "" : $" Behind write, read and cas it is called {needed.Name}.";
+            var hint = needed.Aliases.Count == 0 ? "" : $" For write, read and cas it is called {needed.Name}.";
             throw CommandFailure.Usage($"{values.SourceOf(given)} needs {values.SourceOf(needed)} {needed.HelpName} as well.{hint}");
         }
     }
@@ -100,9 +105,9 @@ internal sealed class SecurityOptions
             return null;
         }
 
-        // With a password of its own the name may have colons. A variable's password does not override --user NAME:PASSWORD.
+        // With a separate password the name may have colons. A variable's password does not override --user NAME:PASSWORD.
         var isOverridden = text.Contains(':') && values.SourceOf(user) == user.Name && values.SourceOf(password) != password.Name;
-        return (values.Text(password) is { } apart && !isOverridden ? [text, apart] : text.Split(':', 2)) switch
+        return (values.Text(password) is { } separate && !isOverridden ? [text, separate] : text.Split(':', 2)) switch
         {
             ["", ..] => throw CommandFailure.Usage($"{values.SourceOf(user)} must be NAME or NAME:PASSWORD. Its name is empty."),
             [var name, var secret] => new(name, secret),

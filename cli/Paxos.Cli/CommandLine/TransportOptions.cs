@@ -4,7 +4,7 @@ using Paxos.Cli.Security;
 
 namespace Paxos.Cli.CommandLine;
 
-/// <summary>etcdctl's global options that few need. The manual lists them, and the help of each verb does not.</summary>
+/// <summary>etcdctl's rarely needed global options. The manual lists them, and the help of each command does not.</summary>
 internal sealed class TransportOptions
 {
     private readonly Option<TimeSpan?> dial = TypedOptions.DurationOrZero("--dial-timeout", "");
@@ -29,7 +29,7 @@ internal sealed class TransportOptions
 
     public Option<bool> Debug { get; } = new("--debug");
 
-    /// <summary>Before the verb; verbs that print keys list it among their own options.</summary>
+    /// <summary>Before the command; commands that print keys list it among their own options.</summary>
     public Option<bool> Hexadecimal { get; } = new("--hex");
 
     public IReadOnlyList<Option> All { get; }

@@ -21,7 +21,7 @@ internal static class TypedOptions
         };
     }
 
-    /// <summary>A number; null where the option is not given.</summary>
+    /// <summary>A number; null if the option is not given.</summary>
     public static Option<int?> OptionalNumber(string name, string description, int low, int high) =>
         new(name) { Description = description, HelpName = "N", CustomParser = result => (int)ParseNumber(result, name, low, high) };
 
@@ -33,11 +33,11 @@ internal static class TypedOptions
         Required = true,
     };
 
-    /// <summary>A duration above zero; null where the option is not given.</summary>
+    /// <summary>A duration above zero; null if the option is not given.</summary>
     public static Option<TimeSpan?> Duration(string name, string description) =>
         Duration(name, description, TimeSpan.FromTicks(1), "above zero");
 
-    /// <summary>A duration that may be zero; null where the option is not given.</summary>
+    /// <summary>A duration that may be zero; null if the option is not given.</summary>
     public static Option<TimeSpan?> DurationOrZero(string name, string description) =>
         Duration(name, description, TimeSpan.Zero, "of zero or more");
 
@@ -72,7 +72,7 @@ internal static class TypedOptions
         };
     }
 
-    /// <summary>A name of an enumeration in lower case; null where the option is not given.</summary>
+    /// <summary>A name of an enumeration in lower case; null if the option is not given.</summary>
     public static Option<T?> OptionalChoice<T>(string name, string[] aliases, string helpName, string description)
         where T : struct, Enum => new(name, aliases)
         {

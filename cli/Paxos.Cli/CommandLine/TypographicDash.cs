@@ -39,8 +39,8 @@ internal static class TypographicDash
         var meant = $"--{string.Concat(word[end..].TakeWhile(character => char.IsAsciiLetterOrDigit(character) || character == '-'))}";
         var signs = string.Join(' ', word[..end].Where(sign => sign != '-').Distinct().Select(sign => $"U+{(int)sign:X4}"));
         throw CommandFailure.Usage(
-            $"'{word}' begins with {signs} where an option has '-'.{WordSuggestion.Suggest(meant, options)} "
-            + "A key or value that begins so goes behind '--'.");
+            $"'{word}' begins with {signs} where an option has '-'.{WordSuggestion.Suggest(meant, options)} A key or value that starts "
+            + "like this goes after '--'.");
     }
 
     private static bool IsDash(char sign) =>

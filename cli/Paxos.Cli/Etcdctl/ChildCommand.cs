@@ -14,7 +14,7 @@ internal sealed class ChildCommand
 {
     private const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
-    // Ctrl-C in a terminal reaches the command, too. It gets this time to end by itself.
+    // Ctrl-C in a terminal reaches the command, too. It gets this time to exit by itself.
     private static readonly TimeSpan TerminateDelay = TimeSpan.FromSeconds(1);
 
     private readonly CommandContext context;
@@ -22,7 +22,7 @@ internal sealed class ChildCommand
     private readonly string path;
 
     /// <param name="words">The program and its arguments.</param>
-    /// <exception cref="CommandFailure">The program does not exist, or a word is no text.</exception>
+    /// <exception cref="CommandFailure">The program does not exist, or a word is not text.</exception>
     public ChildCommand(CommandContext context, string[] words)
     {
         if (Array.Find(words, word => !ByteText.IsText(word)) is { } bytes)
@@ -30,7 +30,8 @@ internal sealed class ChildCommand
             throw EtcdctlFailure.BadArguments($"COMMAND must be text in UTF-8. It has {GoText.Quote(ByteText.Encode(bytes).Span)}.");
         }
 
-        (this.context, this.words) = (context, words);
+        this.context = context;
+        this.words = words;
         path = FindProgram(words[0], context.Environment.ReadVariable("PATH") ?? "/usr/bin:/bin");
     }
 
@@ -48,9 +49,9 @@ internal sealed class ChildCommand
         }
     }
 
-    /// <summary>Runs the command and returns its exit code. It has ended on return, also after a cancellation.</summary>
-    /// <param name="abort">Ends the command within seconds.</param>
-    /// <param name="cancellationToken">Asks the command to end, and gives it the time that it needs.</param>
+    /// <summary>Runs the command and returns its exit code. It has exited on return, also after a cancellation.</summary>
+    /// <param name="abort">Kills the command within seconds.</param>
+    /// <param name="cancellationToken">Asks the command to exit, and gives it the time that it needs.</param>
     /// <exception cref="CommandFailure">It could not be started.</exception>
     public async Task<int> RunAsync(
         IEnumerable<(string Name, string Value)> variables, CancellationToken abort, CancellationToken cancellationToken)
@@ -65,7 +66,7 @@ internal sealed class ChildCommand
         if (!exit.IsCompleted)
         {
             var ended = ProcessTree.TerminateAsync(process.Id, abort);
-            context.WriteWarning($"Sent SIGTERM to '{words[0]}'; waiting until it has ended.");
+            context.WriteWarning($"Sent SIGTERM to '{words[0]}'; waiting until it exits.");
             await ended;
         }
 
@@ -82,7 +83,7 @@ internal sealed class ChildCommand
             ? Path.GetFullPath(found)
             : throw new EtcdctlFailure(
                 EtcdctlExitCode.Error,
-                $"exec: \"{name}\": executable file not found{(isPath ? "" : " in $PATH")}. A line for the shell is written: -- sh -c '…'");
+                $"exec: \"{name}\": executable file not found{(isPath ? "" : " in $PATH")}. To run a shell line, use: -- sh -c '…'");
     }
 
     private Process Start(IEnumerable<(string Name, string Value)> variables)

@@ -20,13 +20,13 @@ internal sealed class GetGrammar
 
     private readonly KeyRangeArguments span = new("get", "Gets");
     private readonly Option<string?> consistency = ChoiceOption(
-        "--consistency", "l|s", "l: linearizable; s: serializable, from what one learner has. [default: l]");
+        "--consistency", "l|s", "l: linearizable; s: serializable, from one learner's state. [default: l]");
 
     private readonly Option<string?> order = ChoiceOption("--order", "ASCEND|DESCEND", "The order of the results.");
     private readonly Option<string?> sortBy = ChoiceOption(
         "--sort-by", "CREATE|KEY|MODIFY|VALUE|VERSION", "The field to sort by. [default: KEY]");
 
-    private readonly Option<long> limit = TypedOptions.Number("--limit", "The most results; 0: no limit.", 0, long.MaxValue, fallback: 0);
+    private readonly Option<long> limit = TypedOptions.Number("--limit", "The result limit; 0: no limit.", 0, long.MaxValue, fallback: 0);
     private readonly Option<long> revision = TypedOptions.Number(
         "--rev", "The revision to read at; 0: the latest.", 0, long.MaxValue, fallback: 0);
 
@@ -130,9 +130,12 @@ internal sealed class PutGrammar
         return new PutRequest
         {
             Key = ByteText.Encode(name),
-            Value = keepsValue ? ByteString.Empty
-                : given is not null ? ByteText.Encode(given)
-                : await ReadInputAsync(input!, cancellationToken),
+            Value = given switch
+            {
+                not null => ByteText.Encode(given),
+                null when keepsValue => ByteString.Empty,
+                null => await ReadInputAsync(input!, cancellationToken),
+            },
             Lease = parsed.GetValue(lease) is { } id ? LeaseId.Parse(id) : 0,
             PrevKv = parsed.GetValue(previous),
             IgnoreValue = keepsValue,

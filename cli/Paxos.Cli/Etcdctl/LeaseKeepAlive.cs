@@ -9,6 +9,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
 
+/// <summary><c>lease keep-alive</c>, and the single renewal that other commands use.</summary>
 internal static class LeaseKeepAlive
 {
     /// <summary>A lease is renewed when two thirds of its time are left, so that one renewal may fail.</summary>
@@ -36,7 +37,7 @@ internal static class LeaseKeepAlive
     }
 
     /// <summary>Renews a lease once.</summary>
-    /// <returns>The remaining time to live; 0 where the lease has ended.</returns>
+    /// <returns>The remaining time to live; 0 if the lease has expired.</returns>
     public static Task<LeaseKeepAliveResponse> RenewAsync(CommandContext context, long lease, CancellationToken cancellationToken) =>
         context.QueryAsync((channel, options) => RenewAsync(channel.Etcd.Leases, lease, options), cancellationToken);
 
@@ -88,11 +89,11 @@ internal static class LeaseKeepAlive
         await call.RequestStream.TryWriteAsync(new LeaseKeepAliveRequest { ID = lease });
         return await call.ResponseStream.MoveNext(CancellationToken.None)
             ? call.ResponseStream.Current
-            : throw new RpcException(new Status(StatusCode.Unavailable, "the stream ended without an answer"));
+            : throw new RpcException(new Status(StatusCode.Unavailable, "the stream ended without a response"));
     }
 
     private static void Print(EtcdctlPrinter printer, LeaseKeepAliveResponse response) => printer.Print(
-        () => LeaseVerb.ToFlatJson(response.Header, ("ID", response.ID), ("TTL", response.TTL)),
+        () => LeaseCommand.ToFlatJson(response.Header, ("ID", response.ID), ("TTL", response.TTL)),
         () => printer.Output.WriteLine($"lease {LeaseId.Format(response.ID)} keepalived with TTL({response.TTL})"),
         fields => fields.AddLease(response.Header, response.ID, response.TTL));
 }

@@ -29,9 +29,9 @@ internal static class LeaseId
 }
 
 /// <summary>The arguments that select keys: KEY, KEY to RANGE_END, a prefix, or all keys from KEY on.</summary>
-/// <param name="verb">The command's name, for error messages.</param>
+/// <param name="commandName">The command's name, for error messages.</param>
 /// <param name="what">What the command does to the keys, for the help.</param>
-internal sealed class KeyRangeArguments(string verb, string what)
+internal sealed class KeyRangeArguments(string commandName, string what)
 {
     private readonly Argument<string?> key = Operand.Create("KEY", "The key.");
 
@@ -69,7 +69,7 @@ internal sealed class KeyRangeArguments(string verb, string what)
         }
 
         var first = ByteText.Encode(keyText
-            ?? throw EtcdctlFailure.BadArguments($"{verb} command needs one argument as key and an optional argument as range_end"));
+            ?? throw EtcdctlFailure.BadArguments($"{commandName} command needs one argument as key and an optional argument as range_end"));
         var isOpen = parsed.GetValue(prefix) || parsed.GetValue(fromKey);
         if (endText is not null)
         {
@@ -78,8 +78,16 @@ internal sealed class KeyRangeArguments(string verb, string what)
                 : (first, ByteText.Encode(endText));
         }
 
-        return !isOpen ? (first, ByteString.Empty)
-            : first.IsEmpty ? (StoreKey.Smallest, StoreKey.NoEnd)
-            : (first, parsed.GetValue(prefix) ? StoreKey.EndOfPrefix(first) : StoreKey.NoEnd);
+        if (!isOpen)
+        {
+            return (first, ByteString.Empty);
+        }
+
+        if (first.IsEmpty)
+        {
+            return (StoreKey.Smallest, StoreKey.NoEnd);
+        }
+
+        return (first, parsed.GetValue(prefix) ? StoreKey.EndOfPrefix(first) : StoreKey.NoEnd);
     }
 }

@@ -3,7 +3,7 @@ using Paxos.Cli.Local;
 
 namespace Paxos.Cli.Etcdctl;
 
-/// <summary>Ends a process with its descendants. A shell that is ended alone leaves its running command behind.</summary>
+/// <summary>Terminates a process and its descendants. Terminating only a shell would leave its command running.</summary>
 internal static class ProcessTree
 {
     private const string Table = "/proc";
@@ -11,8 +11,8 @@ internal static class ProcessTree
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan KillDelay = TimeSpan.FromSeconds(2);
 
-    /// <summary>Sends SIGTERM to all, and waits until they have ended.</summary>
-    /// <param name="abort">Has those killed that still run two seconds later.</param>
+    /// <summary>Sends SIGTERM to all, and waits until they have exited.</summary>
+    /// <param name="abort">Kills the processes that still run two seconds after it is cancelled.</param>
     public static async Task TerminateAsync(int root, CancellationToken abort)
     {
         using var kill = new CancellationTokenSource();
@@ -43,7 +43,7 @@ internal static class ProcessTree
         return tree;
     }
 
-    // Null for a process that has ended. The line is "pid (name) state parent …", and a name may have any character.
+    // Null for a process that has exited. The line is "pid (name) state parent …", and a name may have any character.
     private static int? ParentOf(int pid)
     {
         try

@@ -76,7 +76,7 @@ internal static partial class QuotedText
         }
 
         throw EtcdctlFailure.InvalidInput(
-            $"'{text[..Math.Min(end, text.Length)]}' means nothing between double quotes. "
+            $"'{text[..Math.Min(end, text.Length)]}' is not a valid escape between double quotes. "
             + "A backslash is written \\\\, a byte \\xff or \\377, a character \\u00e9 or \\U0001f600.");
     }
 

@@ -5,12 +5,12 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Cli.Inspecting;
 
-/// <summary>Sizes as people write them for quotas.</summary>
+/// <summary>Parses and formats sizes such as <c>256MiB</c>.</summary>
 internal static class ByteSize
 {
     private static readonly string[] Units = ["B", "KiB", "MiB", "GiB", "TiB"];
 
-    /// <exception cref="CommandFailure">Usage: it is no size, or out of range.</exception>
+    /// <exception cref="CommandFailure">Usage: it is not a size, or out of range.</exception>
     public static long Parse(string text)
     {
         // Kubernetes' quantities have no B, and their m is a thousandth.

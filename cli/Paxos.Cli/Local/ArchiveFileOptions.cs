@@ -17,8 +17,8 @@ internal sealed class ArchiveFileOptions
     public ArchiveFileOptions(Command up, string prefix, string subject)
     {
         this.prefix = prefix;
-        keyFile = Add("key-file", "The keys");
-        credentials = Add("credentials", "The credentials for S3");
+        keyFile = Add("key-file", "The encryption keys");
+        credentials = Add("credentials", "The S3 credentials");
         caFile = Add("ca-file", "The private CA");
 
         Option<string?> Add(string name, string what)

@@ -7,8 +7,8 @@ using Paxos.Node.Protos;
 namespace Paxos.Cli.Local;
 
 /// <summary>
-/// Client nodes judge the cluster by gossip, which is a second or two old. Right after a start they would tell <c>status</c> that a cluster
-/// of ready nodes does not serve.
+/// Waits for gossip to converge after a start. Gossip lags by a second or two, so <c>status</c> would otherwise report a cluster of ready
+/// nodes as unavailable.
 /// </summary>
 internal static class GossipWait
 {
@@ -45,7 +45,7 @@ internal static class GossipWait
         }
         catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Rejected)
         {
-            // A cluster with users tells only them, and starting it needs no password.
+            // With authentication enabled this call needs a login, but starting the cluster must not.
             return null;
         }
     }

@@ -8,7 +8,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>The part of a start that needs the leader: acceptors that are blank or removed, and another number of them.</summary>
+/// <summary>The steps of <c>local up</c> that need the leader: replacing blank or removed acceptors, and changing their number.</summary>
 /// <param name="timeout">The longest time for each step.</param>
 internal sealed class LocalAcceptors(
     IReadOnlyList<LocalNode> layout, LocalDirectory directory, LocalCluster cluster, CommandEnvironment environment, TimeSpan timeout)
@@ -18,7 +18,7 @@ internal sealed class LocalAcceptors(
     /// <summary>For a cluster in plaintext that has users.</summary>
     public Credentials? Credentials { get; init; }
 
-    /// <summary>Waits for blank disks that replace a member's. An acceptor that was taken out is no failure.</summary>
+    /// <summary>Waits for blank disks that replace a member's. An acceptor that was removed is not a failure.</summary>
     public async Task<StartReport> HealAsync(StartReport report, CancellationToken cancellationToken)
     {
         using var connection = Connect();
@@ -29,15 +29,15 @@ internal sealed class LocalAcceptors(
         }
         catch (CommandFailure failure)
         {
-            environment.Error.WriteLine($"No leader says who the acceptors are: {failure.Message}");
+            environment.Error.WriteLine($"The acceptors cannot be read from a leader: {failure.Message}");
             return report;
         }
 
         string[] lost = [.. report.Failures.Where(failure => failure.IsBlank).Select(failure => failure.Node.Name).Intersect(state.Names)];
         if (lost.Length > 0)
         {
-            environment.Error.WriteLine($"The cluster serves, and replaces the lost disk of {string.Join(", ", lost)} by itself 30 s "
-                + $"after it last answered. At once: {ShellCommands.Program} acceptors replace {string.Join(' ', lost)}");
+            environment.Error.WriteLine($"The cluster serves, and replaces the lost disk of {string.Join(", ", lost)} by itself 30 s after "
+                + $"it last responded. To replace it now: {ShellCommands.Program} acceptors replace {string.Join(' ', lost)}");
             report = report with { Failures = await cluster.WaitForAdmissionAsync(lost, timeout, cancellationToken) };
         }
 
@@ -52,7 +52,7 @@ internal sealed class LocalAcceptors(
         return report with { Failures = [.. report.Failures.Except(outside)], Outsiders = outside.Length };
     }
 
-    /// <summary>Makes the acceptors of <paramref name="wanted"/> the cluster's, and ends the others once they are needed no more.</summary>
+    /// <summary>Reconfigures the cluster to the acceptors in <paramref name="wanted"/>, then stops and deletes the others.</summary>
     /// <exception cref="CommandFailure">The change is refused, or does not end in time.</exception>
     public async Task<StartReport> ChangeAsync(StartReport report, IReadOnlyList<LocalNode> wanted, CancellationToken cancellationToken)
     {
@@ -94,7 +94,7 @@ internal sealed class LocalAcceptors(
         foreach (var node in nodes)
         {
             Directory.Delete(directory.DataOf(node), recursive: true);
-            environment.Error.WriteLine($"Deleted {directory.DataOf(node)}: the cluster needs that disk no more.");
+            environment.Error.WriteLine($"Deleted {directory.DataOf(node)}: the cluster no longer needs that disk.");
         }
     }
 

@@ -13,7 +13,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>The options of <c>local up</c> about the archive, and about the state that a new cluster begins from.</summary>
+/// <summary>The options of <c>local up</c> for continuous archiving, and for restoring a new cluster from a backup.</summary>
 internal sealed class LocalArchive
 {
     private const string NoArchive = "none";
@@ -24,48 +24,48 @@ internal sealed class LocalArchive
         HelpName = "URL",
     };
 
-    private readonly Option<string?> beginFrom = new("--begin-from")
+    private readonly Option<string?> restoreFrom = new("--restore-from", "--begin-from")
     {
-        Description = "The archive or snapshot file that a new cluster begins from; the next four options choose a state of an archive.",
+        Description = "The archive or snapshot file to restore a new cluster from; the next five options select a recovery point.",
         HelpName = "SOURCE",
     };
 
     private readonly PointArguments points;
     private readonly ArchiveFileOptions archiveFiles;
-    private readonly ArchiveFileOptions beginFiles;
+    private readonly ArchiveFileOptions restoreFiles;
 
     public LocalArchive(Command up)
     {
         up.Add(archive);
-        archiveFiles = new ArchiveFileOptions(up, "archive", "the archives in --archive and --begin-from");
-        up.Add(beginFrom);
+        archiveFiles = new ArchiveFileOptions(up, "archive", "the archives in --archive and --restore-from");
+        up.Add(restoreFrom);
         points = new PointArguments(up);
-        beginFiles = new ArchiveFileOptions(up, "begin", "the archive in --begin-from alone");
+        restoreFiles = new ArchiveFileOptions(up, "begin", "the archive in --restore-from only");
     }
 
     /// <summary>Checks the options, and tries the restore. Nothing is changed.</summary>
     /// <returns>The settings for <see cref="LocalDirectory.SetArchive"/>.</returns>
-    public async Task<(string Lasting, string Once)> ReadAsync(
+    public async Task<(string ArchiveSettings, string RestoreSettings)> ReadAsync(
         ParseResult parsed, CommandContext context, LocalDirectory directory, bool isFresh, CancellationToken cancellationToken)
     {
-        var once = await ReadOriginAsync(parsed, context, directory, isFresh, cancellationToken);
+        var restoreSettings = await ReadRestoreSourceAsync(parsed, context, directory, isFresh, cancellationToken);
         var url = parsed.GetValue(archive);
-        if (once.Length == 0 && beginFiles.FindGiven(parsed) is { } beginOption)
+        if (restoreSettings.Length == 0 && restoreFiles.FindGiven(parsed) is { } restoreOption)
         {
-            throw CommandFailure.Usage($"{beginOption} needs --begin-from beside it.");
+            throw CommandFailure.Usage($"{restoreOption} needs --restore-from as well.");
         }
 
-        if (once.Length == 0 && url is null && archiveFiles.FindGiven(parsed) is { } option)
+        if (restoreSettings.Length == 0 && url is null && archiveFiles.FindGiven(parsed) is { } option)
         {
-            throw CommandFailure.Usage($"{option} needs --archive beside it.");
+            throw CommandFailure.Usage($"{option} needs --archive as well.");
         }
 
         return (url switch
         {
-            null => isFresh && once.Length == 0 ? "" : directory.ArchiveSettings,
+            null => isFresh && restoreSettings.Length == 0 ? "" : directory.ArchiveSettings,
             NoArchive => "",
             _ => await CheckArchiveAsync(url, parsed, context, cancellationToken),
-        }, once);
+        }, restoreSettings);
     }
 
     private static string ToYaml((string Name, string? Value)[] settings) => YamlWriter.Write(new JsonObject(
@@ -87,28 +87,31 @@ internal sealed class LocalArchive
             cancellationToken);
     }
 
-    private async Task<string> ReadOriginAsync(
+    private async Task<string> ReadRestoreSourceAsync(
         ParseResult parsed, CommandContext context, LocalDirectory directory, bool isFresh, CancellationToken cancellationToken)
     {
         var chosen = points.Read(parsed, context.Environment);
-        if (parsed.GetValue(beginFrom) is not { } text)
+        if (parsed.GetValue(restoreFrom) is not { } text)
         {
-            return chosen == new RestorePoint() ? "" : throw CommandFailure.Usage($"{chosen} needs --begin-from with the archive.");
+            return chosen == new RestorePoint() ? "" : throw CommandFailure.Usage($"{chosen} needs --restore-from with the archive.");
         }
 
-        var (location, point) = ArchiveArguments.AsUsage(beginFrom.Name, () => OriginSource.Parse(text));
-        point = chosen == new RestorePoint() ? point
-            : point == new RestorePoint() ? chosen
-            : throw CommandFailure.Usage($"--begin-from names the state {point}, and the options {chosen}. Leave out one of the two.");
+        var (location, point) = ArchiveArguments.AsUsage(restoreFrom.Name, () => OriginSource.Parse(text));
+        if (chosen != new RestorePoint())
+        {
+            point = point == new RestorePoint() ? chosen : throw CommandFailure.Usage(
+                $"--restore-from names the recovery point {point}, but the options name {chosen}. Leave out one of the two.");
+        }
+
         if (directory.HasData && !isFresh)
         {
             throw CommandFailure.Rejected(
-                "--begin-from starts a new cluster, and the nodes have data. Nothing was changed. Add --fresh to delete it, or give "
+                "--restore-from starts a new cluster, and the nodes have data. Nothing was changed. Add --fresh to delete it, or give "
                 + "another --directory.");
         }
 
         var access = archiveFiles.ApplyTo(ReadKept(location, parsed, directory), parsed, context.Environment.ReadVariable);
-        access = beginFiles.ApplyTo(access, parsed, context.Environment.ReadVariable);
+        access = restoreFiles.ApplyTo(access, parsed, context.Environment.ReadVariable);
         var source = new OriginSource(access, point, Bump: 0);
         var check = new LoadOrigin(Decided: null) { Spill = ScratchValues.CreateSpill() };
         var loaded = await ArchiveArguments.RunAsync(
@@ -117,11 +120,11 @@ internal sealed class LocalArchive
             cancellationToken);
         context.WriteError($"{location} can be restored: {loaded.Store.KeyCount} keys at {loaded.Command.Origin}.");
 
-        // Not that very state: nodes that still run upload the rest of their log when they stop.
-        return ToYaml([("beginFrom", $"{location}#{point}".TrimEnd('#')), .. beginFiles.ToSettings(access)]);
+        // The point is not pinned to the state just tested: running nodes upload the rest of their log when they stop.
+        return ToYaml([("beginFrom", $"{location}#{point}".TrimEnd('#')), .. restoreFiles.ToSettings(access)]);
     }
 
-    // The files of the last start's archive open the source if it is that archive, or if the nodes keep them and so would use them.
+    // The previous start's key, credentials and CA apply if the source is that same archive, or if the nodes keep those settings.
     private ArchiveAccess ReadKept(ArchiveLocation source, ParseResult parsed, LocalDirectory directory)
     {
         var kept = new YamlStream();

@@ -58,7 +58,7 @@ internal sealed class LocalCluster(
         return new StartReport(layout.Count, started.Count, failures);
     }
 
-    /// <summary>Stops nodes whose data was deleted under them. They would end by themselves, but only some seconds later.</summary>
+    /// <summary>Stops nodes whose data was deleted under them. They would exit by themselves, but only some seconds later.</summary>
     public Task StopEmptiedAsync() =>
         StopAsync([.. layout.Except(Missing).Where(node => node.HasDisk && directory.IsEmptied(node))], KillGracePeriod);
 
@@ -104,7 +104,7 @@ internal sealed class LocalCluster(
         if (taken.Count > 0 && NodeProcessFinder.FindOtherFolder(directory.Root, missing) is { } other)
         {
             throw CommandFailure.Rejected($"A local cluster runs from '{other}' and has the same ports. Nothing was started. "
-                + $"Use that one, or stop it first: {new LocalCommands(other).Down}");
+                + $"Use that one, or stop it first: {new LocalHints(other).Down}");
         }
 
         return taken.Count == 0 || (!isFresh && (directory.HasData || missing.Length < layout.Count))
@@ -189,7 +189,7 @@ internal sealed class LocalCluster(
         var remaining = await WaitForExitAsync(nodes, grace);
         foreach (var node in remaining)
         {
-            progress.Show($"{node.Name} did not end within {grace.TotalSeconds:0.#} s and is killed.");
+            progress.Show($"{node.Name} did not exit within {grace.TotalSeconds:0.#} s and is killed.");
             processes.Kill(node);
         }
 
@@ -218,7 +218,7 @@ internal sealed class LocalCluster(
                 return left;
             }
 
-            progress.Show($"Stopping: {nodes.Count - left.Count} of {nodes.Count} nodes have ended.");
+            progress.Show($"Stopping: {nodes.Count - left.Count} of {nodes.Count} nodes have exited.");
             await Task.Delay(PollInterval);
         }
     }

@@ -35,10 +35,10 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
 
     private string ArchiveFile => Path.Combine(root, "archive.yaml");
 
-    // Stays until the nodes are ready, so that an interrupted restore goes on at the next start.
-    private string OriginFile => Path.Combine(root, "begin-from.yaml");
+    // Stays until the nodes are ready, so that an interrupted restore resumes at the next start.
+    private string RestoreFile => Path.Combine(root, "begin-from.yaml");
 
-    /// <summary>The client ports; with TLS as root, so that they serve when users are on.</summary>
+    /// <summary>The client ports; with TLS as root, so that calls work when authentication is enabled.</summary>
     public IReadOnlyList<Endpoint> Endpoints =>
     [
         .. layout.Select(node => node.ClientPort).OfType<int>()
@@ -64,7 +64,7 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     /// <exception cref="CommandFailure">The folder is another user's, or has files that paxosctl did not write.</exception>
     public void CheckIsOurs()
     {
-        const string DueStep = "Name an empty or new folder with --directory.";
+        const string Advice = "Name an empty or new folder with --directory.";
         if (!Directory.Exists(root))
         {
             return;
@@ -72,17 +72,20 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
 
         if (!NativeMethods.IsWritable(root))
         {
-            throw CommandFailure.Rejected($"'{root}' is read-only or another user's, so it is left alone. {DueStep}");
+            throw CommandFailure.Rejected($"'{root}' is read-only or another user's, so it is left alone. {Advice}");
         }
 
         // The cluster file is missing after a start that was interrupted, and where only the nodes' data folders were copied.
         var wasUsed = HasData || (File.Exists(Path.Combine(root, "lock")) && Directory.Exists(Path.Combine(root, "pids")));
-        var foreign = File.Exists(ClusterFile) ? (IsWrittenByPaxosctl(ClusterFile) ? null : ClusterFile)
-            : wasUsed ? null
-            : Directory.EnumerateFileSystemEntries(root).FirstOrDefault(entry => Path.GetFileName(entry) != "lost+found");
+        var foreign = File.Exists(ClusterFile) switch
+        {
+            true => IsWrittenByPaxosctl(ClusterFile) ? null : ClusterFile,
+            false when wasUsed => null,
+            false => Directory.EnumerateFileSystemEntries(root).FirstOrDefault(entry => Path.GetFileName(entry) != "lost+found"),
+        };
         if (foreign is not null)
         {
-            throw CommandFailure.Rejected($"'{foreign}' was not written by paxosctl, so '{root}' is left alone. {DueStep}");
+            throw CommandFailure.Rejected($"'{foreign}' was not written by paxosctl, so '{root}' is left alone. {Advice}");
         }
     }
 
@@ -100,7 +103,7 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
         }
         catch (IOException exception)
         {
-            throw CommandFailure.Rejected($"Another 'paxosctl local' is at work in '{root}': {exception.Message}");
+            throw CommandFailure.Rejected($"Another 'paxosctl local' is running in '{root}': {exception.Message}");
         }
     }
 
@@ -119,7 +122,7 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
 
             // The nodes listen on loopback alone.
             "pageShowKeys: true",
-            .. (ArchiveSettings + ReadSettings(OriginFile)).Split('\n', StringSplitOptions.RemoveEmptyEntries),
+            .. (ArchiveSettings + ReadSettings(RestoreFile)).Split('\n', StringSplitOptions.RemoveEmptyEntries),
         ];
         if (File.Exists(ClusterFile) && File.ReadLines(ClusterFile).SequenceEqual(lines))
         {
@@ -132,10 +135,10 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
     }
 
     /// <summary>Keeps settings for the cluster file, as YAML.</summary>
-    /// <param name="once">Those of the state to begin from; null leaves them.</param>
-    public void SetArchive(string lasting, string? once)
+    /// <param name="restoreSettings">The restore settings; null leaves them unchanged.</param>
+    public void SetArchive(string archiveSettings, string? restoreSettings)
     {
-        foreach (var (file, settings) in new[] { (ArchiveFile, lasting), (OriginFile, once) })
+        foreach (var (file, settings) in new[] { (ArchiveFile, archiveSettings), (RestoreFile, restoreSettings) })
         {
             if (settings == "")
             {
@@ -148,7 +151,7 @@ internal sealed class LocalDirectory(string root, IReadOnlyList<LocalNode> layou
         }
     }
 
-    /// <summary>The recorded process id of a node; null where there is none.</summary>
+    /// <summary>The recorded process id of a node; null if there is none.</summary>
     public int? RecordedPid(LocalNode node) =>
         File.Exists(PidFileOf(node))
         && int.TryParse(File.ReadAllText(PidFileOf(node)).Trim(), CultureInfo.InvariantCulture, out var pid)

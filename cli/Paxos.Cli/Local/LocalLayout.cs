@@ -45,7 +45,7 @@ internal static class LocalLayout
         return isCombined ? Combined : WithAcceptors(CountAcceptorsIn(root));
     }
 
-    /// <summary>The default topology, and further acceptors on the ports behind its own.</summary>
+    /// <summary>The default topology, and further acceptors on the ports after its own.</summary>
     public static IReadOnlyList<LocalNode> WithAcceptors(int count) =>
         count == AcceptorsMin ? Documented : [.. WithAcceptors(count - 1), FurtherAcceptor(count)];
 

@@ -4,8 +4,9 @@ using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Local;
 
-/// <param name="Pid">Null where the node does not run.</param>
-/// <param name="Reason">The reason why the node is not ready; null where it is.</param>
+/// <summary>A row of <c>local status</c>: one node's process and readiness.</summary>
+/// <param name="Pid">Null if the node does not run.</param>
+/// <param name="Reason">The reason why the node is not ready; null if it is.</param>
 internal sealed record LocalStatus(LocalNode Node, int? Pid, string? Reason, bool UsesTls)
 {
     public static void Print(IReadOnlyList<LocalStatus> nodes, Printer printer) => printer.Print(
@@ -34,7 +35,12 @@ internal sealed record LocalStatus(LocalNode Node, int? Pid, string? Reason, boo
         Node.Roles,
         Pid?.ToString(CultureInfo.InvariantCulture) ?? "",
         State,
-        Ready ? "yes" : wide && Pid is not null ? $"no: {Reason}" : "no",
+        Ready switch
+        {
+            true => "yes",
+            false when wide && Pid is not null => $"no: {Reason}",
+            false => "no",
+        },
         Node.PageOf(UsesTls),
     ];
 }

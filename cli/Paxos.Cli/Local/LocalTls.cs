@@ -4,7 +4,7 @@ using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Local;
 
-/// <summary>The part of a start that concerns certificates.</summary>
+/// <summary>Prepares the certificates for <c>local up --tls</c>.</summary>
 internal static class LocalTls
 {
     /// <summary>Issues what the layout lacks, renews what is due, and records the choice for later commands.</summary>
@@ -22,14 +22,14 @@ internal static class LocalTls
         File.WriteAllText(directory.TlsMarker, "");
     }
 
-    /// <summary>The last lines of a start.</summary>
+    /// <summary>The hints that are printed after a start.</summary>
     /// <param name="isFound">Whether paxosctl finds the folder without options.</param>
     public static string FirstSteps(TlsFolder folder, LocalNode first, bool isFound)
     {
         var options = folder.FilesOfRoot.ToOptions();
         var program = ShellCommands.Program + (isFound ? "" : options);
         return $"""
-            Every port speaks TLS. Until users are on, anybody on this machine may read and write. To switch them on:
+            Every port speaks TLS. Until authentication is enabled, anybody on this machine may read and write. To enable it:
               {program} user add root && {program} auth enable
             Pages: {first.PageOf(usesTls: true)}, user paxos, password {folder.WebPassword}
             A browser warns of their certificate, because it does not know the CA in {ShellWord.Quote(folder.ClientsAuthority.TrustFile)}.

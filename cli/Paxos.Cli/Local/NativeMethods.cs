@@ -41,7 +41,7 @@ internal static class NativeMethods
         }
     }
 
-    /// <summary>Sends a signal; false where the process does not exist or belongs to another user.</summary>
+    /// <summary>Sends a signal; false if the process does not exist or belongs to another user.</summary>
     public static bool SendSignal(int pid, int signal) => Kill(pid, signal) == 0;
 
     /// <summary>Whether this user may write there; false on a read-only mount, too.</summary>

@@ -11,14 +11,14 @@ internal static class NodeProcessFinder
     private const string Processes = "/proc";
     private const string Self = $"{Processes}/self";
 
-    /// <summary>The process id of a node that was started from a folder; null where it does not run.</summary>
+    /// <summary>The process id of a node that was started from a folder; null if it does not run.</summary>
     public static int? Find(string root, string name)
     {
         var config = ConfigOf(root);
         return ReadAll().FirstOrDefault(node => node.Name == name && node.Config == config)?.Pid;
     }
 
-    /// <summary>The folder of a running local cluster other than the one in <paramref name="root"/>; null where there is none.</summary>
+    /// <summary>The folder of a running local cluster other than the one in <paramref name="root"/>; null if there is none.</summary>
     public static string? FindOtherFolder(string root) => Path.GetDirectoryName(ReadOthers(root).FirstOrDefault()?.Config);
 
     /// <summary>The same, if that cluster has the peer port of one of these nodes.</summary>

@@ -15,7 +15,7 @@ internal sealed class NodeProcesses(string binary, LocalDirectory directory)
 
     private static readonly TimeSpan ExecTimeMax = TimeSpan.FromSeconds(1);
 
-    /// <summary>The node's process id; null where it does not run.</summary>
+    /// <summary>The node's process id; null if it does not run.</summary>
     public int? Find(LocalNode node) =>
         directory.RecordedPid(node) is { } pid && IsNode(pid, node) ? pid : NodeProcessFinder.Find(directory.Root, node.Name);
 
@@ -54,7 +54,7 @@ internal sealed class NodeProcesses(string binary, LocalDirectory directory)
         }
     }
 
-    /// <summary>The value of an option on a node's command line; null where the command line is not a node's.</summary>
+    /// <summary>The value of an option on a node's command line; null if the command line is not a node's.</summary>
     public static string? OptionValue(string[] commandLine, string option)
     {
         var index = Array.IndexOf(commandLine, option);
@@ -64,7 +64,7 @@ internal sealed class NodeProcesses(string binary, LocalDirectory directory)
                 : null;
     }
 
-    /// <summary>Asks a node to stop; false where it does not run.</summary>
+    /// <summary>Asks a node to stop; false if it does not run.</summary>
     public bool Terminate(LocalNode node) => Find(node) is { } pid && NativeMethods.SendSignal(pid, NativeMethods.SigTerm);
 
     public bool Kill(LocalNode node) => Find(node) is { } pid && NativeMethods.SendSignal(pid, NativeMethods.SigKill);

@@ -4,6 +4,7 @@ using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Local;
 
+/// <summary>Locates the <c>paxos-node</c> executable for a local cluster.</summary>
 internal static class NodeProgram
 {
     /// <summary>The environment variable that replaces <c>--node-binary</c>.</summary>

@@ -6,21 +6,23 @@ namespace Paxos.Cli.Local;
 /// <summary>The result of a start.</summary>
 /// <param name="Nodes">The size of the cluster.</param>
 /// <param name="Started">The number of nodes that this start launched.</param>
-/// <param name="Failures">The nodes that are not ready. All others run on.</param>
+/// <param name="Failures">The nodes that are not ready. All others keep running.</param>
 internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFailure> Failures)
 {
-    /// <summary>The number of acceptors that run and are no members.</summary>
+    /// <summary>The number of acceptors that run and are not members.</summary>
     public int Outsiders { get; init; }
 
     public bool HasChangedAcceptors { get; init; }
 
     /// <summary>Lists the nodes that are not ready, with the next steps.</summary>
-    public CommandFailure ToCommandFailure(LocalDirectory directory, LocalCommands commands)
+    public CommandFailure ToCommandFailure(LocalDirectory directory, LocalHints commands)
     {
         var lines = Failures
             .GroupBy(failure => failure.Reason)
             .Select(same => $"\n{string.Join(", ", same.Select(failure => failure.Node.Name))} {same.Key.TrimEnd('.')}.")
-            .Prepend(Nodes == Failures.Count ? "No node is ready." : $"{Nodes - Failures.Count} of {Nodes} nodes are ready and go on.")
+            .Prepend(Nodes == Failures.Count
+                ? "No node is ready."
+                : $"{Nodes - Failures.Count} of {Nodes} nodes are ready and keep running.")
             .ToList();
         lines.AddRange(Failures.Where(failure => failure.HasUselessDisk).Select(failure =>
             $"\nTo give {failure.Node.Name} a blank disk: {commands.Down}, move {directory.DataOf(failure.Node)} away, {commands.Up}"));
@@ -28,8 +30,8 @@ internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFa
         {
             lines.Add(
                 $"\nA blank disk takes a member's place by itself while all other acceptors vote; {ShellCommands.Program} acceptors says "
-                + $"what it waits for. If most acceptors have lost their disks: {ShellCommands.Program} rescue plan, or begin without the "
-                + $"data: {commands.Up} --fresh");
+                + "what it waits for. If most acceptors have lost their disks: "
+                + $"{ShellCommands.Program} rescue plan, or start without the data: {commands.Up} --fresh");
         }
 
         // Only one log is shown. The log of a node that exited explains why others still wait.
@@ -48,19 +50,19 @@ internal sealed record StartReport(int Nodes, int Started, IReadOnlyList<StartFa
 /// <param name="ExitCode">One of <see cref="PaxosctlExitCode"/>.</param>
 internal sealed record StartFailure(LocalNode Node, string Reason, int ExitCode, bool IsExplainedByLog)
 {
-    // These conditions from the node's page last until a user or the leader acts.
+    // These conditions from the node's readiness endpoint last until a user or the leader acts.
     private static readonly string[] PermanentConditions = ["Blank:", "Removed:", "Quarantined:", "NameConflict:", "Diverged:"];
 
     public bool IsBlank => Has("Blank");
 
-    /// <summary>Whether it is an acceptor whose disk is no member of the cluster.</summary>
+    /// <summary>Whether it is an acceptor whose disk is not a member of the cluster.</summary>
     public bool IsOutside => IsBlank || Has("Removed");
 
     /// <summary>Whether it is an acceptor whose disk never votes again.</summary>
     public bool HasUselessDisk => Has("Quarantined") || Has("Removed");
 
     public static StartFailure Exited(LocalNode node, int exitCode) =>
-        new(node, $"ended with exit code {exitCode}", PaxosctlExitCode.Rejected, IsExplainedByLog: true);
+        new(node, $"exited with code {exitCode}", PaxosctlExitCode.Rejected, IsExplainedByLog: true);
 
     public static StartFailure NotReady(LocalNode node, string reason) => IsPermanent(reason)
         ? new StartFailure(node, $"is not ready: {reason}", PaxosctlExitCode.Rejected, IsExplainedByLog: false)

@@ -15,13 +15,15 @@ internal static class WordCompleter
     /// <param name="words">The arguments up to the cursor. The last one is incomplete, and may be empty.</param>
     public static IEnumerable<string> Complete(Command root, IReadOnlyList<string> words)
     {
-        var (command, options) = (root, root.Options.ToList());
+        var command = root;
+        var options = root.Options.ToList();
         Option? awaitingValue = null;
         foreach (var word in words.SkipLast(1).SkipWhile(word => word == "help"))
         {
             if (awaitingValue is null && command.Subcommands.FirstOrDefault(verb => IsNamed(verb, word)) is { } next)
             {
-                (command, options) = (next, [.. next.Options, .. options.Where(option => option.Recursive)]);
+                command = next;
+                options = [.. next.Options, .. options.Where(option => option.Recursive)];
             }
 
             awaitingValue = awaitingValue is null && Find(options, word) is { Arity.MinimumNumberOfValues: > 0 } found ? found : null;

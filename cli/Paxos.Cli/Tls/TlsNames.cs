@@ -24,9 +24,12 @@ internal static partial class TlsNames
         var parts = text.Split('=', 2);
         var name = ParseLabel("--node", parts[0]);
         var stem = name.TrimEnd([.. "-0123456789"]);
-        string[] roles = parts is [_, var list] ? [.. list.Split(',', StringSplitOptions.TrimEntries).Distinct()]
-            : NodeNames.AllRoles.Contains(stem) ? [stem]
-            : [.. NodeNames.AllRoles];
+        string[] roles = parts switch
+        {
+            [_, var list] => [.. list.Split(',', StringSplitOptions.TrimEntries).Distinct()],
+            _ when NodeNames.AllRoles.Contains(stem) => [stem],
+            _ => [.. NodeNames.AllRoles],
+        };
         return roles.Except(NodeNames.AllRoles).FirstOrDefault() is not { } unknown ? (name, roles) : throw CommandFailure.Usage(
             $"A role of --node {name} must be one of {string.Join(", ", NodeNames.AllRoles)}. It is '{unknown}'."
             + WordSuggestion.Suggest(unknown, NodeNames.AllRoles));
@@ -37,7 +40,7 @@ internal static partial class TlsNames
     {
         var isAddress = IPAddress.TryParse(text, out var address);
 
-        // The parser also takes a port behind brackets, and 10.1 for 10.0.0.1.
+        // The parser also accepts a port after brackets, and 10.1 for 10.0.0.1.
         if (isAddress && (text.Contains(':') ? !text.Contains("]:", StringComparison.Ordinal) : address!.ToString() == text))
         {
             return new IPAddress(address!.GetAddressBytes()).ToString();

@@ -6,7 +6,7 @@ using Paxos.Operator.Api.Certificates;
 namespace Paxos.Cli.Tls;
 
 /// <summary>A certificate in a file, and whether it can be used.</summary>
-/// <param name="Problem">Why not; null where it can.</param>
+/// <param name="Problem">Why not; null if it can.</param>
 internal sealed record ShownCertificate(string File, CertificateFacts Facts, string? Problem)
 {
     public IEnumerable<string> Names => Facts.Profile.Hosts.Concat(Facts.Profile.Uris).DefaultIfEmpty(Facts.Profile.CommonName);
@@ -14,6 +14,7 @@ internal sealed record ShownCertificate(string File, CertificateFacts Facts, str
     public string StateAt(DateTimeOffset now) => Problem ?? (now >= TlsFolder.RenewalTime(Facts) ? "due for renewal" : "valid");
 }
 
+/// <summary>Prints certificates and next steps for the <c>tls</c> commands.</summary>
 internal static class TlsOutput
 {
     public static void Print(Printer printer, IReadOnlyList<ShownCertificate> all, DateTimeOffset now)

@@ -22,7 +22,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
 
     private string? EtcdctlEndpoints => environment.ReadVariable(EtcdctlVariable) is { Length: > 0 } value ? value : null;
 
-    /// <returns>The endpoints with their settings, and the message for when none answers; null where the user named them.</returns>
+    /// <returns>The endpoints with their settings, and the message for when none responds; null if the user named them.</returns>
     public async Task<(IReadOnlyList<Endpoint>, string? Advice)> ResolveAsync(
         ParseResult parsed, IReadOnlyList<Endpoint>? named, CancellationToken cancellationToken)
     {
@@ -30,7 +30,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
             && !local.IsRunning ? found : null;
         var endpoints = named ?? (saved is null ? Endpoint.Defaults : Parse($"The endpoint in '{saved.Folder}'", saved.Endpoints!));
 
-        // Variables beside an ETCDCTL_ENDPOINTS that names another store are that store's, and so is the password among them.
+        // If ETCDCTL_ENDPOINTS names another store, the other ETCDCTL_ variables, including the password, belong to that store.
         var isOther = EtcdctlEndpoints is { } list && !endpoints.Any(endpoint => IsIn(list, endpoint));
         var values = new OptionValues(parsed, isOther ? null : environment.ReadVariable);
         var defaults = saved?.Files ?? local.FindFiles(endpoints);
@@ -47,16 +47,35 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
             await environment.Error.WriteLineAsync($"paxosctl: using the saved connection '{saved.Name}'.");
         }
 
-        return (endpoints, named is not null ? null : saved is null ? AdviseDefault() : AdviseSaved(saved));
+        if (named is not null)
+        {
+            return (endpoints, null);
+        }
+
+        return (endpoints, saved is null ? AdviseDefault() : AdviseSaved(saved));
     }
 
-    /// <summary>The endpoints of the command line or the environment; null where there are none.</summary>
-    /// <remarks>ETCDCTL_ENDPOINTS counts only in etcdctl's place: it may name another store, and the user would write there.</remarks>
-    public IReadOnlyList<Endpoint>? FindNamed(ParseResult parsed) =>
-        parsed.GetValue(globals.Endpoints) is { } given ? Endpoint.ParseList(given)
-        : environment.ReadVariable(GlobalOptions.EndpointsVariable) is { Length: > 0 } own ? Parse(GlobalOptions.EndpointsVariable, own)
-        : ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl && EtcdctlEndpoints is { } list ? Parse(EtcdctlVariable, list)
-        : null;
+    /// <summary>The endpoints of the command line or the environment; null if there are none.</summary>
+    /// <remarks>ETCDCTL_ENDPOINTS applies only when invoked as etcdctl: it may name another store, which would get the writes.</remarks>
+    public IReadOnlyList<Endpoint>? FindNamed(ParseResult parsed)
+    {
+        if (parsed.GetValue(globals.Endpoints) is { } given)
+        {
+            return Endpoint.ParseList(given);
+        }
+
+        if (environment.ReadVariable(GlobalOptions.EndpointsVariable) is { Length: > 0 } own)
+        {
+            return Parse(GlobalOptions.EndpointsVariable, own);
+        }
+
+        if (ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl && EtcdctlEndpoints is { } list)
+        {
+            return Parse(EtcdctlVariable, list);
+        }
+
+        return null;
+    }
 
     private static bool IsIn(string list, Endpoint endpoint)
     {
@@ -84,7 +103,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
     }
 
     private static string AdviseSaved(SavedConnection saved) =>
-        $"No node answers at {saved.Endpoints}, the saved connection '{saved.Name}'. "
+        $"No node responds at {saved.Endpoints}, the saved connection '{saved.Name}'. "
         + (saved.ForwardCommand is { } forward ? $"It needs '{forward}' to run. " : "")
         + $"'kubectl paxos disconnect {saved.Name}' forgets it.";
 
@@ -94,7 +113,7 @@ internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOpt
         var other = EtcdctlEndpoints is { } value
             ? $"; {EtcdctlVariable} is for etcdctl alone, so if it is meant: --endpoints {value}"
             : $" or {GlobalOptions.EndpointsVariable}";
-        return $"No node answers at {string.Join(" or ", Endpoint.Defaults)}. Start a cluster on this machine with {start}, "
-            + $"or name the client nodes of another one with --endpoints HOST:PORT,…{other}.";
+        return $"No node responds at {string.Join(" or ", Endpoint.Defaults)}. Start a cluster on this machine with {start}, or name the "
+            + $"client nodes of another one with --endpoints HOST:PORT,…{other}.";
     }
 }

@@ -7,20 +7,20 @@ using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Verbs;
 
-/// <summary>Binds verbs to their actions, and gives each run a context from the global options.</summary>
+/// <summary>Binds commands to their actions, and gives each run a context from the global options.</summary>
 internal sealed class VerbBinder(CommandEnvironment environment, GlobalOptions globals, EndpointResolver resolver, bool connects = true)
 {
-    public delegate Task VerbAction(ParseResult parsed, CommandContext context, CancellationToken cancellationToken);
+    public delegate Task CommandAction(ParseResult parsed, CommandContext context, CancellationToken cancellationToken);
 
-    /// <summary>The action of a verb of etcdctl, with a printer for etcdctl's formats.</summary>
-    public delegate Task EtcdctlVerbAction(
+    /// <summary>The action of a command of etcdctl, with a printer for etcdctl's formats.</summary>
+    public delegate Task EtcdctlAction(
         ParseResult parsed, CommandContext context, EtcdctlPrinter printer, CancellationToken cancellationToken);
 
-    /// <summary>For verbs that do not call the endpoints: they read no credentials, and get only endpoints that were named.</summary>
+    /// <summary>For commands that do not call the endpoints: they read no credentials, and get only endpoints that were named.</summary>
     public VerbBinder Offline => new(environment, globals, resolver, connects: false);
 
-    /// <param name="ownEndpoints">An option of the verb that takes the place of <c>--endpoints</c>.</param>
-    public Command Bind(Command command, VerbAction action, Option<string?>? ownEndpoints = null)
+    /// <param name="ownEndpoints">An option of the command that takes the place of <c>--endpoints</c>.</param>
+    public Command Bind(Command command, CommandAction action, Option<string?>? ownEndpoints = null)
     {
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -38,7 +38,7 @@ internal sealed class VerbBinder(CommandEnvironment environment, GlobalOptions g
         return command;
     }
 
-    public Command Bind(EtcdctlCommand command, EtcdctlVerbAction action)
+    public Command Bind(EtcdctlCommand command, EtcdctlAction action)
     {
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -57,11 +57,11 @@ internal sealed class VerbBinder(CommandEnvironment environment, GlobalOptions g
         return command;
     }
 
-    /// <summary>The user of the command line, for an offline verb that finds its endpoints by itself.</summary>
+    /// <summary>The user of the command line, for an offline command that finds its endpoints by itself.</summary>
     public async Task<Credentials?> ReadCredentialsAsync(ParseResult parsed, CancellationToken cancellationToken) =>
         (await globals.Security.ReadAsync(new(parsed), defaults: null, environment, cancellationToken)).Credentials;
 
-    // Variables for the format and the timeout count only in etcdctl's place, where scripts expect them to.
+    // Variables for the format and the timeout apply only when invoked as etcdctl, where scripts expect them to.
     private OptionValues ValuesOf(ParseResult parsed) =>
         new(parsed, ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl ? environment.ReadVariable : null);
 

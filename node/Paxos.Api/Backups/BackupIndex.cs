@@ -12,14 +12,14 @@ public readonly record struct SavedKey(FileRegion Place, long Lease);
 /// <summary>A version of a key in the file; a deletion has no place.</summary>
 public readonly record struct SavedChange(ByteString Key, long Revision, FileRegion? Place);
 
-/// <summary>What a backup of either format holds. Values stay in the file, which must remain open.</summary>
+/// <summary>An index of a snapshot file, in etcd's format or the legacy one. Values stay in the file, which must remain open.</summary>
 /// <param name="decode">Decodes the bytes at a key's place.</param>
 public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 {
     private const long LeaseSecondsMax = 9_000_000_000;
 
     private readonly Dictionary<long, SnapshotLease> leases = [];
-    private readonly HashSet<long> endedLeases = [];
+    private readonly HashSet<long> expiredLeases = [];
     private uint crc = uint.MaxValue;
 
     public SnapshotHead Head { get; } = new();
@@ -34,7 +34,7 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
     /// <summary>The revision of the last compaction; 0 without one.</summary>
     public long CompactRevision { get; set; }
 
-    /// <summary>The leases that had not ended.</summary>
+    /// <summary>The leases that had not expired.</summary>
     public IReadOnlyCollection<SnapshotLease> Leases => leases.Values;
 
     public required long Bytes { get; init; }
@@ -49,7 +49,7 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 
     public long AuthRevision { get; set; }
 
-    /// <summary>Whether a key stays when the file lacks its lease, as in etcd. In the first format such a lease had ended.</summary>
+    /// <summary>Whether a key stays when the file lacks its lease, as in etcd. In the legacy format such a lease had expired.</summary>
     public bool KeepsOrphans { get; init; }
 
     /// <summary>Whether there is anything about users to restore.</summary>
@@ -67,15 +67,15 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
     /// <summary>The CRC-32C of the content, which etcdutl shows as the hash.</summary>
     public uint Checksum => ~crc;
 
-    /// <summary>Whether the key's lease had ended, so that the key was about to be deleted.</summary>
-    public bool IsExpired(SavedKey key) => LacksLease(key) && (!KeepsOrphans || endedLeases.Contains(key.Lease));
+    /// <summary>Whether the key's lease had expired, so that the key was about to be deleted.</summary>
+    public bool IsExpired(SavedKey key) => LacksLease(key) && (!KeepsOrphans || expiredLeases.Contains(key.Lease));
 
-    /// <summary>Sentences about keys that are not restored as they were saved.</summary>
+    /// <summary>Warnings about keys that are not restored as they were saved.</summary>
     public IEnumerable<string> DescribeOmissions()
     {
         if (Keys.Values.Count(IsExpired) is > 0 and var expired)
         {
-            yield return $"{expired} keys of the snapshot are not restored, because their leases had ended.";
+            yield return $"{expired} keys of the snapshot are not restored, because their leases had expired.";
         }
 
         if (Keys.Values.Count(key => LacksLease(key) && !IsExpired(key)) is > 0 and var orphans)
@@ -98,17 +98,17 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
         .OrderBy(pair => pair.Key, Comparer<ByteString>.Create((one, other) => one.Span.SequenceCompareTo(other.Span)))
         .Select(pair => Read(pair.Value));
 
-    /// <exception cref="InvalidDataException">No store can have granted it.</exception>
+    /// <exception cref="InvalidDataException">The lease is invalid or a duplicate.</exception>
     public void AddLease(SnapshotLease lease)
     {
         if (lease.Id == 0 || lease.GrantedSeconds > LeaseSecondsMax || (lease.GrantedSeconds > 0 && !leases.TryAdd(lease.Id, lease)))
         {
-            throw new InvalidDataException($"lease {lease.Id:x} of {lease.GrantedSeconds} s is impossible or repeated");
+            throw new InvalidDataException($"lease {lease.Id:x} of {lease.GrantedSeconds} s is invalid or a duplicate");
         }
 
         if (lease.GrantedSeconds <= 0)
         {
-            endedLeases.Add(lease.Id);
+            expiredLeases.Add(lease.Id);
         }
     }
 

@@ -7,13 +7,13 @@ using Permission = Paxos.Node.Protos.Etcd.Permission;
 
 namespace Paxos.Api.Backups;
 
-/// <summary>Reads etcd's buckets, whether etcd or a node wrote them.</summary>
+/// <summary>Reads the buckets of an etcd snapshot file into an index, whether etcd or this store wrote it.</summary>
 public static class BackupReader
 {
     /// <summary>A well-formed hash that no password has.</summary>
     private static readonly ByteString LockedHash = ByteString.CopyFromUtf8("$2a$10$".PadRight(60, '.'));
 
-    /// <param name="advance">Takes the number of bytes that were just read.</param>
+    /// <param name="advance">Receives the number of bytes that were just read.</param>
     public static BackupIndex Read(BoltReader file, Action<int> advance, bool keepsHistory = false)
     {
         List<SavedChange>? changes = keepsHistory ? [] : null;
@@ -40,9 +40,9 @@ public static class BackupReader
         return hasKeys ? index : throw new InvalidDataException("it lacks etcd's bucket 'key', so it may be another program's database");
     }
 
-    /// <summary>Reads roles and users in a form that this store takes, with the rights that they had in etcd.</summary>
+    /// <summary>Reads roles and users in a form that this store accepts, with the permissions that they had in etcd.</summary>
     /// <exception cref="InvalidProtocolBufferException">An entry is damaged, or a name is not UTF-8.</exception>
-    /// <exception cref="InvalidDataException">Nobody could administer such a store.</exception>
+    /// <exception cref="InvalidDataException">Authentication is enabled, but no user has the root role.</exception>
     public static (IReadOnlyList<SnapshotRole> Roles, IReadOnlyList<SnapshotUser> Users) ReadUsers(BackupIndex index)
     {
         var roles = index.Roles.Select(place => Normalize(SnapshotRole.Parser.ParseFrom(place.Read()))).ToList();
@@ -52,9 +52,12 @@ public static class BackupReader
             Name = user.Name,
 
             // After a change to the empty password etcd has no hash, yet the user can get one again.
-            PasswordHash = user.Options is { NoPassword: true } ? ByteString.Empty
-                : user.PasswordHash.IsEmpty ? LockedHash
-                : user.PasswordHash,
+            PasswordHash = user switch
+            {
+                { Options.NoPassword: true } => ByteString.Empty,
+                { PasswordHash.IsEmpty: true } => LockedHash,
+                _ => user.PasswordHash,
+            },
             Roles = { user.Roles.Where(known.Contains).Distinct() },
         }).ToList();
         return !index.RequiresLogin || users.Exists(user => user.Roles.Contains(EtcdSchema.RootRole))

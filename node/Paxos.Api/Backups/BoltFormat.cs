@@ -42,7 +42,7 @@ public readonly record struct BoltLeafElement(uint Flags, uint Position, uint Ke
     public const uint BucketFlag = 1;
 }
 
-/// <summary>The content of pages 0 and 1. The valid one with the higher transaction counts.</summary>
+/// <summary>The content of pages 0 and 1. The valid one with the higher transaction ID is current.</summary>
 public readonly record struct BoltMeta(
     uint Magic, uint Version, int PageBytes, uint Flags, long Root, long Sequence, long FreeList, long Pages, ulong Transaction, ulong Sum)
 {
@@ -67,14 +67,14 @@ public readonly record struct BoltMeta(
     }
 }
 
-/// <summary>What etcd keeps in its bbolt file.</summary>
+/// <summary>The names of the buckets and keys in etcd's bbolt file.</summary>
 public static class EtcdSchema
 {
     public const string KeyBucket = "key";
     public const string LeaseBucket = "lease";
     public const string MetaBucket = "meta";
 
-    /// <summary>Not etcd's, which leaves it alone. A file has it only if there are quotas.</summary>
+    /// <summary>This store's own bucket, which etcd ignores. A file has it only if there are quotas.</summary>
     public const string QuotaBucket = "paxosQuotas";
 
     public const string AuthBucket = "auth";
@@ -100,7 +100,7 @@ public static class EtcdSchema
         return isTombstone ? [.. bytes, (byte)'t'] : bytes;
     }
 
-    /// <exception cref="InvalidDataException">The bytes are no revision.</exception>
+    /// <exception cref="InvalidDataException">The bytes are not a revision.</exception>
     public static (long Revision, bool IsTombstone) DecodeRevision(ReadOnlySpan<byte> bytes) =>
         bytes.Length >= RevisionBytes && bytes[0] < 0x80 && bytes[sizeof(long)] == '_' && bytes[RevisionBytes..] is [] or [(byte)'t']
             ? (BinaryPrimitives.ReadInt64BigEndian(bytes), bytes.Length > RevisionBytes)

@@ -42,7 +42,7 @@ public sealed class BoltReader
     /// <summary>The bytes up to the last page in use.</summary>
     public long Length => file.Length;
 
-    /// <returns>Null if this is no bbolt file.</returns>
+    /// <returns>Null if this is not a bbolt file.</returns>
     public static BoltReader? Open(FileRegion file)
     {
         // A crash may have torn either meta page. Without the first one, the page size has to be guessed.

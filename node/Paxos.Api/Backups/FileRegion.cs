@@ -2,7 +2,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Paxos.Api.Backups;
 
-/// <summary>A part of a file. Positions and sizes from the file are used only through it, so that none leads outside.</summary>
+/// <summary>A bounds-checked region of a file. All offsets and sizes read from the file go through it.</summary>
 public readonly record struct FileRegion(SafeFileHandle Handle, long Offset, long Length)
 {
     /// <summary>Far more than a value has; etcd warns of requests above 10 MiB.</summary>
@@ -18,7 +18,7 @@ public readonly record struct FileRegion(SafeFileHandle Handle, long Offset, lon
     {
         var bytes = Length <= ReadBytesMax
             ? new byte[Length]
-            : throw new InvalidDataException($"the entry at byte {Offset} has {Length} bytes, and at most {ReadBytesMax} are possible");
+            : throw new InvalidDataException($"the entry at byte {Offset} has {Length} bytes, and at most {ReadBytesMax} are allowed");
         for (var done = 0; done < bytes.Length;)
         {
             var read = RandomAccess.Read(Handle, bytes.AsSpan(done), Offset + done);

@@ -4,11 +4,11 @@ using Grpc.Core;
 namespace Paxos.Api.Backups;
 
 /// <summary>
-/// What the trailers of etcd's <c>Status</c> add where its <c>dbSizeQuota</c> comes from a learner's memory. That size assumes values like
-/// those that the store has, so it says too little about a store that is still empty.
+/// Extra limits, sent in the gRPC trailers of etcd's <c>Status</c> when <c>dbSizeQuota</c> is derived from a learner's memory. That figure
+/// assumes values like those already stored, so it is not enough to tell what fits into an empty store.
 /// </summary>
 /// <param name="QuotaBytes">The limit for all bytes; 0 for none.</param>
-/// <param name="SmallValueBytes">The longest value that takes memory.</param>
+/// <param name="SmallValueBytes">The size of the largest value that is kept in memory.</param>
 public sealed record MemoryBound(long QuotaBytes, long SmallValueBytes)
 {
     private const string QuotaTrailer = "paxos-quota-bytes";
@@ -18,7 +18,7 @@ public sealed record MemoryBound(long QuotaBytes, long SmallValueBytes)
     public static MemoryBound? From(Metadata trailers) =>
         (Read(trailers, QuotaTrailer), Read(trailers, SmallValueTrailer)) is ({ } quota, { } small) ? new(quota, small) : null;
 
-    /// <summary>Writes it.</summary>
+    /// <summary>Adds these limits to a response's trailers.</summary>
     public void AddTo(Metadata trailers)
     {
         trailers.Add(QuotaTrailer, QuotaBytes.ToString(CultureInfo.InvariantCulture));

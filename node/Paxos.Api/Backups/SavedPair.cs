@@ -9,12 +9,13 @@ public static class SavedPair
     private const uint ValueTag = (KeyValue.ValueFieldNumber << 3) | (uint)WireFormat.WireType.LengthDelimited;
 
     /// <param name="bytes">The result's value is a slice of them.</param>
-    /// <exception cref="InvalidProtocolBufferException">They are no such message.</exception>
+    /// <exception cref="InvalidProtocolBufferException">The bytes are not a KeyValue message.</exception>
     public static KeyValue Parse(byte[] bytes)
     {
         using var input = new CodedInputStream(bytes);
-        var (pair, field) = (new KeyValue(), 0);
-        for (var tag = input.ReadTag(); tag != 0; (field, tag) = ((int)input.Position, input.ReadTag()))
+        var pair = new KeyValue();
+        var field = 0;
+        while (input.ReadTag() is not 0 and var tag)
         {
             var length = (int)input.Position;
             input.SkipLastField();
@@ -29,6 +30,8 @@ public static class SavedPair
             {
                 pair.MergeFrom(bytes.AsSpan(field..end));
             }
+
+            field = end;
         }
 
         return pair;

@@ -11,7 +11,7 @@ public static class SnapshotTrailer
     /// <summary>Whether a hash follows the content, whose length is a multiple of 512. A copy of etcd's database has none.</summary>
     public static bool IsPresent(FileStream file) => file.Length % BlockBytes == SHA256.HashSizeInBytes;
 
-    /// <param name="advance">Takes the number of bytes that were just read.</param>
+    /// <param name="advance">Receives the number of bytes that were just read.</param>
     public static bool Matches(FileStream file, Action<int> advance)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

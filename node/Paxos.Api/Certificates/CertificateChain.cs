@@ -6,8 +6,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Paxos.Api.Certificates;
 
 /// <summary>
-/// The way from a certificate to a trusted one, by Go's rule, which etcd and Kubernetes have: any trusted certificate ends a chain, be it
-/// an intermediate, and each issuer of the right name is tried. The runtime wants a self-signed root, and tries only one issuer.
+/// Builds and validates a certificate chain by Go's rules, as etcd and Kubernetes do: any trusted certificate ends a chain, even an
+/// intermediate, and every issuer with the right name is tried. .NET requires a self-signed root, and tries only one issuer.
 /// </summary>
 /// <param name="Certificates">The leaf first; none if no names lead to a trusted certificate.</param>
 /// <param name="Faults">Why it must not be trusted.</param>
@@ -29,7 +29,7 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
 
     /// <summary>A valid chain, or else the one that comes nearest.</summary>
     /// <param name="usage">Null: any.</param>
-    /// <param name="now">Null: dates do not count.</param>
+    /// <param name="now">Null: dates are not checked.</param>
     public static CertificateChain Find(
         X509Certificate2 leaf,
         X509Certificate2Collection intermediates,
@@ -75,7 +75,7 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
         return policy;
     }
 
-    /// <summary>Lets a client take only servers that have the dialled name and a valid chain to one of these.</summary>
+    /// <summary>Makes a client accept only servers that have the dialled name and a valid chain to one of these.</summary>
     public static void TrustOnly(SslClientAuthenticationOptions options, X509Certificate2Collection trusted, TimeProvider timeProvider)
     {
         options.CertificateChainPolicy = CreatePolicy();
@@ -95,7 +95,7 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
     private static bool IsSame(X509Certificate2 one, X509Certificate2 other) =>
         one.RawDataMemory.Span.SequenceEqual(other.RawDataMemory.Span);
 
-    // The runtime checks signatures, constraints and usages. It gets no other certificates, so it cannot take another way.
+    // The runtime checks signatures, constraints and usages. It gets no other certificates, so it cannot build a different chain.
     private static X509ChainStatusFlags Check(X509Certificate2[] path, Oid? usage, DateTimeOffset? now)
     {
         using var chain = new X509Chain { ChainPolicy = CreatePolicy() };

@@ -10,16 +10,16 @@ namespace Paxos.Api.Network;
 /// <param name="lookUp">Blocks until it has a name's addresses.</param>
 public sealed class HostResolver(Func<string, IPAddress[]> lookUp)
 {
-    /// <summary>Names that are looked up at once, and so threads. Callers that ask for the same name share a lookup.</summary>
+    /// <summary>The limit of concurrent lookups, one thread each. Callers that ask for the same name share a lookup.</summary>
     public const int LookupsMax = 128;
 
     private readonly Dictionary<string, Task<IPAddress[]>> lookups = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The one that asks the system.</summary>
+    /// <summary>The instance that uses the system's resolver.</summary>
     public static HostResolver Default { get; } = new(Dns.GetHostAddresses);
 
     /// <param name="host">A name or an address.</param>
-    /// <exception cref="SocketException">The name is unknown, or too many lookups are under way.</exception>
+    /// <exception cref="SocketException">The name is unknown, or too many lookups are in progress.</exception>
     public async Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
         IPAddress.TryParse(host, out var address) ? [address] : await JoinLookup(host).WaitAsync(cancellationToken);
 
@@ -34,7 +34,8 @@ public sealed class HostResolver(Func<string, IPAddress[]> lookUp)
 
             if (lookups.Count == LookupsMax)
             {
-                throw new SocketException((int)SocketError.TryAgain, $"{LookupsMax} other names wait for the name server. Check DNS.");
+                throw new SocketException(
+                    (int)SocketError.TryAgain, $"{LookupsMax} other lookups are waiting for the name server. Check DNS.");
             }
 
             const TaskCreationOptions OwnThread = TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously;

@@ -12,7 +12,7 @@ public static class SocketDialler
 
     /// <param name="target">A Unix socket, an address, or a name whose addresses are tried in turn.</param>
     /// <param name="localAddress">Where a TCP connection comes from; null lets the system choose.</param>
-    /// <exception cref="SocketException">The name is unknown, or no address takes the connection.</exception>
+    /// <exception cref="SocketException">The name is unknown, or no address accepts the connection.</exception>
     public static async ValueTask<Stream> ConnectAsync(EndPoint target, IPAddress? localAddress, CancellationToken cancellationToken)
     {
         if (target is not DnsEndPoint named)
@@ -25,7 +25,7 @@ public static class SocketDialler
     }
 
     /// <summary>Tries the addresses of a name in turn.</summary>
-    /// <exception cref="SocketException">No address takes the connection.</exception>
+    /// <exception cref="SocketException">No address accepts the connection.</exception>
     public static async ValueTask<Stream> ConnectAsync(
         IPAddress[] addresses, int port, IPAddress? localAddress, CancellationToken cancellationToken)
     {

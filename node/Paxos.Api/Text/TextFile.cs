@@ -3,22 +3,21 @@ using System.Text;
 namespace Paxos.Api.Text;
 
 /// <summary>
-/// Turns a file's bytes into text, the same in every program. Text is UTF-8, or what the file's first bytes say; bytes that are no
-/// text are rejected and never replaced.
+/// Decodes a text file. The encoding is UTF-8 unless the first bytes indicate another. Invalid bytes are rejected, never replaced.
 /// </summary>
 public static class TextFile
 {
     private const char ByteOrderMark = '\uFEFF';
 
-    // No text has this character (Unicode, section 23.7), so that it can stand for each byte that means nothing.
+    // A noncharacter (Unicode, section 23.7), so it can mark bytes that cannot be decoded.
     private const char InvalidCharacter = '\uFFFF';
 
     private const string Advice = "Save the file as UTF-8.";
 
-    /// <summary>Reads a text. Lines end with a line feed in it, however they end in the file.</summary>
+    /// <summary>Decodes the bytes, and normalises line endings to line feeds.</summary>
     /// <param name="bytes">The whole file.</param>
-    /// <param name="text">The text; empty where the bytes are none.</param>
-    /// <param name="fault">Why not, and where.</param>
+    /// <param name="text">The text; empty on failure.</param>
+    /// <param name="fault">The cause and position of a failure.</param>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out string text, out TextError fault)
     {
         var encoding = DetectEncoding(bytes);
@@ -31,14 +30,14 @@ public static class TextFile
             return false;
         }
 
-        // A mark stands at the beginning, and before each file of several that were joined.
+        // A byte order mark may be at the start, and before each of several concatenated files.
         text = NormalizeLineEnds(text).TrimStart(ByteOrderMark).Replace($"\n{ByteOrderMark}", "\n", StringComparison.Ordinal);
         fault = default;
         return true;
     }
 
-    // By the mark, or by where the zeros are beside the first character, which is an ASCII one in all that people write for us
-    // (YAML 1.2, section 5.2). UTF-8 has no zeros.
+    // Detects the encoding by the byte order mark, or by the zero bytes around the first character, which is ASCII in every supported file
+    // (YAML 1.2, section 5.2). UTF-8 has no zero bytes.
     private static Encoding DetectEncoding(ReadOnlySpan<byte> bytes)
     {
         var name = bytes switch
@@ -67,8 +66,8 @@ public static class TextFile
         text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
 }
 
-/// <summary>Why bytes are no text.</summary>
-/// <param name="Line">The line of the first byte that is none, from 1.</param>
+/// <summary>Why a file cannot be decoded.</summary>
+/// <param name="Line">The line of the first invalid byte, from 1.</param>
 /// <param name="Column">The character of the line, from 1.</param>
 /// <param name="Text">A sentence with the byte, and what to do.</param>
 public readonly record struct TextError(int Line, int Column, string Text);

@@ -26,8 +26,8 @@ public static class WordSuggestion
     public static string Suggest(string word, IEnumerable<string> known) =>
         FindNearest(word, known) is { } nearest ? $" Did you mean '{nearest}'?" : "";
 
-    // This is Damerau's distance without repeated edits of one place. A swap of two neighbours is the most frequent mistake, and counts as
-    // one edit.
+    // This is Damerau's distance without repeated edits of one place. A swap of two neighbours is the most frequent typo, and counts as one
+    // edit.
     private static int CountEdits(string left, string right)
     {
         var edits = new int[left.Length + 1, right.Length + 1];

@@ -24,7 +24,8 @@ public static class WorkerThreads
     {
         if (ThreadPool.SetMinThreads(Default, 1))
         {
-            // The pool aims at one thread for each processor. A lower minimum does not lower that aim, but a lower maximum does, for good.
+            // The pool aims at one thread for each processor. A lower minimum does not lower that aim, but a lower maximum does,
+            // permanently.
             ThreadPool.GetMaxThreads(out var workersMax, out var completionsMax);
             ThreadPool.SetMaxThreads(Default, completionsMax);
             ThreadPool.SetMaxThreads(workersMax, completionsMax);

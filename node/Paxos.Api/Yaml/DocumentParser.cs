@@ -5,7 +5,7 @@ namespace Paxos.Api.Yaml;
 
 /// <summary>
 /// Parses YAML into <see cref="DocumentNode"/>s. YamlDotNet's own tree stops at the first name that is given twice. This one keeps both
-/// values, so that all mistakes can be reported at once.
+/// values, so that all errors can be reported at once.
 /// </summary>
 public sealed class DocumentParser(TextReader text)
 {
@@ -31,7 +31,7 @@ public sealed class DocumentParser(TextReader text)
         {
             return documents.Documents();
         }
-        catch (YamlException failure) when (FalseSpaces.Explain(text, failure, documents.lastLine, TryParse) is { } cause)
+        catch (YamlException failure) when (InvalidWhitespace.Explain(text, failure, documents.lastLine, TryParse) is { } cause)
         {
             throw cause;
         }
@@ -82,7 +82,7 @@ public sealed class DocumentParser(TextReader text)
         lastLine = start.Line;
         if (depth > DepthMax)
         {
-            throw new YamlException(start, start, $"a value must not lie more than {DepthMax} levels deep.");
+            throw new YamlException(start, start, $"a value must not be nested more than {DepthMax} levels deep.");
         }
 
         if (++nodes > NodesMax)

@@ -8,7 +8,7 @@ using Permission = Paxos.Node.Protos.Etcd.Permission;
 
 namespace Paxos.Backup.Etcd;
 
-/// <summary>Converts between the store's users and etcd's three buckets for them, which have no key of tokens.</summary>
+/// <summary>Converts the store's users and roles to and from etcd's three auth buckets, which hold no token signing key.</summary>
 public static class AuthBuckets
 {
     private static readonly Comparer<byte[]> ByBytes = Comparer<byte[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
@@ -27,7 +27,7 @@ public static class AuthBuckets
         ];
     }
 
-    /// <summary>The users of a file. Its key of tokens is a stand-in, until the log brings one.</summary>
+    /// <summary>Reads the users and roles of a snapshot file. The token signing key is a placeholder until the log sets one.</summary>
     public static BackupAccess Decode(BackupIndex index)
     {
         var (roles, users) = BackupReader.ReadUsers(index);

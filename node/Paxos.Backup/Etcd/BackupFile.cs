@@ -10,26 +10,26 @@ using KeyValue = Paxos.Protocol.Store.KeyValue;
 
 namespace Paxos.Backup.Etcd;
 
-/// <summary>The database of an etcd 3.6 that is compacted at its newest revision, and has no members or alarms.</summary>
+/// <summary>Builds a snapshot file in etcd 3.6's format: compacted at its newest revision, with no members or alarms.</summary>
 public static class BackupFile
 {
-    /// <summary>The files have nothing that came with 3.7, and etcd 3.6 would refuse one that names it.</summary>
+    /// <summary>The files use no feature of 3.7, and etcd 3.6 would refuse a file marked with that version.</summary>
     public const string StorageVersion = "3.6.0";
 
     public const int PartBytes = 32 * 1024;
 
     private static readonly string[] EmptyBuckets = ["alarm", "cluster", "members", "members_removed"];
 
-    /// <summary>The file of a state in this process. Its values are read as the file is written.</summary>
+    /// <summary>Lays out the file for a local view of the store. Values are read only as the file is written.</summary>
     public static BoltWriter LayOut(StoreView view)
     {
-        // The deletions of the revision itself are there for a watch from it.
+        // Tombstones of the newest revision are kept, so that a watch from that revision receives them.
         var keys = view.ListNewest().Select(listed => (Key: listed.ReadWithoutValue(), Listed: listed))
             .Where(it => !it.Key.IsTombstone || it.Key.ModRevision == view.Revision)
             .Select(it => (it.Key.ModRevision, it.Key.Order, it.Key.IsTombstone, Listed: (ViewedVersion?)it.Listed)).ToList();
         keys.Sort((one, other) => (one.ModRevision, one.Order).CompareTo((other.ModRevision, other.Order)));
 
-        // etcdutl takes the last entry's revision for the store's. If nothing changed there, the empty key stands in.
+        // etcdutl reads the store's revision from the last entry. If no key changed at that revision, an empty key marks it.
         if (view.Revision > 1 && keys.LastOrDefault().ModRevision != view.Revision)
         {
             keys.Add((view.Revision, 0, IsTombstone: true, Listed: null));
@@ -53,12 +53,13 @@ public static class BackupFile
             view.Metadata.Quotas);
     }
 
-    /// <summary>The file in parts, and last its SHA-256. A part is valid until the next one.</summary>
+    /// <summary>Streams the file in parts, followed by its SHA-256. Each part is valid until the next is requested.</summary>
     public static async IAsyncEnumerable<(ReadOnlyMemory<byte> Part, long Remaining)> EncodeAsync(BoltWriter file, SnapshotHead head)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         var part = new byte[PartBytes];
-        var (filled, remaining) = (0, file.Length);
+        var filled = 0;
+        var remaining = file.Length;
         await foreach (var piece in file.EncodeAsync(note: [(byte)head.CalculateSize(), .. head.ToByteArray()]))
         {
             for (var rest = piece; rest.Length > 0;)
@@ -90,7 +91,7 @@ public static class BackupFile
         BackupAccess access,
         IReadOnlyList<PrefixQuota> quotas)
     {
-        // A key whose lease is missing would live for ever in etcd. So a lease that has ended since is saved with 0 seconds.
+        // A key whose lease is missing would live for ever in etcd. So a lease that has expired since is saved with 0 seconds.
         var savedLeases = leases.Keys.Union(attached).OrderBy(id => unchecked((ulong)id))
             .Select(id => EncodeLease(id, leases.GetValueOrDefault(id)));
 

@@ -26,7 +26,9 @@ public sealed class BoltWriter
     private const int PageBytes = 4096;
     private const int FreeListPage = 2;
 
-    /// <summary>A leaf takes overflow pages until it has this many pairs, or values of just over 2 KiB would double the file.</summary>
+    /// <summary>
+    /// A leaf grows into overflow pages until it has this many pairs. Otherwise values just over 2 KiB would double the file.
+    /// </summary>
     private const int LeafPairsMin = 4;
 
     /// <summary>With etcd's keys of up to 18 bytes, these fill one page.</summary>
@@ -64,7 +66,7 @@ public sealed class BoltWriter
                     if (page.Children is null)
                     {
                         var fits = await values.MoveNextAsync() && values.Current.Length == tree.Bucket.ValueBytesAt(page.PairAt(index));
-                        Invariant.Check(fits, $"Value {page.PairAt(index)} of bucket {tree.Bucket.Name} lacks its announced size.");
+                        Invariant.Check(fits, $"Value {page.PairAt(index)} of bucket {tree.Bucket.Name} has an unexpected size.");
                         yield return values.Current;
                     }
                 }
@@ -133,14 +135,16 @@ public sealed class BoltWriter
     private List<Page> LayOutLeaves(BoltBucket bucket)
     {
         var leaves = new List<Page>();
-        var (first, bytes) = (0, PageHeaderBytes);
+        var first = 0;
+        var bytes = PageHeaderBytes;
         for (var index = 0; index < bucket.Count; index++)
         {
             var size = ElementBytes + bucket.KeyAt(index).Length + bucket.ValueBytesAt(index);
             if (index - first >= LeafPairsMin && PagesFor(bytes + size) > PagesFor(bytes))
             {
                 leaves.Add(Allocate(first, index - first, bytes, children: null));
-                (first, bytes) = (index, PageHeaderBytes);
+                first = index;
+                bytes = PageHeaderBytes;
             }
 
             bytes += size;

@@ -10,25 +10,25 @@ using Pair = Paxos.Node.Protos.Etcd.KeyValue;
 
 namespace Paxos.Backup.Etcd;
 
-/// <summary>A store with all that one of etcd's databases holds: keys with their history, leases and users.</summary>
-/// <param name="Hash">Of that content alone, so it is the same in every member's restored copy.</param>
-/// <param name="LargestEntry">The bytes of the largest key with its value.</param>
+/// <summary>A store imported from an etcd database: keys with their history, leases and users.</summary>
+/// <param name="Hash">A hash of that content only, so it is the same in every member's restored copy.</param>
+/// <param name="LargestEntry">The size in bytes of the largest key-value pair.</param>
 public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntry)
 {
-    /// <exception cref="InvalidDataException">The file is damaged, or no store can have its content.</exception>
+    /// <exception cref="InvalidDataException">The file is damaged, or its content is invalid.</exception>
     public static BackupIndex ReadIndex(FileRegion file, WorkProgress progress)
     {
-        var database = BoltReader.Open(file) ?? throw new InvalidDataException("it is no bbolt file");
+        var database = BoltReader.Open(file) ?? throw new InvalidDataException("it is not a bbolt file");
         progress.Begin("Checking the snapshot", database.Length, "entries");
         return BackupReader.Read(database, bytes => progress.Add(bytes, 1), keepsHistory: true);
     }
 
-    /// <exception cref="InvalidDataException">The file is damaged, or no store can have its content.</exception>
+    /// <exception cref="InvalidDataException">The file is damaged, or its content is invalid.</exception>
     public static EtcdImport Load(BackupIndex index, WorkProgress progress, ValueSpill? spill)
     {
         try
         {
-            // A compaction may have been under way.
+            // A compaction may have been in progress.
             var sweep = index.CompactRevision > 0 ? new SweepPosition(default, IsRepeated: false) : null;
             var importer = new StoreImporter(new StoreMetadata(index.Head.Revision, index.CompactRevision) { Sweep = sweep }, spill);
             var hash = new XxHash3();
@@ -112,7 +112,7 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
         Array.Sort(byKey, (one, other) =>
             changes[one].Key.Span.SequenceCompareTo(changes[other].Key.Span) is not 0 and var it ? it : one - other);
 
-        // etcd lets a transaction change a key twice, and this store does not (rule M1). Keys of ended leases were about to go.
+        // etcd lets a transaction change a key twice, and this store does not (rule M1). Keys of expired leases are skipped.
         var orders = new int[changes.Count];
         foreach (var (place, at) in byKey.Index())
         {
@@ -121,10 +121,12 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
             orders[at] = isReplaced || (index.Keys.TryGetValue(changes[at].Key, out var newest) && index.IsExpired(newest)) ? -1 : 0;
         }
 
-        var (revision, order) = (0L, 0);
+        var revision = 0L;
+        var order = 0;
         foreach (var at in Enumerable.Range(0, changes.Count).Where(at => orders[at] == 0))
         {
-            (revision, order) = (changes[at].Revision, changes[at].Revision == revision ? order + 1 : 0);
+            order = changes[at].Revision == revision ? order + 1 : 0;
+            revision = changes[at].Revision;
             orders[at] = order;
         }
 

@@ -4,7 +4,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Backup.Etcd;
 
-/// <summary>A quota as the API and snapshot files have it.</summary>
+/// <summary>Converts prefix quotas to and from the protobuf message that the API and snapshot files use.</summary>
 public static class QuotaMapping
 {
     public static Quota ToWire(this PrefixQuota quota, long usedBytes = 0) => new()

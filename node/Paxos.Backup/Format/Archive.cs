@@ -3,7 +3,10 @@ using Paxos.Backup.Storage;
 
 namespace Paxos.Backup.Format;
 
-/// <summary>How to reach an archive. The files are read at each opening, so keys and credentials may change while a node runs.</summary>
+/// <summary>
+/// The location of an archive and the files needed to access it. The files are read each time the archive is opened, so keys and
+/// credentials can be rotated while a node runs.
+/// </summary>
 public sealed record ArchiveAccess(ArchiveLocation Location, string? KeyFile = null, string? Credentials = null, string? CaFile = null)
 {
     /// <exception cref="BackupException">A file cannot be used.</exception>
@@ -17,8 +20,10 @@ public sealed record ArchiveAccess(ArchiveLocation Location, string? KeyFile = n
     }
 }
 
-/// <summary>An open archive, which has a folder for each history. Every call may throw <see cref="BackupException"/>.</summary>
-/// <param name="url">For messages.</param>
+/// <summary>
+/// An open backup archive, with one folder per history (a timeline of a cluster). Every call may throw <see cref="BackupException"/>.
+/// </summary>
+/// <param name="url">The location to show in messages.</param>
 public sealed class Archive(IObjectStore store, ArchiveKeys keys, string url, CancellationToken cancellationToken) : IDisposable
 {
     private readonly ObjectCodec codec = new(keys);
@@ -31,7 +36,7 @@ public sealed class Archive(IObjectStore store, ArchiveKeys keys, string url, Ca
     /// <inheritdoc cref="IObjectStore.IsThreadSafe"/>
     internal bool IsThreadSafe => store.IsThreadSafe;
 
-    /// <summary>Reads a cluster's id as people see it; null for any other text.</summary>
+    /// <summary>Parses a cluster ID of 16 hexadecimal digits; null for any other text.</summary>
     public static ulong? ParseClusterId(string text) =>
         text.Length == 16 && ulong.TryParse(text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id) ? id : null;
 

@@ -2,29 +2,32 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Format;
 
-/// <summary>What a <see cref="CheckName"/> says. Versions before 0.6.0 know the first two, and ignore the others.</summary>
+/// <summary>The kind of a verification record. Versions before 0.6.0 know the first two and ignore the others.</summary>
 public enum CheckKind
 {
-    /// <summary>A verification has found damage.</summary>
+    /// <summary>A verification found damage.</summary>
     Bad = 0,
 
-    /// <summary>A verification has found none.</summary>
+    /// <summary>A verification found no damage.</summary>
     Good = 1,
 
-    /// <summary>A verification has begun. If no result follows, it was killed.</summary>
+    /// <summary>A verification started. If no result follows, it was killed.</summary>
     Started = 2,
 
-    /// <summary>A verification has ended without a result, such as for a missing key.</summary>
+    /// <summary>A verification stopped without a result, for example because an encryption key was missing.</summary>
     Failed = 3,
 
-    /// <summary>The log of these slots is damaged or missing. It stays until they verify or expire.</summary>
+    /// <summary>The log of these slots is damaged or missing. The record stays until they pass verification or expire.</summary>
     DamagedLog = 4,
 
-    /// <summary>The same for the backup of this slot.</summary>
+    /// <summary>The base backup at this slot is damaged or missing.</summary>
     DamagedBackup = 5,
 }
 
-/// <summary>A finding about the slots <paramref name="From"/> to <paramref name="To"/>. Both are equal for a single backup.</summary>
+/// <summary>
+/// A verification record, stored as an object name. It covers the slots <paramref name="From"/> to <paramref name="To"/>, which are equal
+/// for a single backup.
+/// </summary>
 public sealed record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKind Kind)
 {
     public bool IsGood => Kind == CheckKind.Good;

@@ -9,10 +9,10 @@ namespace Paxos.Backup.Format;
 /// <summary>A batch of the log, and its date.</summary>
 public readonly record struct DatedBatch(Slot Slot, DateTimeOffset Date, Batch Batch);
 
-/// <summary>One history's folder in an archive: its bases, the segments of its log, and what is known about them.</summary>
+/// <summary>Reads and writes one history's folder in an archive: base backups, log segments and their metadata.</summary>
 public sealed class ClusterArchive(Archive archive, HistoryId id)
 {
-    /// <summary>The content of a segment or of a part of a base, not counting its last batch.</summary>
+    /// <summary>The target size of a log segment or a part of a base backup. A segment's last batch may exceed it.</summary>
     public const int ObjectBytes = 8 << 20;
 
     private const string Manifests = "backups/";
@@ -23,7 +23,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     private const string Labels = "labels/";
     private const string Steps = "clock/";
 
-    // Segments are listed by their last slots. Only those of two uploaders overlap, so looking a little ahead orders them by their first.
+    // Listings are sorted by last slot. Only segments of different uploaders overlap, so a short lookahead sorts them by first slot.
     private const int SegmentsAheadMax = 500;
 
     private readonly string folder = id.Folder;
@@ -40,10 +40,10 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     public static IEnumerable<int> ChunksOf(SnapshotManifest manifest, int part) => Enumerable.Range(
         part * ChunksPerPart(manifest), Math.Min(ChunksPerPart(manifest), manifest.Chunks.Count - (part * ChunksPerPart(manifest))));
 
-    /// <summary>The finished bases, oldest first.</summary>
+    /// <summary>The finished base backups, oldest first.</summary>
     public List<BaseName> ListBases() => [.. List(Manifests, BaseName.Parse)];
 
-    /// <summary>The segments that end with a slot or later, by their first slots. Those of two learners may overlap.</summary>
+    /// <summary>The segments that end at or after a slot, ordered by first slot. Segments of different learners may overlap.</summary>
     public IEnumerable<SegmentName> ListSegments(Slot from)
     {
         var ahead = new PriorityQueue<SegmentName, (Slot First, Slot Last)>();
@@ -62,11 +62,11 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         }
     }
 
-    /// <summary>The checks by their last slots, because the clock of whoever verifies may be wrong.</summary>
+    /// <summary>The verification records, ordered by last slot because the verifier's clock may be wrong.</summary>
     public List<CheckName> ListChecks() =>
         [.. List(Checks, CheckName.Parse).OrderBy(check => (check.To, check.Date, check.Kind != CheckKind.Started))];
 
-    /// <summary>Null if it is lost, or a version before 0.6.0 has written the history.</summary>
+    /// <summary>The history's marker; null if it is lost, or a version before 0.6.0 wrote the history.</summary>
     public HistoryMarker? FindMarker() => List(Markers, HistoryMarker.Parse).LastOrDefault();
 
     public List<BackupLabel> ListLabels() => [.. List(Labels, BackupLabel.Parse)];
@@ -89,11 +89,11 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         return [.. Enumerable.Range(0, CountParts(manifest)).Select(part => names.Contains(NameOf(part)))];
     }
 
-    // The methods that write return the bytes that were stored.
+    // Writes one part of a base backup. Like the other write methods, it returns the bytes stored.
     public int WritePart(SnapshotManifest manifest, int part, ReadOnlySpan<byte> chunks) =>
         archive.Write(PartsOf(manifest) + NameOf(part), chunks);
 
-    /// <summary>Finishes a base, whose parts must be there.</summary>
+    /// <summary>Completes a base backup. All its parts must already be written.</summary>
     public int WriteManifest(BaseName name, SnapshotManifest manifest) => archive.Write(PathOf(name), manifest.Bytes.Span);
 
     public int WriteSegment(SegmentName name, IEnumerable<DatedBatch> batches, ByteWriter scratch)
@@ -124,10 +124,10 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         return manifest;
     });
 
-    /// <summary>The chunks of a part, each checked with the manifest.</summary>
+    /// <summary>The chunks of a part, each checked against the manifest.</summary>
     public IReadOnlyList<SnapshotChunk> ReadPart(SnapshotManifest manifest, int part) => Decode(PartsOf(manifest) + NameOf(part), content =>
     {
-        // Each is a copy, because the store keeps slices of it.
+        // Each chunk is a copy, because the store keeps slices of it.
         var size = manifest.ChunkBytes;
         var chunks = Enumerable.Range(0, (content.Length + size - 1) / size)
             .Select(place => new SnapshotChunk(content.AsSpan(place * size, Math.Min(size, content.Length - (place * size))).ToArray()))
@@ -149,7 +149,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
             var earlier = TimeSpan.FromMilliseconds((long)Math.Min(reader.Varint(), NameFields.Of(name.Date)));
             batches.Add(new DatedBatch(slot, name.Date - earlier, Batch.Decode(reader.Bytes().ToArray())));
 
-            // A batch keeps its digest, so the thread that applies it need not compute that.
+            // The batch caches its digest. Computing it here takes that work off the thread that applies it.
             _ = batches[^1].Batch.Digest;
         }
 
@@ -168,7 +168,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         return Slot.Max(earlier.First, later.First) <= shared && ReadHash(earlier, shared) != ReadHash(later, shared);
     }
 
-    /// <summary>The paths of the parts of some slots' bases, finished or not.</summary>
+    /// <summary>The paths of the parts of the base backups at the selected slots, complete or not.</summary>
     internal IEnumerable<string> ListPartPaths(Func<Slot, bool> isWanted) =>
         from parts in archive.List(folder + Parts)
         where NameFields.Parse(parts.Split('-')[0]) is [var slot] && isWanted(new Slot(slot))

@@ -2,14 +2,14 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Format;
 
-// Objects whose names are all their content, so that they are read without a key.
+// These metadata objects carry all their data in their names, so they can be read without an encryption key.
 
-/// <summary>The first object of a history. It says where that comes from, and shows that a folder is mounted.</summary>
-/// <param name="Parent">The history that it was restored from or has left; null if there is none in this archive.</param>
-/// <param name="SharedTo">The parent's last slot that is known to lead here.</param>
+/// <summary>The first object of a history. It records the parent history, and its presence proves that the archive is mounted.</summary>
+/// <param name="Parent">The history that this one was restored or branched from; null if that is not in this archive.</param>
+/// <param name="SharedTo">The last slot that this history is known to share with its parent.</param>
 /// <param name="ParentEnd">The parent's last slot in the archive when this history began.</param>
-/// <param name="Date">When it began.</param>
-/// <param name="ClusterTime">The same in cluster time.</param>
+/// <param name="Date">When this history started, by the wall clock.</param>
+/// <param name="ClusterTime">When this history started, in cluster time.</param>
 public sealed record HistoryMarker(HistoryId? Parent, Slot SharedTo, Slot ParentEnd, DateTimeOffset Date, long ClusterTime)
 {
     public static HistoryMarker? Parse(string name)
@@ -28,10 +28,10 @@ public sealed record HistoryMarker(HistoryId? Parent, Slot SharedTo, Slot Parent
         ParentEnd, SharedTo.Number, Parent?.ClusterId ?? 0, Parent?.Timeline ?? 0, NameFields.Of(Date), (ulong)ClusterTime);
 }
 
-/// <summary>More about the backup of a slot. Those of versions before 0.6.0 have none.</summary>
-/// <param name="ClusterTime">By which retention counts its age.</param>
-/// <param name="Keys">How many the store had when the upload began.</param>
-/// <param name="Uploader">The node's name, by which people recognise the cluster.</param>
+/// <summary>Metadata of the base backup at a slot. Backups of versions before 0.6.0 have none.</summary>
+/// <param name="ClusterTime">The time from which retention measures the backup's age.</param>
+/// <param name="Keys">The number of keys in the store when the upload started.</param>
+/// <param name="Uploader">The uploading node's name, which helps users recognise the cluster.</param>
 public sealed record BackupLabel(Slot Slot, long ClusterTime, long Keys, string Uploader)
 {
     public static BackupLabel? Parse(string name) =>
@@ -42,16 +42,16 @@ public sealed record BackupLabel(Slot Slot, long ClusterTime, long Keys, string 
     public override string ToString() => $"{NameFields.Format(Slot, (ulong)ClusterTime, (ulong)Keys)}.{Uploader}";
 }
 
-/// <summary>A slot whose date does not follow from the one before and cluster time: after an outage, or because a clock was set.</summary>
+/// <summary>Records a jump in the log's wall-clock dates relative to cluster time, caused by an outage or by setting a clock.</summary>
 /// <param name="Before">The date of the batch before it.</param>
 /// <param name="Expected">That date plus the cluster time between the two.</param>
-/// <param name="After">Its own date.</param>
+/// <param name="After">The date of the batch at this slot.</param>
 public sealed record ClockStep(Slot Slot, DateTimeOffset Before, DateTimeOffset Expected, DateTimeOffset After)
 {
     /// <summary>The clocks of two leaders may differ by this much.</summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(1);
 
-    /// <summary>No working clock gains or loses a larger part of the time.</summary>
+    /// <summary>The largest drift of a working clock, as a fraction of the elapsed time.</summary>
     public const double DriftMax = 0.001;
 
     /// <summary>Negative for a step back, which only a wrong clock causes.</summary>

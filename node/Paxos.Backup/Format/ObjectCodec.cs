@@ -29,71 +29,80 @@ public sealed class ObjectCodec(ArchiveKeys keys)
         var most = HeaderBytes + BrotliEncoder.GetMaxCompressedLength(content.Length) + TagBytes + SumBytes;
         buffer = buffer.Length >= most ? buffer : new byte[most + (most / 8)];
         Protocol.Invariant.Check(
-            BrotliEncoder.TryCompress(content, buffer.AsSpan(HeaderBytes), out var length, quality: 1, window: 22), $"{name} has no room");
-        var whole = buffer.AsSpan(0, HeaderBytes + length + TagBytes + SumBytes);
-        Magic.CopyTo(whole);
-        BinaryPrimitives.WriteUInt32LittleEndian(whole[VersionAt..], Version);
-        BinaryPrimitives.WriteInt32LittleEndian(whole[LengthAt..], content.Length);
-        BinaryPrimitives.WriteUInt64LittleEndian(whole[KeyAt..], ArchiveKeys.IdOf(keys.Keys[0]));
-        RandomNumberGenerator.Fill(whole[NonceAt..HeaderBytes]);
-        var body = whole.Slice(HeaderBytes, length);
-        var tag = whole.Slice(HeaderBytes + length, TagBytes);
+            BrotliEncoder.TryCompress(content, buffer.AsSpan(HeaderBytes), out var length, quality: 1, window: 22),
+            $"{name} exceeds its buffer");
+        var stored = buffer.AsSpan(0, HeaderBytes + length + TagBytes + SumBytes);
+        Magic.CopyTo(stored);
+        BinaryPrimitives.WriteUInt32LittleEndian(stored[VersionAt..], Version);
+        BinaryPrimitives.WriteInt32LittleEndian(stored[LengthAt..], content.Length);
+        BinaryPrimitives.WriteUInt64LittleEndian(stored[KeyAt..], ArchiveKeys.IdOf(keys.Keys[0]));
+        RandomNumberGenerator.Fill(stored[NonceAt..HeaderBytes]);
+        var body = stored.Slice(HeaderBytes, length);
+        var tag = stored.Slice(HeaderBytes + length, TagBytes);
         tag.Clear();
         if (keys.Keys[0] is { } key)
         {
             using var cipher = new AesGcm(key, TagBytes);
-            cipher.Encrypt(whole[NonceAt..HeaderBytes], body, body, tag, Describe(name, whole));
+            cipher.Encrypt(stored[NonceAt..HeaderBytes], body, body, tag, AssociatedData(name, stored));
         }
 
-        Sum(name, whole).CopyTo(whole[^SumBytes..]);
-        return new ArraySegment<byte>(buffer, 0, whole.Length);
+        Sum(name, stored).CopyTo(stored[^SumBytes..]);
+        return new ArraySegment<byte>(buffer, 0, stored.Length);
     }
 
-    /// <param name="whole">Is overwritten.</param>
+    /// <param name="stored">The stored object. It is decrypted in place.</param>
     /// <exception cref="BackupException">It is damaged, of a newer format, or needs another key.</exception>
-    public byte[] Decode(string name, Span<byte> whole)
+    public byte[] Decode(string name, Span<byte> stored)
     {
-        // The checksum needs no key and is the same in every format, so that neither a key nor a version is blamed for damage.
-        if (whole.Length < HeaderBytes + TagBytes + SumBytes || !whole.StartsWith(Magic) || !whole.EndsWith(Sum(name, whole)))
+        // The checksum needs no key and is the same in every format, so damage is never reported as a wrong key or version.
+        if (stored.Length < HeaderBytes + TagBytes + SumBytes || !stored.StartsWith(Magic) || !stored.EndsWith(Sum(name, stored)))
         {
-            throw new DamagedArchiveException($"{name} is damaged: its checksum does not fit its content and its name.");
+            throw new DamagedArchiveException($"{name} is damaged: its checksum does not match its content and name.");
         }
 
-        if (BinaryPrimitives.ReadUInt32LittleEndian(whole[VersionAt..]) is not Version and var version)
+        if (BinaryPrimitives.ReadUInt32LittleEndian(stored[VersionAt..]) is not Version and var version)
         {
             throw new BackupException(
-                $"{name} has format version {version}, and this program knows {Version}. Use the version that wrote it.");
+                $"{name} has format version {version}, and this program supports version {Version}. Use the version that wrote it.");
         }
 
-        var body = whole[HeaderBytes..^(TagBytes + SumBytes)];
-        if (FindKey(name, BinaryPrimitives.ReadUInt64LittleEndian(whole[KeyAt..])) is { } key)
+        var body = stored[HeaderBytes..^(TagBytes + SumBytes)];
+        if (FindKey(name, BinaryPrimitives.ReadUInt64LittleEndian(stored[KeyAt..])) is { } key)
         {
             try
             {
                 using var cipher = new AesGcm(key, TagBytes);
-                cipher.Decrypt(whole[NonceAt..HeaderBytes], body, whole[^(TagBytes + SumBytes)..^SumBytes], body, Describe(name, whole));
+                cipher.Decrypt(
+                    stored[NonceAt..HeaderBytes], body, stored[^(TagBytes + SumBytes)..^SumBytes], body, AssociatedData(name, stored));
             }
             catch (AuthenticationTagMismatchException)
             {
-                throw new DamagedArchiveException($"{name} is damaged: it was changed by somebody without its key.");
+                throw new DamagedArchiveException($"{name} is damaged: it was modified by somebody who did not have its encryption key.");
             }
         }
 
-        var content = new byte[ObjectSize.Check(name, BinaryPrimitives.ReadInt32LittleEndian(whole[LengthAt..]))];
+        var content = new byte[ObjectSize.Check(name, BinaryPrimitives.ReadInt32LittleEndian(stored[LengthAt..]))];
         return BrotliDecoder.TryDecompress(body, content, out var length) && length == content.Length
             ? content
             : throw new DamagedArchiveException($"{name} is damaged: it cannot be decompressed.");
     }
 
-    // With its name, so that no object can pass for another one.
-    private static byte[] Describe(string name, ReadOnlySpan<byte> whole) => [.. whole[..HeaderBytes], .. Encoding.UTF8.GetBytes(name)];
+    // The associated data includes the name, so that one object cannot be substituted for another.
+    private static byte[] AssociatedData(string name, ReadOnlySpan<byte> stored) =>
+        [.. stored[..HeaderBytes], .. Encoding.UTF8.GetBytes(name)];
 
-    private static byte[] Sum(string name, ReadOnlySpan<byte> whole) =>
-        XxHash128.Hash(whole[..^SumBytes], (long)XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(name)));
+    private static byte[] Sum(string name, ReadOnlySpan<byte> stored) =>
+        XxHash128.Hash(stored[..^SumBytes], (long)XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(name)));
 
     private byte[]? FindKey(string name, ulong id) =>
-        keys.Keys.Where(key => ArchiveKeys.IdOf(key) == id).ToList() is [var found, ..] ? found : throw new BackupException(
-            id == 0 ? $"{name} is not encrypted, so anybody may have written it. To take it, add the key '{ArchiveKeys.NoKeyWord}'."
-            : keys == ArchiveKeys.None ? $"{name} is encrypted. Give the archive's key file."
-            : $"{name} is whole, but encrypted with a key that the key file lacks. Add the key that the learners had then.");
+        keys.Keys.Where(key => ArchiveKeys.IdOf(key) == id).ToList() is [var found, ..]
+            ? found
+            : throw new BackupException(DescribeMissingKey(name, id));
+
+    private string DescribeMissingKey(string name, ulong id) => id switch
+    {
+        0 => $"{name} is not encrypted, so anybody may have written it. To accept it, add the key '{ArchiveKeys.NoKeyWord}'.",
+        _ when keys == ArchiveKeys.None => $"{name} is encrypted. Give the archive's key file.",
+        _ => $"{name} is intact, but encrypted with a key that the key file lacks. Add the key that was in use when it was written.",
+    };
 }

@@ -3,15 +3,15 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Format;
 
-// The names say all that a plan needs, so that a listing is enough to make one. Each sorts by its first field.
+// Object names carry all the metadata that a restore plan needs, so planning takes only listings. Names sort by their first field.
 
-/// <summary>A whole state in the archive, which users call a backup.</summary>
-/// <param name="Date">That of its last slot.</param>
+/// <summary>The object name of a base backup: a full copy of the store at one slot.</summary>
+/// <param name="Date">The date of its last slot.</param>
 /// <param name="Bytes">Its size before compression.</param>
 /// <param name="Hash">The chain hash at its slot.</param>
 public sealed record BaseName(Slot Slot, long Revision, DateTimeOffset Date, long Bytes, ChainHash Hash)
 {
-    /// <summary>For people and for Kubernetes, such as <c>20261218-060000-90000</c>.</summary>
+    /// <summary>The name shown to users and in Kubernetes, such as <c>20261218-060000-90000</c>.</summary>
     public string Title => string.Create(CultureInfo.InvariantCulture, $"{Date.UtcDateTime:yyyyMMdd-HHmmss}-{Slot}");
 
     /// <summary>The result of the last verification that included it; null if none has.</summary>
@@ -28,11 +28,11 @@ public sealed record BaseName(Slot Slot, long Revision, DateTimeOffset Date, lon
     public override string ToString() => NameFields.Format(Slot, (ulong)Revision, NameFields.Of(Date), (ulong)Bytes, Hash.Value);
 }
 
-/// <summary>Consecutive batches of the log.</summary>
-/// <param name="Date">That of the last one.</param>
+/// <summary>The object name of a log segment: consecutive batches of the log.</summary>
+/// <param name="Date">The date of the last batch.</param>
 /// <param name="Bytes">Their size before compression.</param>
-/// <param name="Hash">The chain hash at the last one.</param>
-/// <param name="IsFirst">Whether its writer knew of no log that leads here, so that a gap before it is no loss of an object.</param>
+/// <param name="Hash">The chain hash at the last batch.</param>
+/// <param name="IsFirst">Whether the segment starts a new chain, so that a gap before it does not mean a lost object.</param>
 public sealed record SegmentName(Slot First, Slot Last, DateTimeOffset Date, long Bytes, ChainHash Hash, bool IsFirst)
 {
     public static SegmentName? Parse(string name) =>
@@ -45,18 +45,18 @@ public sealed record SegmentName(Slot First, Slot Last, DateTimeOffset Date, lon
         NameFields.Format(Last, First.Number, NameFields.Of(Date), (ulong)Bytes, Hash.Value, IsFirst ? 1UL : 0);
 }
 
-/// <summary>Decimal numbers with hyphens between them; the first one has 20 digits.</summary>
+/// <summary>Formats and parses object names: decimal numbers joined by hyphens, the first padded to 20 digits.</summary>
 internal static class NameFields
 {
     public static string Format(Slot first, params ulong[] rest) =>
         string.Join('-', [$"{first.Number:D20}", .. rest.Select(it => $"{it}")]);
 
-    /// <returns>None for a name of another form, which is somebody else's object.</returns>
+    /// <returns>Empty for a name of any other form, which is not an archive object.</returns>
     public static ulong[] Parse(string name) => name.Split('-') is var fields && fields.All(field => ulong.TryParse(field, out _))
         ? [.. fields.Select(field => ulong.Parse(field, CultureInfo.InvariantCulture))]
         : [];
 
-    /// <summary>An object is found again by its parsed name, so another spelling of the same numbers is none of ours.</summary>
+    /// <summary>Accepts only the canonical spelling, because objects are later looked up by their formatted names.</summary>
     public static TName? IfNamed<TName>(TName parsed, string name)
         where TName : class => parsed.ToString() == name ? parsed : null;
 

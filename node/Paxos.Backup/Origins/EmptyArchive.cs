@@ -3,15 +3,18 @@ using Paxos.Backup.Storage;
 
 namespace Paxos.Backup.Origins;
 
-/// <summary>Tells the first day from a disaster. Whatever leaves a doubt is not empty, because an empty start hides the data.</summary>
+/// <summary>
+/// Decides whether a restore source is really empty, as on a first deployment. In doubt it is treated as not empty, because starting with
+/// an empty store would hide the loss of the data.
+/// </summary>
 public static class EmptyArchive
 {
-    /// <summary>The file by which a person says that a folder is the archive, and not the place where that should be mounted.</summary>
+    /// <summary>The file that a user creates to confirm that an empty folder is the archive, not an unmounted mount point.</summary>
     public const string Marker = ".allow-empty";
 
     private const string MountTable = "/proc/self/mountinfo";
 
-    /// <param name="clusterId">The cluster that asks.</param>
+    /// <param name="clusterId">The calling cluster, whose own folders are ignored.</param>
     /// <exception cref="BackupException">It cannot be listed, or is an empty folder that may lack its volume.</exception>
     public static bool IsEmpty(Archive archive, ArchiveLocation location, ulong clusterId)
     {
@@ -24,14 +27,14 @@ public static class EmptyArchive
         if (location.Bucket is null && !File.Exists($"{folder}/{Marker}") && !MountPoints.HasVolume(ReadMounts(), folder))
         {
             throw new BackupException(
-                $"{folder} is empty, but no volume is mounted there, so the archive may be missing. Mount it. If this folder itself is to "
-                + $"be the archive, say so: touch {folder}/{Marker}");
+                $"{folder} is empty, but no volume is mounted there, so the archive may be missing. Mount it. "
+                + $"If this folder itself is the archive, confirm that with: touch {folder}/{Marker}");
         }
 
         return true;
     }
 
-    // Any other name may be of an archive whose URL is a level too high or too low. File systems and file servers add hidden ones.
+    // Any other name may belong to an archive whose URL is one level off. Hidden names come from file systems and file servers.
     private static bool IsContent(string name, ulong clusterId) =>
         name is not (['.', ..] or "lost+found/") && !name.StartsWith($"cluster-{clusterId:x16}", StringComparison.Ordinal);
 

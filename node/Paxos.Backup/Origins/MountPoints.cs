@@ -3,7 +3,10 @@ namespace Paxos.Backup.Origins;
 /// <summary>Reads Linux's <c>mountinfo</c>.</summary>
 public static class MountPoints
 {
-    /// <summary>Whether something is mounted at this very folder. ReadWritePaths= mounts a folder on itself, which is nothing.</summary>
+    /// <summary>
+    /// Whether a volume is mounted at exactly this folder. A folder bind-mounted on itself, as by systemd's ReadWritePaths=, does not
+    /// count.
+    /// </summary>
     public static bool HasVolume(IEnumerable<string> lines, string folder)
     {
         var mounts = lines.Select(Parse).OfType<Mount>().ToList();

@@ -11,21 +11,23 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Backup.Origins;
 
-/// <summary>What a new cluster begins from: a state of an archive, or a snapshot file of etcd or of this store.</summary>
+/// <summary>
+/// The restore source of a new cluster (its "origin"): a recovery point in an archive, or a snapshot file of etcd or of this store.
+/// </summary>
 /// <param name="Access">Its location is the archive, or the file.</param>
-/// <param name="Bump">How far revisions go on above the highest one that the source knows; 0 keeps revision and history.</param>
+/// <param name="Bump">How far to raise the revision above the source's highest; 0 keeps the revision and the history.</param>
 public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long Bump)
 {
     public const int BumpDefault = 1_000_000_000;
 
-    /// <summary>Whether an empty archive begins an empty store.</summary>
+    /// <summary>Whether the cluster may start with an empty store if the archive is empty.</summary>
     public bool AllowsEmpty { get; init; }
 
-    /// <summary>Whether a start without a restore is as intended. It never is where <see cref="Point"/> names a state.</summary>
+    /// <summary>Whether starting without a restore is acceptable. It is not if <see cref="Point"/> names a recovery point.</summary>
     public bool IsOptional => AllowsEmpty && Point == new RestorePoint();
 
     /// <summary>Splits <c>SOURCE#POINT</c>.</summary>
-    /// <exception cref="BackupException">It has another form.</exception>
+    /// <exception cref="BackupException">The text is malformed.</exception>
     public static (ArchiveLocation Location, RestorePoint Point) Parse(string text)
     {
         // A path may have a '#' of its own.
@@ -35,16 +37,19 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             RestorePoint.Parse(text[Math.Min(text.Length, mark + 1)..]));
     }
 
-    /// <summary>Makes a store ready for a learner, with the command that names it.</summary>
+    /// <summary>Prepares a restored store for a learner, together with the log command that adopts it.</summary>
     public static OriginLoaded Offer(KeyValueStore store, Origin origin)
     {
-        // An archive's leases were renewed after the last upload, but etcd's checkpoints say what a long lease has left.
+        // Leases from an archive get their full TTL, as they were renewed after the last upload. Leases from etcd keep their checkpointed
+        // TTL.
         OriginStep.Prepare(store, origin.NextRevision, keepsTimeLeft: origin.ClusterId == 0);
         return new OriginLoaded(new BeginFrom(origin, RandomNumberGenerator.GetBytes(BeginFrom.TokenKeyBytes)), store);
     }
 
-    /// <param name="request">The origin that it names counts instead of <see cref="Point"/> and <see cref="Bump"/>.</param>
-    /// <param name="warn">Takes sentences about what the state lacks.</param>
+    /// <param name="request">
+    /// If it has a state that the cluster has decided on, that overrides <see cref="Point"/> and <see cref="Bump"/>.
+    /// </param>
+    /// <param name="warn">Receives warnings about what the restored state lacks.</param>
     /// <exception cref="BackupException">The source has no such state, or cannot be read.</exception>
     public OriginLoaded Load(
         LoadOrigin request,
@@ -58,8 +63,8 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         if (Access.Location.Bucket is null && !Path.Exists(Access.Location.Path))
         {
             throw new BackupException(
-                $"{Access.Location} does not exist, or is hidden from this program's user. Check the path, the mount and the rights of the "
-                + "folders above it. The Debian package's unit sees neither /home, /root nor /tmp.");
+                $"{Access.Location} does not exist, or is hidden from this program's user. Check the path, the mount and the permissions "
+                + "of its parent folders. The Debian package's systemd unit cannot access /home, /root or /tmp.");
         }
 
         if (IsOptional && !isFile && decided is null && IsEmpty())
@@ -81,24 +86,31 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         (KeyValueStore, Origin) LoadArchive()
         {
             using var archive = Access.Open(readVariable, cancellationToken);
-            var point = decided is null ? Point : decided.ClusterId != 0 ? RestorePoint.Of(decided) : throw Mismatch(decided);
+            var point = decided switch
+            {
+                null => Point,
+                { ClusterId: not 0 } => RestorePoint.Of(decided),
+                _ => throw Mismatch(decided),
+            };
             var plan = RestorePlan.Make(archive, point, DateTimeOffset.UtcNow);
             var state = Replay.Run(plan, progress, warn, request.Spill).State;
-            var (revision, id) = (state.Store.Revision, plan.History.Id.ClusterId);
+            var revision = state.Store.Revision;
+            var id = plan.History.Id.ClusterId;
             var next = Bump == 0 ? revision : Math.Max(revision, plan.HighestRevision) + Bump;
             return (state.Store, new Origin(id, state.AppliedTo, revision, state.Hash.Value, next));
         }
     }
 
     private BackupException Mismatch(Origin decided) => new(
-        $"The cluster begins from {decided}, and {Access.Location} has another state. Give all learners the same source.");
+        $"The cluster is being restored from {decided}, but {Access.Location} has another state. Give all learners the same source.");
 
     private (KeyValueStore, Origin) LoadFile(WorkProgress progress, Action<string> warn, ValueSpill? spill)
     {
         var path = Access.Location.Path;
         if (Point != new RestorePoint())
         {
-            throw new BackupException($"{path} is a file, which has one state. Leave out {Point}, or name an archive.");
+            throw new BackupException($"{path} is a snapshot file, which has only one recovery point. "
+                + $"Leave out {Point}, or name an archive.");
         }
 
         try
@@ -107,7 +119,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             progress.Begin("Checking the snapshot's hash", file.Length);
             if (SnapshotTrailer.IsPresent(file) && !SnapshotTrailer.Matches(file, bytes => progress.Add(bytes)))
             {
-                throw new InvalidDataException("its hash does not match what it holds");
+                throw new InvalidDataException("its hash does not match its content");
             }
 
             var index = EtcdImport.ReadIndex(new FileRegion(file.SafeFileHandle, 0, file.Length), progress);
@@ -120,8 +132,8 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             or UnauthorizedAccessException)
         {
             throw new BackupException(
-                $"{path} cannot be loaded: {failure.Message.TrimEnd('.')}. Give a readable file from 'snapshot save' of etcd or of "
-                + "version 0.3.0 or later; 'paxosctl snapshot restore' takes older ones.",
+                $"{path} cannot be loaded: {failure.Message.TrimEnd('.')}. Give a readable file from 'snapshot save' of etcd or of version "
+                + "0.3.0 or later; 'paxosctl snapshot restore' accepts older files.",
                 failure);
         }
     }

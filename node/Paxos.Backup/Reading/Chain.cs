@@ -3,7 +3,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Bases with the log from the first one on, without a gap or known damage. Every revision in it can be restored.</summary>
+/// <summary>
+/// A recovery window: base backups and the continuous log after the first one, with no gap or known damage. Every revision in it can be
+/// restored.
+/// </summary>
 /// <param name="To">The date at its end.</param>
 /// <param name="Gap">What the archive lacks between this chain and a later part; null if nothing follows.</param>
 public sealed record Chain(ClusterArchive Archive, IReadOnlyList<BaseName> Bases, Slot End, DateTimeOffset To, LogGap? Gap)
@@ -16,13 +19,13 @@ public sealed record Chain(ClusterArchive Archive, IReadOnlyList<BaseName> Bases
     /// <summary>Such as <c>from 2026-12-04T06:00:01Z to 2026-12-18T14:05:00Z</c>.</summary>
     public string Window => $"from {Moment.FormatNext(From)} to {LastSecond}";
 
-    /// <summary>A sentence about the gap; empty without one.</summary>
+    /// <summary>A description of the gap for the user; empty if there is none.</summary>
     public string GapText => Gap?.Describe(Archive.Id, To) ?? string.Empty;
 
     /// <summary>The chains of a history, oldest first. It lists the whole log, and holds a page of it at a time.</summary>
     public static List<Chain> ListAll(ClusterArchive archive, WorkProgress? progress = null)
     {
-        // A base is written after the log that leads to it, so in this order no listing shows a gap that is none.
+        // A base backup is written after the log before it, so listing backups first never shows a false gap.
         var damage = archive.ListChecks().FindAll(check => check.IsDamage);
         var bases = archive.ListBases().FindAll(name => !name.IsDamaged(damage));
         var chains = new List<Chain>();

@@ -4,17 +4,17 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Reading;
 
 /// <summary>Where a point in time lies in a history.</summary>
-/// <param name="Targets">None if it is outside, and several if the dates allow that.</param>
-/// <param name="Doubt">The step back of the clock for which no target can be trusted; null if there is none.</param>
-public sealed record DateLookup(IReadOnlyList<RecoveryTarget> Targets, ClockStep? Doubt);
+/// <param name="Targets">Empty if the time is outside the history; several if the dates are ambiguous.</param>
+/// <param name="Ambiguity">The backward clock step that makes the targets unreliable; null if there is none.</param>
+public sealed record DateLookup(IReadOnlyList<RecoveryTarget> Targets, ClockStep? Ambiguity);
 
 /// <summary>
-/// Finds a point in time among dates that do not always rise (rule H4). A step forward alone is an outage. A step back proves a wrong
-/// clock: that clock was ahead since a step forward of about the same size, or is behind until the next such step.
+/// Maps a point in time to a log position, although the log's dates are not monotonic (rule H4). A forward clock step alone is an outage. A
+/// backward step proves a wrong clock: it was ahead since a forward step of about the same size, or is behind until the next one.
 /// </summary>
 public sealed class DateIndex
 {
-    // A smaller step back would be matched by any election.
+    // Every leader election causes a forward step that would match a smaller backward step.
     private static readonly TimeSpan MatchedStepMin = TimeSpan.FromSeconds(5);
 
     // The reader's own clock may be a little behind.
@@ -24,7 +24,7 @@ public sealed class DateIndex
     private readonly List<(ClockStep Begin, ClockStep End)> excursions = [];
 
     /// <param name="steps">In the order of their slots.</param>
-    /// <param name="now">A history that ends in the future is taken for one whose clock is still ahead.</param>
+    /// <param name="now">A history that ends in the future is assumed to have a clock that is still ahead.</param>
     public DateIndex(IEnumerable<ClockStep> steps, BaseName oldest, Slot end, DateTimeOffset lastWrite, DateTimeOffset? now)
     {
         var all = steps.Where(step => step.Slot <= end).DistinctBy(step => step.Slot).ToList();
@@ -55,12 +55,12 @@ public sealed class DateIndex
         stretches.AddRange(isAhead ? [] : [new Stretch(begin, null, begin?.After ?? oldest.Date, lastWrite)]);
     }
 
-    /// <param name="beyondEnd">How long after its last write a history still counts as having the point.</param>
+    /// <param name="beyondEnd">How long after its last write a history still covers a point in time.</param>
     public DateLookup Find(DateTimeOffset at, TimeSpan beyondEnd)
     {
         var covering = stretches.FindAll(it => it.From <= at && at <= it.To + (it.End is null ? beyondEnd : TimeSpan.Zero));
         var targets = covering.ConvertAll(it => Between(it.Begin, it.End, at));
-        var doubt = covering.Count > 1 ? covering.SelectMany(it => new[] { it.End, it.Begin }).MinBy(step => step?.Size) : null;
+        var ambiguity = covering.Count > 1 ? covering.SelectMany(it => new[] { it.End, it.Begin }).MinBy(step => step?.Size) : null;
         foreach (var (begin, end) in excursions)
         {
             var back = begin.Size < TimeSpan.Zero ? begin : end;
@@ -68,24 +68,24 @@ public sealed class DateIndex
             {
                 // What the wrong clock showed at that time.
                 targets.Add(Between(begin, end, back == begin ? at + back.Size : at - back.Size));
-                doubt = back;
+                ambiguity = back;
             }
             else if (covering.Exists(it => it.Begin?.Slot >= begin.Slot && it.End?.Slot <= end.Slot))
             {
-                doubt = back;
+                ambiguity = back;
             }
         }
 
-        return new DateLookup(targets, doubt);
+        return new DateLookup(targets, ambiguity);
     }
 
-    // A restart adds its outage to the step forward, and takes it from the step back. Over a long time, drift explains a step back too.
+    // A restart's outage lengthens a forward step and shortens a backward one. Over a long time, drift can explain a backward step too.
     private static bool Matches(ClockStep forward, ClockStep back, TimeSpan between, Slot end) =>
         forward.Size + ClockStep.Tolerance >= -back.Size && between * ClockStep.DriftMax <= -back.Size
         && (forward.Size <= 2 * -back.Size || back.Slot > end);
 
     private static RecoveryTarget Between(ClockStep? begin, ClockStep? end, DateTimeOffset at) =>
-        new() { Least = begin?.Slot.Previous ?? Slot.None, Most = end?.Slot.Previous, At = at };
+        new() { SlotMin = begin?.Slot.Previous ?? Slot.None, SlotMax = end?.Slot.Previous, At = at };
 
     /// <summary>The slots between two steps, whose dates rise.</summary>
     private sealed record Stretch(ClockStep? Begin, ClockStep? End, DateTimeOffset From, DateTimeOffset To);

@@ -3,10 +3,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>A history as a few listings show it, however long its log is.</summary>
+/// <summary>A summary of one timeline of a cluster in an archive. Reading it takes a few listings, however long the log is.</summary>
 /// <param name="Bases">Oldest first.</param>
-/// <param name="End">Its last slot, even behind a gap.</param>
-/// <param name="LastWrite">The date there; null if it has no slot.</param>
+/// <param name="End">Its last slot, even after a gap.</param>
+/// <param name="LastWrite">The date of that slot; null if the history is empty.</param>
 public sealed record History(
     ClusterArchive Archive, HistoryMarker? Marker, IReadOnlyList<BaseName> Bases, Slot End, DateTimeOffset? LastWrite)
 {
@@ -20,14 +20,14 @@ public sealed record History(
         return new History(archive, archive.FindMarker(), bases, last?.Last ?? newest?.Slot ?? Slot.None, last?.Date ?? newest?.Date);
     }
 
-    /// <summary>Whether this history began from another one after that one's last write. No clock is asked.</summary>
+    /// <summary>Whether this history branched from another after that one's last write. It compares slots, not clocks.</summary>
     public bool Supersedes(History other) => Marker?.Parent == other.Id && other.End <= Marker.ParentEnd;
 
     /// <summary>The chain hash at a slot; null if the history lacks it.</summary>
     public ChainHash? FindHash(Slot slot) => Bases.FirstOrDefault(name => name.Slot == slot)?.Hash
         ?? (Archive.ListSegments(slot).FirstOrDefault() is { } segment && segment.First <= slot ? Archive.ReadHash(segment, slot) : null);
 
-    /// <summary>What a person needs to choose between histories.</summary>
+    /// <summary>Describes the history, so that a user can choose among several.</summary>
     public string Describe()
     {
         var label = Archive.ListLabels().LastOrDefault();

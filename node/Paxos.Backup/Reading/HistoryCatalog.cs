@@ -3,7 +3,9 @@ using Paxos.Backup.Storage;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>The histories of an archive, and which of them a command means. It never guesses (rule H5).</summary>
+/// <summary>
+/// Lists the histories of an archive and selects the one that a restore point refers to. Ambiguity is an error (rule H5).
+/// </summary>
 public sealed class HistoryCatalog
 {
     private readonly Archive archive;
@@ -22,11 +24,11 @@ public sealed class HistoryCatalog
 
     public IReadOnlyList<History> All { get; }
 
-    /// <summary>Those that no other one supersedes.</summary>
+    /// <summary>The histories that no other one supersedes.</summary>
     public static List<History> FindCurrent(IReadOnlyList<History> histories) =>
         [.. histories.Where(history => !histories.Any(other => other.Supersedes(history)))];
 
-    /// <summary>Those that a point may mean.</summary>
+    /// <summary>The histories that a restore point may refer to.</summary>
     public List<History> Match(RestorePoint point)
     {
         var named = All.Where(it => (point.ClusterId ?? it.Id.ClusterId) == it.Id.ClusterId)
@@ -46,7 +48,7 @@ public sealed class HistoryCatalog
             : FindCurrent(named);
     }
 
-    /// <exception cref="BackupException">None fits, or several do.</exception>
+    /// <exception cref="BackupException">No history matches, or several do.</exception>
     public History Choose(RestorePoint point) => Match(point) switch
     {
         [{ Bases.Count: > 0 } only] => only,
@@ -72,6 +74,6 @@ public sealed class HistoryCatalog
     }
 
     private BackupException Refuse(string reason) => new(
-        $"{archive.Url} {reason} {string.Join(", and ", All.Select(history => history.Describe()))}. Name one by its id: --cluster-id and "
-        + "--timeline, in a node's source #cluster=ID,timeline=ID, or in a PaxosCluster clusterId and timeline.");
+        $"{archive.Url} {reason} {string.Join(", and ", All.Select(history => history.Describe()))}. Name one by its id: "
+        + "--cluster-id and --timeline, #cluster=ID,timeline=ID in a node's restore source, or clusterId and timeline in a PaxosCluster.");
 }

@@ -4,7 +4,7 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Reading;
 
 /// <summary>Slots that a history lacks.</summary>
-/// <param name="IsLoss">Whether they were uploaded once. Otherwise the learners gave them up.</param>
+/// <param name="IsLoss">True if the slots were uploaded and then lost; false if they were never archived.</param>
 public sealed record LogGap(SlotRange Slots, bool IsLoss)
 {
     public string Describe(HistoryId history, DateTimeOffset after) => IsLoss
@@ -12,8 +12,8 @@ public sealed record LogGap(SlotRange Slots, bool IsLoss)
         : $"The learners could not archive the slots {Slots}, after {Moment.Format(after)}, and began a new chain.";
 }
 
-/// <summary>Follows the names of a history's segments from behind a slot to the first gap.</summary>
-/// <param name="damage">The segments that these name count as missing.</param>
+/// <summary>Iterates over the names of a history's log segments, from the slot after a given one to the first gap.</summary>
+/// <param name="damage">Damage found by verification. The segments that it names are treated as missing.</param>
 internal sealed class LogWalk(ClusterArchive archive, Slot start, IReadOnlyList<CheckName> damage)
 {
     private LogGap? gap;
@@ -50,7 +50,7 @@ internal sealed class LogWalk(ClusterArchive archive, Slot start, IReadOnlyList<
         }
     }
 
-    /// <summary>What is missing behind <see cref="End"/>, once all segments were listed; null if the history ends there.</summary>
+    /// <summary>The gap after <see cref="End"/>, once all segments were listed; null if the history ends there.</summary>
     public LogGap? FindGap(IEnumerable<BaseName> bases) =>
         bases.FirstOrDefault(name => name.Slot > End) is { } next && !(gap?.Slots.Last <= next.Slot)
             ? new LogGap(new(End.Next, next.Slot), gap?.IsLoss ?? false)

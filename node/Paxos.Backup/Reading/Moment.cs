@@ -5,35 +5,44 @@ using Paxos.Backup.Storage;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Moments as people name them. What can be read in two ways is refused.</summary>
+/// <summary>Parses and formats points in time for point-in-time recovery. Ambiguous input is rejected.</summary>
 public static partial class Moment
 {
     public const string Forms = "such as 2026-12-18T14:05:00Z, '2026-12-18 14:05', 'yesterday 14:05' or '10 minutes ago'";
 
-    /// <param name="zone">That of a time without one; null if such a time is refused, as on a server.</param>
-    /// <exception cref="BackupException">The text is no moment, more than one, or in the future.</exception>
+    /// <param name="zone">The default time zone; null to require an explicit one, as a server does.</param>
+    /// <exception cref="BackupException">The text is not a point in time, is ambiguous, or is in the future.</exception>
     public static DateTimeOffset Parse(string text, DateTimeOffset now, TimeZoneInfo? zone)
     {
         var words = string.Join(' ', text.ToUpperInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         words = words is ['[', .., ']'] or ['"', .., '"'] ? words[1..^1] : words;
-        var moment = zone is not null && Ago().Match(words) is { Success: true } ago ? now - ParseAge(ago.Groups[1].Value, text)
-            : UnixTime().Match(words) is { Success: true } unix ? FromUnixTime(unix.Groups["seconds"].Value, unix.Groups["fraction"].Value)
-            : MomentText.Split(words) is { } parts ? Parse(parts, text, now, zone)
-            : throw Refusal(text, $"is no moment. Give year, month, day and time, {Forms}");
+        var moment = words switch
+        {
+            _ when zone is not null && Ago().Match(words) is { Success: true } ago => now - ParseAge(ago.Groups[1].Value, text),
+            _ when UnixTime().Match(words) is { Success: true } unix =>
+                FromUnixTime(unix.Groups["seconds"].Value, unix.Groups["fraction"].Value),
+            _ when DateTimeParts.Split(words) is { } parts => Parse(parts, text, now, zone),
+            _ => throw Refusal(text, $"is not a point in time. Give year, month, day and time, {Forms}"),
+        };
         return moment <= now ? moment : throw Refusal(text, $"is in the future: it is {Format(now)} now. Check the date and the zone");
     }
 
-    /// <summary>Whole seconds in UTC, in a form that <see cref="Parse(string, DateTimeOffset, TimeZoneInfo)"/> takes.</summary>
+    /// <summary>Whole seconds in UTC, in a form that <see cref="Parse(string, DateTimeOffset, TimeZoneInfo)"/> accepts.</summary>
     public static string Format(DateTimeOffset date) => date.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>The first whole second that is not before a date.</summary>
     public static string FormatNext(DateTimeOffset date) => Format(date.AddTicks(TimeSpan.TicksPerSecond - 1));
 
     /// <summary>A duration as Go writes it, or whole days such as <c>14d</c>; null for any other text.</summary>
-    public static TimeSpan? ParseDuration(string text) =>
-        text is [_, .., 'd'] && ushort.TryParse(text[..^1], NumberStyles.None, CultureInfo.InvariantCulture, out var days)
-            ? TimeSpan.FromDays(days)
-            : DurationText.TryParse(text, out var duration) ? duration : null;
+    public static TimeSpan? ParseDuration(string text)
+    {
+        if (text is [_, .., 'd'] && ushort.TryParse(text[..^1], NumberStyles.None, CultureInfo.InvariantCulture, out var days))
+        {
+            return TimeSpan.FromDays(days);
+        }
+
+        return DurationText.TryParse(text, out var duration) ? duration : null;
+    }
 
     private static TimeSpan ParseAge(string age, string text) =>
         ParseDuration(UnitWord().Replace(age, unit => unit.Value[..1]).Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant())
@@ -42,7 +51,7 @@ public static partial class Moment
     private static DateTimeOffset FromUnixTime(string seconds, string fraction) =>
         DateTimeOffset.UnixEpoch.AddTicks(long.Parse(seconds + fraction.PadRight(7, '0')[..7], CultureInfo.InvariantCulture));
 
-    private static DateTimeOffset Parse(MomentText parts, string text, DateTimeOffset now, TimeZoneInfo? zone)
+    private static DateTimeOffset Parse(DateTimeParts parts, string text, DateTimeOffset now, TimeZoneInfo? zone)
     {
         if (zone is null && (parts.IsRelative || parts is { Offset: "", Zone: "" }))
         {
@@ -54,7 +63,7 @@ public static partial class Moment
         {
             ([var date], { } time) => date.ToDateTime(time),
             ([var one, var other], _) => throw Refusal(text, $"may be on {one:O} or on {other:O}. Give the date in that form"),
-            _ => throw Refusal(text, $"is in no calendar. Give a moment {Forms}"),
+            _ => throw Refusal(text, $"is not a valid date and time. Give one {Forms}"),
         };
         if (parts.Offset.Length > 0)
         {
@@ -71,13 +80,21 @@ public static partial class Moment
     {
         if (zone is null || (name.Length > 0 && name != (zone.IsDaylightSavingTime(local) ? zone.DaylightName : zone.StandardName)))
         {
-            throw Refusal(text, $"has {name}, which names no zone or several. Give an offset in its place, such as -06:00");
+            throw Refusal(text, $"has the time zone {name}, which is unknown or ambiguous. Give an offset in its place, such as -06:00");
         }
 
-        return zone.IsInvalidTime(local) ? throw Refusal(text, $"does not exist in {zone.Id}: the clocks skipped it. Add a zone, such as Z")
-            : zone.IsAmbiguousTime(local) ? throw Refusal(text, $"occurs twice in {zone.Id}. Add the offset that you mean: "
-                + string.Join(" or ", zone.GetAmbiguousTimeOffsets(local).Select(it => $"{new DateTimeOffset(local, it):zzz}")))
-            : zone.GetUtcOffset(local);
+        if (zone.IsInvalidTime(local))
+        {
+            throw Refusal(text, $"does not exist in {zone.Id}: the clocks skipped it. Add a zone, such as Z");
+        }
+
+        if (zone.IsAmbiguousTime(local))
+        {
+            throw Refusal(text, $"occurs twice in {zone.Id}. Add the offset that you mean: "
+                + string.Join(" or ", zone.GetAmbiguousTimeOffsets(local).Select(it => $"{new DateTimeOffset(local, it):zzz}")));
+        }
+
+        return zone.GetUtcOffset(local);
     }
 
     private static BackupException Refusal(string text, string reason) => new($"'{text}' {reason}.");

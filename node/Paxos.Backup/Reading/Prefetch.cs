@@ -8,7 +8,7 @@ internal static class Prefetch
     private const int ObjectsMax = 8;
     private const long BytesMax = 16 << 20;
 
-    /// <summary>Like <c>Select</c>, in order. No read is under way once the enumeration has ended.</summary>
+    /// <summary>Like <c>Select</c>, in order. No read is in progress once the enumeration has ended.</summary>
     public static IEnumerable<TResult> ReadAhead<TName, TResult>(
         this ClusterArchive archive, IEnumerable<TName> names, Func<TName, long> sizeOf, Func<TName, TResult> read) =>
         archive.IsThreadSafe ? ReadAhead(names, sizeOf, read) : names.Select(read);

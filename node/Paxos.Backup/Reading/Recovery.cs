@@ -4,17 +4,19 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Carries out a <see cref="RestorePlan"/>: it gives the state that was asked for, or refuses and says what can be had.</summary>
+/// <summary>
+/// Executes a <see cref="RestorePlan"/>: returns the requested state, or fails with a message that says what can be restored.
+/// </summary>
 internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill)
 {
-    // Each takes a replay.
-    private const int OffersMax = 3;
+    // The most candidate revisions that an error suggests. Finding each takes a replay.
+    private const int SuggestionsMax = 3;
 
     private History History => plan.History;
 
     public Replay Run()
     {
-        if (plan.Doubt is { } step)
+        if (plan.Ambiguity is { } step)
         {
             throw RefuseDate(step);
         }
@@ -22,17 +24,17 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         var target = plan.Targets[0];
         var replay = Load(target);
         var hasArrived = replay.ApplyTo(target);
-        var isOnShared = !(replay.State.AppliedTo > plan.SharedTo || (replay.State.AppliedTo == plan.SharedTo && target.Most is null));
+        var isOnShared = !(replay.State.AppliedTo > plan.SharedTo || (replay.State.AppliedTo == plan.SharedTo && target.SlotMax is null));
         if (!isOnShared)
         {
             throw new BackupException(
-                $"The cluster left timeline {History.Id.Timeline:x8} after slot {plan.SharedTo}, and {plan.Point} lies behind that. "
+                $"The cluster left timeline {History.Id.Timeline:x8} after slot {plan.SharedTo}, and {plan.Point} is later than that. "
                 + "Choose an earlier state, or restore from that timeline by naming it.");
         }
 
         if (!hasArrived)
         {
-            JudgeEnd(replay, target);
+            CheckEndOfLog(replay, target);
         }
         else if (target.At is { } at)
         {
@@ -42,29 +44,30 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         return replay;
     }
 
-    private void JudgeEnd(Replay replay, RecoveryTarget target)
+    private void CheckEndOfLog(Replay replay, RecoveryTarget target)
     {
         var gapText = replay.Gap?.Describe(History.Id, replay.Date);
         if (replay.Gap is { IsLoss: true })
         {
-            throw new DamagedArchiveException($"{gapText} {replay.Offer()}");
+            throw new DamagedArchiveException($"{gapText} {replay.DescribeLastGoodState()}");
         }
 
         if (replay.Gap is not null && target != new RecoveryTarget())
         {
-            throw new BackupException($"{gapText} {replay.Offer()} Choose a moment from the windows of 'paxosctl backup list'.");
+            throw new BackupException(
+                $"{gapText} {replay.DescribeLastGoodState()} Choose a point in time within the windows of 'paxosctl backup list'.");
         }
 
-        if (target.Revision is not null || replay.State.AppliedTo < target.Least)
+        if (target.Revision is not null || replay.State.AppliedTo < target.SlotMin)
         {
             throw new BackupException(
                 $"The log of cluster {History.Id} ends at revision {replay.State.Store.Revision}, before "
-                + $"{(target.Revision is { } revision ? $"{revision}" : $"slot {target.Least}")}. Choose that one or an earlier one.");
+                + $"{(target.Revision is { } revision ? $"{revision}" : $"slot {target.SlotMin}")}. Choose that one or an earlier one.");
         }
 
         if (replay.Gap is not null)
         {
-            warn($"{gapText} That has no backup yet, so later writes are missing.");
+            warn($"{gapText} The new chain has no backup yet, so later writes are missing.");
         }
         else if (target.At > replay.Date)
         {
@@ -72,17 +75,17 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
         }
     }
 
-    // The names of the segments around the state show a step back of the clock also where the object that records it is lost.
+    // Segment names near the target reveal a backward clock step even if the object that records the step is lost.
     private void CheckDatesRise(Replay replay, RecoveryTarget target, DateTimeOffset at)
     {
         var slot = replay.State.AppliedTo;
         var until = History.Bases.Where(name => name.Slot > slot).Skip(1).FirstOrDefault()?.Slot;
-        var contrary = History.Archive.ListSegments(slot.Next).TakeWhile(name => !(name.Last > target.Most || name.First > until))
+        var contrary = History.Archive.ListSegments(slot.Next).TakeWhile(name => !(name.Last > target.SlotMax || name.First > until))
             .FirstOrDefault(name => name.First > slot.Next && name.Date < at - ClockStep.Tolerance);
         if (contrary is not null)
         {
             throw new BackupException(
-                $"{Moment.Format(at)} has no certain state: it is reached at revision {replay.State.Store.Revision}, and the later slot "
+                $"{Moment.Format(at)} is ambiguous: it is reached at revision {replay.State.Store.Revision}, and the later slot "
                 + $"{contrary.Last} has an earlier date. Name a revision; 'paxosctl history' shows them.");
         }
     }
@@ -90,7 +93,7 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
     private BackupException RefuseDate(ClockStep step)
     {
         var revisions = new SortedSet<long>();
-        foreach (var target in plan.Targets.TakeLast(OffersMax))
+        foreach (var target in plan.Targets.TakeLast(SuggestionsMax))
         {
             var replay = Load(target);
             replay.ApplyTo(target);
@@ -101,8 +104,8 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
             ? $"the archive ends at {Moment.Format(step.Before)}, which is in the future"
             : $"the cluster's clock went back from {Moment.Format(step.Expected)} to {Moment.Format(step.After)}";
         return new BackupException(
-            $"{Moment.Format(plan.Point.At!.Value)} has no certain state, because {cause}. It may be revision "
-            + $"{string.Join(" or ", revisions)}. Name a revision; 'paxosctl history' shows them.");
+            $"{Moment.Format(plan.Point.At!.Value)} is ambiguous, because {cause}. It may be revision {string.Join(" or ", revisions)}. "
+            + "Name a revision; 'paxosctl history' shows them.");
     }
 
     private Replay Load(RecoveryTarget target)
@@ -119,10 +122,10 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
                 if (index == 0 || !Leads(bases[index - 1], bases[index]))
                 {
                     throw new DamagedArchiveException(
-                        $"{damage.Message} No earlier backup leads to this moment. 'paxosctl backup list' shows the others.");
+                        $"{damage.Message} No earlier backup can be replayed to this point. 'paxosctl backup list' shows the others.");
                 }
 
-                warn($"{damage.Message} The backup {bases[index - 1].Title} and the log behind it take its place.");
+                warn($"{damage.Message} The backup {bases[index - 1].Title} and the log after it are used instead.");
             }
         }
     }

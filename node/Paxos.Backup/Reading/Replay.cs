@@ -6,17 +6,17 @@ using Paxos.Protocol.Store.Engine;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Loads a base of a history, and applies the log behind it. Every call may throw <see cref="BackupException"/>.</summary>
+/// <summary>Loads a base backup of a history, and replays the log after it. Every call may throw <see cref="BackupException"/>.</summary>
 public sealed class Replay
 {
-    // So many names are in memory at once: more than a day's, whose sizes give the progress.
+    // The most segment names held in memory at once, more than a day's. Their sizes are used to report progress.
     private const int SegmentsMax = 100_000;
 
     private readonly History history;
     private readonly ClusterArchive archive;
     private readonly WorkProgress progress;
 
-    /// <param name="spill">Takes large values out of memory; null for temporary files.</param>
+    /// <param name="spill">Where large values are stored on disk; null for temporary files.</param>
     public Replay(History history, BaseName from, WorkProgress progress, ValueSpill? spill = null)
     {
         this.history = history;
@@ -45,8 +45,8 @@ public sealed class Replay
     /// <summary>The missing or damaged slots at which it has stopped.</summary>
     public LogGap? Gap { get; private set; }
 
-    /// <summary>The state of a plan. A damaged base is passed over where an older one leads there too.</summary>
-    /// <param name="warn">Takes sentences about that, and about what the state may lack.</param>
+    /// <summary>Restores the state that a plan describes. A damaged base backup is skipped if an older one can be used.</summary>
+    /// <param name="warn">Receives warnings about skipped backups and writes that may be missing.</param>
     public static Replay Run(RestorePlan plan, WorkProgress progress, Action<string> warn, ValueSpill? spill = null) =>
         new Recovery(plan, progress, warn, spill).Run();
 
@@ -69,7 +69,7 @@ public sealed class Replay
         return IsAtDate(target);
     }
 
-    /// <summary>Reads all of a later base, and compares it with the state, which must be at its slot.</summary>
+    /// <summary>Reads all of a later base backup, and compares it with the state, which must be at its slot.</summary>
     public void Compare(BaseName other)
     {
         var manifest = archive.ReadManifest(other);
@@ -77,24 +77,25 @@ public sealed class Replay
         if (!State.Matches(manifest, header!))
         {
             throw new DamagedArchiveException(
-                $"The backup {other.Title} differs from what {Base.Title} and the log behind it give. Compare the learners by "
-                + "'paxosctl endpoint hashkv', and make a new backup.");
+                $"The backup {other.Title} differs from the result of replaying the log onto {Base.Title}. "
+                + "Compare the learners with 'paxosctl endpoint hashkv', and make a new backup.");
         }
     }
 
-    /// <summary>A sentence about the state so far, for where the log cannot be followed.</summary>
-    internal string Offer() => $"The newest state before it is revision {State.Store.Revision}, of "
-        + $"{Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}: restore that, or a backup behind it.";
+    /// <summary>Describes the state reached so far, for errors about a log that cannot be replayed further.</summary>
+    internal string DescribeLastGoodState() => $"The newest state before it is revision {State.Store.Revision}, of "
+        + $"{Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}: restore that, or a later backup.";
 
     private bool IsAt(RecoveryTarget target) =>
-        State.AppliedTo >= target.Most || (State.AppliedTo >= target.Least && State.Store.Revision >= target.Revision);
+        State.AppliedTo >= target.SlotMax || (State.AppliedTo >= target.SlotMin && State.Store.Revision >= target.Revision);
 
-    // Whatever is missing then lies behind the target.
-    private bool IsAtDate(RecoveryTarget target) => State.AppliedTo >= target.Least && Date == target.At;
+    // If true, any missing slots are after the target.
+    private bool IsAtDate(RecoveryTarget target) => State.AppliedTo >= target.SlotMin && Date == target.At;
 
     private IEnumerable<(SegmentName Name, SegmentName[] Overlaps)> TakeNeeded(LogWalk walk, RecoveryTarget target)
     {
-        var last = target.Most ?? history.Bases.FirstOrDefault(name => name.Slot > target.Least && name.Revision >= target.Revision)?.Slot;
+        var last = target.SlotMax
+            ?? history.Bases.FirstOrDefault(name => name.Slot > target.SlotMin && name.Revision >= target.Revision)?.Slot;
         foreach (var segment in walk.ListSegments())
         {
             yield return segment;
@@ -120,14 +121,14 @@ public sealed class Replay
         catch (DamagedArchiveException damage)
         {
             Gap = new LogGap(new(State.AppliedTo.Next, segments.First(it => it.Name.Last > State.AppliedTo).Name.Last), IsLoss: true);
-            throw new DamagedArchiveException($"{damage.Message} {Offer()}");
+            throw new DamagedArchiveException($"{damage.Message} {DescribeLastGoodState()}");
         }
     }
 
     private IReadOnlyList<DatedBatch> Read(SegmentName name, SegmentName[] overlaps) =>
         Array.Find(overlaps, other => archive.Contradict(name, other)) is { } rival
             ? throw new DamagedArchiveException(
-                $"{archive.PathOf(name)} and {rival} have different logs: copies of the cluster have run beside each other.")
+                $"{archive.PathOf(name)} and {rival} have different logs: copies of the cluster have run at the same time.")
             : archive.ReadSegment(name);
 
     private IEnumerable<SnapshotChunk> ReadChunks(BaseName name, SnapshotManifest manifest)
@@ -164,7 +165,7 @@ public sealed class Replay
             Date = date;
             try
             {
-                State.Apply(batch, slot <= target.Least ? long.MaxValue : target.Revision ?? long.MaxValue);
+                State.Apply(batch, slot <= target.SlotMin ? long.MaxValue : target.Revision ?? long.MaxValue);
             }
             catch (EncodingException failure)
             {

@@ -4,26 +4,26 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>In which history a <see cref="RestorePoint"/> lies, and where. It is made of listings alone.</summary>
-/// <param name="Targets">One, unless there is <see cref="Doubt"/>.</param>
+/// <summary>The history and log position that a <see cref="RestorePoint"/> resolves to, computed from listings alone.</summary>
+/// <param name="Targets">One, unless there is <see cref="Ambiguity"/>.</param>
 public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyList<RecoveryTarget> Targets)
 {
-    // Even an idle cluster logs something every 20 s, so a shorter silence hides no more than the last upload does.
+    // Even an idle cluster logs something every 20 s, so a point this soon after the last write is still accepted.
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
 
-    /// <inheritdoc cref="DateLookup.Doubt"/>
-    public ClockStep? Doubt { get; init; }
+    /// <inheritdoc cref="DateLookup.Ambiguity"/>
+    public ClockStep? Ambiguity { get; init; }
 
-    /// <summary>For an earlier timeline of the one that is meant: the last slot that both are known to have.</summary>
+    /// <summary>If the point is on an ancestor of the requested timeline: the last slot that both are known to share.</summary>
     public Slot? SharedTo { get; init; }
 
-    /// <summary>The highest revision of any base in the archive. Clients may have seen it, also in another cluster.</summary>
+    /// <summary>The highest revision of any base backup in the archive. Clients may have seen it, also in another cluster.</summary>
     public long HighestRevision { get; init; }
 
     /// <summary>Whether the point is later than the last upload, so that writes before it may be missing.</summary>
-    public bool IsBeyondEnd => Doubt is null && Targets[0].Most is null && Point.At > History.LastWrite;
+    public bool IsBeyondEnd => Ambiguity is null && Targets[0].SlotMax is null && Point.At > History.LastWrite;
 
-    /// <param name="now">Shows dates that are in the future.</param>
+    /// <param name="now">The current time, to detect dates in the future.</param>
     /// <exception cref="BackupException">The archive has no such state, or more than one.</exception>
     public static RestorePlan Make(Archive archive, RestorePoint point, DateTimeOffset? now = null)
     {
@@ -36,11 +36,11 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
         {
             var chains = lineage.SelectMany(history => Chain.ListAll(history.Archive)).ToList();
             throw new BackupException(
-                $"{archive.Url} has no state {point}. Choose a moment {string.Join(", or ", chains.Select(Describe))}."
+                $"{archive.Url} has no state {point}. Choose a point in time {string.Join(", or ", chains.Select(Describe))}."
                 + string.Concat(chains.Where(chain => chain.Gap is not null).Select(chain => $" {chain.GapText}")));
         }
 
-        // Timelines use the same revisions for different writes. A date is clear unless its state must be in a certain cluster's past.
+        // Timelines reuse revisions for different writes. A date is unambiguous, unless it must be in a given cluster's past.
         var later = lineage.TakeWhile(it => it != plan.History).Where(it => it.Id.ClusterId == plan.History.Id.ClusterId);
         return plan with
         {
@@ -60,7 +60,7 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
         clusterId is { } id && archive.ListClusters() is { Count: > 0 } others && !others.Contains(id)
             ? $"{archive.Url} has nothing of cluster {id:x16}, only of {string.Join(", ", others.Select(it => $"{it:x16}"))}. "
                 + "Name one of those."
-            : $"{archive.Url} has no backup. Check the URL: it is the one that the learners have, above the folders cluster-ID.");
+            : $"{archive.Url} has no backup. Check the URL: it must be the learners' archive URL, the parent of the cluster-ID folders.");
 
     private static string Describe(Chain chain) =>
         $"{chain.Window} (cluster {chain.Archive.Id}, from revision {chain.Bases[0].Revision} on)";
@@ -70,11 +70,11 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
         var slot = point.Backup is { } title ? lineage[0].Bases.First(name => name.Title == title).Slot : point.Slot;
         var target = point.Revision is null && slot is { } exact
             ? RecoveryTarget.Of(exact)
-            : new RecoveryTarget { Least = slot ?? Slot.None, Revision = point.Revision };
+            : new RecoveryTarget { SlotMin = slot ?? Slot.None, Revision = point.Revision };
 
         // Each cluster counts its own slots.
         return lineage.Where(history => slot is null || history.Id.ClusterId == lineage[0].Id.ClusterId)
-            .Where(history => target.FindBases(history.Bases).Count > 0 && target.Least <= history.End)
+            .Where(history => target.FindBases(history.Bases).Count > 0 && target.SlotMin <= history.End)
             .Select(history => new RestorePlan(point, history, [target])).FirstOrDefault();
     }
 
@@ -85,10 +85,10 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
         foreach (var history in lineage.Where(history => history.Bases.Count > 0))
         {
             var index = new DateIndex(history.Archive.ListSteps(), history.Bases[0], history.End, history.LastWrite!.Value, now);
-            var (targets, doubt) = index.Find(at, beyondEnd);
+            var (targets, ambiguity) = index.Find(at, beyondEnd);
             if (targets.Where(target => target.FindBases(history.Bases).Count > 0).ToList() is [_, ..] reachable)
             {
-                plans.Add(new RestorePlan(point, history, reachable) { Doubt = doubt });
+                plans.Add(new RestorePlan(point, history, reachable) { Ambiguity = ambiguity });
             }
         }
 

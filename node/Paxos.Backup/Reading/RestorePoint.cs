@@ -5,7 +5,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>Which state of an archive is meant. Without a moment, a revision or a slot it is the newest.</summary>
+/// <summary>The recovery point that a user requests from an archive. With no time, revision or slot, it is the newest state.</summary>
 public sealed record RestorePoint
 {
     public const string Forms =
@@ -15,7 +15,7 @@ public sealed record RestorePoint
 
     public uint? Timeline { get; init; }
 
-    /// <summary>The history of the cluster that a command has asked. It is meant unless another one is named.</summary>
+    /// <summary>The history of the running cluster that the command is connected to. It is the default if no other is named.</summary>
     public HistoryId? Running { get; init; }
 
     /// <summary>The chain hash at <see cref="Slot"/>, which tells the cluster's timelines apart.</summary>
@@ -23,7 +23,7 @@ public sealed record RestorePoint
 
     public DateTimeOffset? At { get; init; }
 
-    /// <summary>With <see cref="Slot"/>: that slot whole, and then on to this revision.</summary>
+    /// <summary>With <see cref="Slot"/>: replay through that slot, then continue to this revision.</summary>
     public long? Revision { get; init; }
 
     public Slot? Slot { get; init; }
@@ -35,7 +35,7 @@ public sealed record RestorePoint
         new() { ClusterId = origin.ClusterId, Slot = origin.Slot, Revision = origin.Revision, Hash = new ChainHash(origin.Hash) };
 
     /// <summary>Reads what <see cref="ToString"/> writes.</summary>
-    /// <exception cref="BackupException">It has another form.</exception>
+    /// <exception cref="BackupException">The text is malformed.</exception>
     public static RestorePoint Parse(string text)
     {
         var point = new RestorePoint();
@@ -63,7 +63,8 @@ public sealed record RestorePoint
         ClusterId is { } id ? $"cluster={id:x16}" : null,
         Timeline is { } timeline ? $"timeline={timeline:x8}" : null,
         At is { } at ? $"at={at.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.FFF'Z'}" : null,
-        Revision is { } revision ? $"revision={revision}" : Slot is { } slot ? $"slot={slot}" : null,
+        Revision is { } revision ? $"revision={revision}" : null,
+        Revision is null && Slot is { } slot ? $"slot={slot}" : null,
         Backup is null ? null : $"backup={Backup}",
     }.OfType<string>());
 

@@ -7,8 +7,8 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Backup.Reading;
 
 /// <summary>
-/// Value files for a replay outside any node, in the folder for temporary files. They have no names, so they go with the process, however
-/// that ends. For one thread at a time.
+/// Temporary files that hold large values during a replay outside a node. They are unlinked at once, so they disappear however the process
+/// exits. Not thread-safe.
 /// </summary>
 public sealed class ScratchValues : IValueFiles
 {
@@ -49,8 +49,8 @@ public sealed class ScratchValues : IValueFiles
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new BackupException(
-                $"Large values wait in {Path.GetTempPath()} while the backup is read, and that fails: {failure.Message.TrimEnd('.')}. Set "
-                + "TMPDIR to a folder with room for twice the store.",
+                $"Large values cannot be stored in {Path.GetTempPath()} while the backup is read: {failure.Message.TrimEnd('.')}. "
+                + "Set TMPDIR to a folder with free space for twice the store.",
                 failure);
         }
     }

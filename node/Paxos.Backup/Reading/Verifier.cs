@@ -5,26 +5,29 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Reading;
 
 /// <summary>What a verification has found.</summary>
-/// <param name="Proven">How many bases are, byte for byte, what the base before and the log give.</param>
-/// <param name="Revisions">How many were replayed.</param>
+/// <param name="Proven">How many base backups match, byte for byte, a replay of the log onto the previous backup.</param>
+/// <param name="Revisions">How many revisions were replayed.</param>
 /// <param name="Damage">A sentence for each object that is damaged or missing.</param>
 public sealed record Verification(int Proven, long Revisions, IReadOnlyList<string> Damage)
 {
     public HistoryId History { get; init; }
 
-    /// <summary>For people.</summary>
+    /// <summary>The result as text for the user.</summary>
     public string Describe(TimeSpan took) => (Damage.Count > 0 ? string.Join('\n', Damage)
         : $"The archive is good. Revisions replayed: {Revisions}, in {took.TotalSeconds:0.0} s. Backups proven by the log: {Proven}.")
         + $" Cluster: {History}.";
 }
 
-/// <summary>Replays a history and compares each base with the result. After damage it goes on from the next base that is whole.</summary>
+/// <summary>
+/// Verifies an archive: replays a history's log and compares each base backup with the result. After damage it continues from the next
+/// intact backup.
+/// </summary>
 public sealed class Verifier
 {
     private readonly History history;
     private readonly WorkProgress progress;
     private readonly List<(CheckKind Kind, SlotRange Slots, string Sentence)> damage = [];
-    private readonly List<(CheckKind Kind, SlotRange Slots)> whole = [];
+    private readonly List<(CheckKind Kind, SlotRange Slots)> intact = [];
     private Replay? replay;
     private int proven;
     private long revisions;
@@ -35,8 +38,8 @@ public sealed class Verifier
         this.progress = progress;
     }
 
-    /// <summary>Verifies a history, and notes the result there, so that its cluster learns of it.</summary>
-    /// <param name="point">May name the history, and one backup to check with the way there from the one before.</param>
+    /// <summary>Verifies a history and records the result in the archive, where the cluster reads it.</summary>
+    /// <param name="point">May select the history, and a single backup to check along with the log since the previous one.</param>
     /// <exception cref="BackupException">The archive cannot be read.</exception>
     public static Verification Run(Archive archive, RestorePoint point, TimeProvider time, WorkProgress progress, Action<string> warn)
     {
@@ -45,26 +48,26 @@ public sealed class Verifier
         var from = only?.Slot ?? history.Bases[0].Slot.Previous;
         var check = new CheckName(from, only?.Slot ?? history.End, time.GetUtcNow(), CheckKind.Started);
         var verifier = new Verifier(history, progress);
-        TryNote(() => history.Archive.WriteCheck(check), _ => { });
+        TryRecord(() => history.Archive.WriteCheck(check), _ => { });
         try
         {
             verifier.Verify(only);
         }
         catch (BackupException)
         {
-            TryNote(() => history.Archive.WriteCheck(check with { Kind = CheckKind.Failed }), warn);
+            TryRecord(() => history.Archive.WriteCheck(check with { Kind = CheckKind.Failed }), warn);
             throw;
         }
 
-        TryNote(() => verifier.NoteResult(check, time.GetUtcNow()), warn);
+        TryRecord(() => verifier.RecordResult(check, time.GetUtcNow()), warn);
         return new Verification(verifier.proven, verifier.revisions, verifier.damage.ConvertAll(it => it.Sentence))
         {
             History = history.Id,
         };
     }
 
-    // Whoever verifies may only have the right to read.
-    private static void TryNote(Action write, Action<string> warn)
+    // The verifier may have read-only access.
+    private static void TryRecord(Action write, Action<string> warn)
     {
         try
         {
@@ -72,7 +75,7 @@ public sealed class Verifier
         }
         catch (BackupException failure)
         {
-            warn($"The result is not noted in the archive: {failure.Message}");
+            warn($"The result could not be recorded in the archive: {failure.Message}");
         }
     }
 
@@ -104,7 +107,7 @@ public sealed class Verifier
             replay?.Compare(name);
             proven += replay is null ? 0 : 1;
             replay ??= new Replay(history, name, progress);
-            whole.Add((CheckKind.DamagedBackup, slots));
+            intact.Add((CheckKind.DamagedBackup, slots));
         }
         catch (DamagedArchiveException failure)
         {
@@ -119,13 +122,15 @@ public sealed class Verifier
             return;
         }
 
-        var (first, before) = (current.State.AppliedTo.Next, current.State.Store.Revision);
+        var first = current.State.AppliedTo.Next;
+        var before = current.State.Store.Revision;
         try
         {
             replay = current.ApplyTo(target) ? current : null;
             if (current.Gap is { IsLoss: true } gap)
             {
-                damage.Add((CheckKind.DamagedLog, gap.Slots, $"{gap.Describe(history.Id, current.Date)} {current.Offer()}"));
+                damage.Add(
+                    (CheckKind.DamagedLog, gap.Slots, $"{gap.Describe(history.Id, current.Date)} {current.DescribeLastGoodState()}"));
             }
         }
         catch (DamagedArchiveException failure)
@@ -134,11 +139,11 @@ public sealed class Verifier
             replay = null;
         }
 
-        whole.Add((CheckKind.DamagedLog, new SlotRange(first, current.State.AppliedTo)));
+        intact.Add((CheckKind.DamagedLog, new SlotRange(first, current.State.AppliedTo)));
         revisions += current.State.Store.Revision - before;
     }
 
-    private void NoteResult(CheckName started, DateTimeOffset now)
+    private void RecordResult(CheckName started, DateTimeOffset now)
     {
         var archive = history.Archive;
         var known = archive.ListChecks().FindAll(check => check.IsDamage);
@@ -148,6 +153,6 @@ public sealed class Verifier
         }
 
         archive.WriteCheck(started with { Date = now, Kind = damage.Count == 0 ? CheckKind.Good : CheckKind.Bad });
-        known.FindAll(check => whole.Exists(it => it.Kind == check.Kind && it.Slots.Contains(check.To))).ForEach(archive.DeleteCheck);
+        known.FindAll(check => intact.Exists(it => it.Kind == check.Kind && it.Slots.Contains(check.To))).ForEach(archive.DeleteCheck);
     }
 }

@@ -3,7 +3,7 @@ using Paxos.Api.Text;
 
 namespace Paxos.Backup.Reading;
 
-/// <summary>How far long work has come, as a sentence with bytes, rate and the time left.</summary>
+/// <summary>Tracks the progress of a long operation, and formats it with bytes, rate and time remaining.</summary>
 /// <param name="report">Is called often, and decides itself when to show <see cref="ToString"/>.</param>
 public sealed class WorkProgress(Action<WorkProgress> report)
 {
@@ -18,12 +18,20 @@ public sealed class WorkProgress(Action<WorkProgress> report)
 
     /// <param name="totalBytes">0 if it is not known.</param>
     /// <param name="itemUnit">What is counted beside bytes, such as <c>keys</c>.</param>
-    public void Begin(string name, long totalBytes, string itemUnit = "") =>
-        (step, unit, startedAt, total, done, items) = (name, itemUnit, TimeProvider.System.GetTimestamp(), totalBytes, 0, 0);
+    public void Begin(string name, long totalBytes, string itemUnit = "")
+    {
+        step = name;
+        unit = itemUnit;
+        startedAt = TimeProvider.System.GetTimestamp();
+        total = totalBytes;
+        done = 0;
+        items = 0;
+    }
 
     public void Add(long bytes, long count = 0)
     {
-        (done, items) = (done + bytes, items + count);
+        done += bytes;
+        items += count;
         report(this);
     }
 
@@ -32,7 +40,7 @@ public sealed class WorkProgress(Action<WorkProgress> report)
         var elapsed = TimeProvider.System.GetElapsedTime(startedAt);
         var rate = items > 0 ? string.Create(CultureInfo.InvariantCulture, $", {items / elapsed.TotalSeconds:N0} {unit} a second") : "";
 
-        // The first bytes say little about the rest.
+        // An estimate from the first bytes would be unreliable.
         var left = done > 0 && done < total && elapsed.TotalSeconds >= 1
             ? $", {DurationText.FormatAge(elapsed * Math.Min(1e6, (total / (double)done) - 1))} left"
             : "";

@@ -9,10 +9,10 @@ public sealed partial record ArchiveLocation(string? Bucket, string Path, string
 {
     public const string Forms = "a folder, or s3://BUCKET/PREFIX with ?endpoint=URL&region=NAME&addressing=virtual where needed";
 
-    /// <summary>Where a request names the bucket: <c>path</c>, or <c>virtual</c> for the host's name. Null if it is not given.</summary>
+    /// <summary>The S3 addressing style, <c>path</c> or <c>virtual</c> (virtual-hosted); null if not given.</summary>
     public string? Addressing { get; init; }
 
-    /// <returns>Null if it is no such URL.</returns>
+    /// <returns>Null if the text is not a valid archive URL.</returns>
     public static ArchiveLocation? Parse(string text)
     {
         if (!text.Contains("://", StringComparison.Ordinal) || text.StartsWith("file:///", StringComparison.Ordinal))
@@ -27,7 +27,8 @@ public sealed partial record ArchiveLocation(string? Bucket, string Path, string
             return null;
         }
 
-        var (endpoint, prefix) = (ValueOf(parts["endpoint"]), parts["prefix"].Value.Trim('/'));
+        var endpoint = ValueOf(parts["endpoint"]);
+        var prefix = parts["prefix"].Value.Trim('/');
         return endpoint is null || IsEndpoint(endpoint)
             ? new ArchiveLocation(parts["bucket"].Value, prefix.Length == 0 ? "" : $"{prefix}/", endpoint, ValueOf(parts["region"]))
             {

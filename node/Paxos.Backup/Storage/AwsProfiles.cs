@@ -2,11 +2,11 @@ using System.Text.RegularExpressions;
 
 namespace Paxos.Backup.Storage;
 
-/// <summary>The settings in AWS's files <c>config</c> and <c>credentials</c>, or in a shell's variables. The last value counts.</summary>
+/// <summary>The settings in AWS's files <c>config</c> and <c>credentials</c>, or in a shell's variables. The last value wins.</summary>
 /// <param name="source">Where they are from, for messages.</param>
 public sealed partial class AwsProfiles(string source)
 {
-    /// <summary>It also has what stands before the first section.</summary>
+    /// <summary>The default profile, which also gets the settings before the first section.</summary>
     public const string Default = "default";
 
     private const string Quoted = """'(?<literal>[^']*)'|"(?<escaped>(\\.|[^"\\])*)(")""";
@@ -18,7 +18,7 @@ public sealed partial class AwsProfiles(string source)
     /// <summary>The profiles that have a setting.</summary>
     public IReadOnlyList<string> Names => [.. sections.Keys.Where(name => name.Split(' ') is not ["services" or "sso-session", _, ..])];
 
-    /// <param name="name">In any case. One that is indented below another is <c>OUTER.INNER</c>.</param>
+    /// <param name="name">Case-insensitive. A nested setting is <c>OUTER.INNER</c>.</param>
     /// <returns>Null if it is absent or empty.</returns>
     public string? Find(string section, string name) =>
         sections.GetValueOrDefault(section)?.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
@@ -69,11 +69,11 @@ public sealed partial class AwsProfiles(string source)
     [GeneratedRegex(@"^\s*\[\s*(profile\s+)?(?<name>[^\]]+?)\s*\]")]
     private static partial Regex Header();
 
-    // A shell takes several on a line, so each match begins where the last one ended.
+    // A shell allows several exports on a line, so each match starts where the last one ended.
     [GeneratedRegex($@"\G(^\s*export\s+|(?!^)[\s;]+(export\s+)?)(?<name>\w+)=({Quoted}|(?<literal>[^\s;]+))")]
     private static partial Regex Export();
 
-    // A comment begins after a space, so a secret may have its mark. Before the name may stand a word such as 'set', or PowerShell's scope.
+    // A comment starts only after a space, so a secret may contain '#' or ';'. The name may follow a word such as 'set', or '$env:'.
     [GeneratedRegex($@"^(?<indent>\s*)([-\w]+\s+)*(\$[Ee]nv:)?(?<name>\w+)\s*[=:](\s*(({Quoted});?|(?<literal>.+?)))??(\s+[#;].*)?$")]
     private static partial Regex Assignment();
 

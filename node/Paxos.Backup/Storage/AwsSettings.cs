@@ -1,6 +1,6 @@
 namespace Paxos.Backup.Storage;
 
-/// <summary>What AWS's variables and profiles say about S3. A variable counts before a profile, as in AWS's own tools.</summary>
+/// <summary>S3 settings from AWS environment variables and profiles. A variable overrides a profile, as in AWS's own tools.</summary>
 public sealed class AwsSettings
 {
     internal const string KeyId = "AWS_ACCESS_KEY_ID";
@@ -11,7 +11,7 @@ public sealed class AwsSettings
 
     /// <param name="readVariable">The environment.</param>
     /// <param name="credentials">A file of variables or profiles, or a folder with a file for each variable, as a mounted Secret.</param>
-    /// <param name="caFile">Has CAs that count beside the usual ones.</param>
+    /// <param name="caFile">A file of CAs to trust in addition to the default ones.</param>
     /// <exception cref="BackupException">A file cannot be read.</exception>
     public AwsSettings(Func<string, string?> readVariable, string? credentials = null, string? caFile = null)
     {
@@ -43,8 +43,8 @@ public sealed class AwsSettings
     internal string? FindVariable(string name) => readVariable(name) is { Length: > 0 } value ? value : null;
 
     /// <param name="service"><c>s3</c> or <c>sts</c>.</param>
-    /// <returns>Null for Amazon's.</returns>
-    /// <exception cref="BackupException">It is no URL of a server.</exception>
+    /// <returns>Null for the default AWS endpoint.</returns>
+    /// <exception cref="BackupException">The configured endpoint is not a valid URL.</exception>
     internal string? FindEndpoint(string service)
     {
         var own = $"AWS_ENDPOINT_URL_{service.ToUpperInvariant()}";
@@ -90,7 +90,7 @@ public sealed class AwsSettings
     private string? FindSetting(string name) => Given?.Find(name) ?? Shared.Find(name);
 }
 
-/// <summary>One profile, beside the others that it may refer to.</summary>
+/// <summary>One profile, together with the others that it may refer to.</summary>
 internal sealed record AwsProfile(AwsProfiles All, string Name)
 {
     public bool Exists => All.Names.Contains(Name);
@@ -100,6 +100,6 @@ internal sealed record AwsProfile(AwsProfiles All, string Name)
     public string? FindEndpoint(string service) =>
         All.Find($"services {Find("services")}", $"{service}.endpoint_url") ?? Find("endpoint_url");
 
-    /// <summary>As the subject of a sentence.</summary>
+    /// <summary>Names the profile at the start of a message.</summary>
     public override string ToString() => All.Names is [] or [AwsProfiles.Default] ? All.Source : $"The profile '{Name}' of {All.Source}";
 }

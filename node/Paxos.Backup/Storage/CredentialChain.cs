@@ -4,18 +4,18 @@ using Amazon.Util;
 namespace Paxos.Backup.Storage;
 
 /// <summary>
-/// Chooses the source of credentials, in the order of AWS's library. Its own chain finds the token service by reflection, which native
-/// programs lack, and goes on to the machine's role when a source is set up wrongly.
+/// Selects the source of credentials, in the AWS SDK's order. The SDK's own chain is not used: it finds STS by reflection, which Native AOT
+/// lacks, and falls back to the instance role when a source is misconfigured.
 /// </summary>
 internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
 {
     private const string Keys = $"{AwsSettings.KeyId} and {AwsSettings.Secret}";
 
-    // These outlive an opening of the archive, so that they outlast a short outage of their servers.
+    // Static, so that cached credentials survive reopening the archive during a short outage of their servers.
     private static readonly Lazy<AWSCredentials> Container = new(() => new GenericContainerCredentials());
     private static readonly InstanceRoleCredentials Instance = new();
 
-    /// <exception cref="BackupException">The source that counts is incomplete, or not supported.</exception>
+    /// <exception cref="BackupException">The selected source is incomplete, or not supported.</exception>
     public AWSCredentials Find()
     {
         if (settings.Given is { } given)
@@ -32,8 +32,8 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
             : null;
 
     private static BackupException Absent(AwsProfile profile) => new(
-        $"There is no profile '{profile.Name}' in {profile.All.Source}. Let AWS_PROFILE, or a role's source_profile, name one of those "
-        + $"that are there: {string.Join(", ", profile.All.Names.DefaultIfEmpty("none"))}.");
+        $"There is no profile '{profile.Name}' in {profile.All.Source}. Set AWS_PROFILE, or the role's source_profile, to an existing "
+        + $"profile: {string.Join(", ", profile.All.Names.DefaultIfEmpty("none"))}.");
 
     private AWSCredentials? FindWebIdentity()
     {
@@ -43,7 +43,8 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
         }
 
         var role = settings.FindVariable("AWS_ROLE_ARN")
-            ?? throw new BackupException($"AWS_WEB_IDENTITY_TOKEN_FILE is {file}, and needs AWS_ROLE_ARN beside it. Name the role there.");
+            ?? throw new BackupException($"AWS_WEB_IDENTITY_TOKEN_FILE is {file}, which also needs AWS_ROLE_ARN. "
+                + "Set that to the role to assume.");
         return tokens.AssumeWithToken(new RoleSession(role, settings.FindVariable("AWS_ROLE_SESSION_NAME")), file);
     }
 
@@ -105,24 +106,35 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
         return tokens.Assume(session, source, profile.Find("external_id"));
     }
 
-    private static int? ReadDuration(AwsProfile profile) => profile.Find("duration_seconds") is not { } text ? null
-        : int.TryParse(text, out var seconds) ? seconds
-        : throw new BackupException($"{profile} must have a whole number in duration_seconds. It is '{text}'.");
+    private static int? ReadDuration(AwsProfile profile)
+    {
+        if (profile.Find("duration_seconds") is not { } text)
+        {
+            return null;
+        }
+
+        if (int.TryParse(text, out var seconds))
+        {
+            return seconds;
+        }
+
+        throw new BackupException($"{profile} must have a whole number in duration_seconds. It is '{text}'.");
+    }
 
     private static void RefuseLogins(AwsProfile profile, string[] names)
     {
         if (Array.Find(names, name => profile.Find(name) is not null) is { } login)
         {
             throw new BackupException(
-                $"{profile} has {login}, and a person's login is not supported. Set the variables that 'aws configure "
-                + "export-credentials --format env' prints.");
+                $"{profile} has {login}, but interactive login is not supported. "
+                + "Set the variables that 'aws configure export-credentials --format env' prints.");
         }
     }
 
     // The library's own provider starts a timer which blocks the thread pool.
     private sealed class InstanceRoleCredentials : RefreshingAWSCredentials
     {
-        // Their own date is not used: a machine may get another role at any time, and AWS honours expired ones during an outage.
+        // Their expiry date is not used: a machine may get another role at any time, and AWS honours expired ones during an outage.
         private static readonly TimeSpan RenewalInterval = TimeSpan.FromMinutes(2);
 
         protected override CredentialsRefreshState GenerateNewCredentials()

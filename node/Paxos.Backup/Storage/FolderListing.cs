@@ -9,7 +9,9 @@ internal static class FolderListing
 
     private static readonly EnumerationOptions Everything = new() { AttributesToSkip = 0, IgnoreInaccessible = false };
 
-    /// <summary>The first names after one, as <see cref="IObjectStore.List"/> has them. No more are in memory at any time.</summary>
+    /// <summary>
+    /// The first names after a given one, in the format of <see cref="IObjectStore.List"/>. Only one page is held in memory.
+    /// </summary>
     public static string[] ReadPage(string path, string after, int count)
     {
         var page = new PriorityQueue<string, string>(LastFirst);

@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Paxos.Backup.Storage;
 
-/// <summary>Objects as files below a folder, which only their owner reads. Several processes may write there at once.</summary>
+/// <summary>An object store in a folder, with files that only their owner can read. Several processes may write to it at once.</summary>
 public sealed partial class FolderStore(string root) : IObjectStore
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
@@ -83,8 +83,9 @@ public sealed partial class FolderStore(string root) : IObjectStore
 
     public void Delete(string name) => Run("deleted", name, path =>
     {
-        // S3 has no folders, so none stays empty here. Drafts of killed writers go on the same occasion.
-        var (folder, drafts) = (new DirectoryInfo(Path.GetDirectoryName(path)!), new DirectoryInfo(Path.Combine(root, Unfinished)));
+        // Empty folders are removed to match S3, which has none. Temporary files of killed writers are cleaned up too.
+        var folder = new DirectoryInfo(Path.GetDirectoryName(path)!);
+        var drafts = new DirectoryInfo(Path.Combine(root, Unfinished));
         FileInfo[] files = [new(path), .. drafts.Exists ? drafts.GetFiles().Where(IsAbandoned) : []];
         Array.ForEach(Array.FindAll(files, file => file.Exists), file => file.Delete());
         for (var depth = name.Count('/'); depth > 0 && folder.Exists && !folder.EnumerateFileSystemInfos().Any(); depth--)
@@ -114,7 +115,7 @@ public sealed partial class FolderStore(string root) : IObjectStore
         return path;
     }
 
-    // .NET opens no folder. Some network file systems sync none, and make a name durable by themselves.
+    // .NET cannot open a directory. Some network file systems cannot sync one, but make names durable on their own.
     private static void SyncFolder(string path)
     {
         const int CloseOnExec = 0x80000;
@@ -145,7 +146,7 @@ public sealed partial class FolderStore(string root) : IObjectStore
         _ => $"Check that {root} is a folder that is mounted, has space, and belongs to this program's user.",
     };
 
-    private TResult Run<TResult>(string verb, string name, Func<string, TResult> call)
+    private TResult Run<TResult>(string action, string name, Func<string, TResult> call)
     {
         try
         {
@@ -154,7 +155,7 @@ public sealed partial class FolderStore(string root) : IObjectStore
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new BackupException(
-                $"{Path.Combine(root, name)} cannot be {verb}: {failure.Message.TrimEnd('.')}. {Advise(failure)}", failure);
+                $"{Path.Combine(root, name)} cannot be {action}: {failure.Message.TrimEnd('.')}. {Advise(failure)}", failure);
         }
     }
 
@@ -162,7 +163,7 @@ public sealed partial class FolderStore(string root) : IObjectStore
     private static partial int Open(string path, int flags);
 }
 
-/// <summary>No object that a learner writes is larger, so nothing larger is read into memory.</summary>
+/// <summary>The size limit of archive objects. Learners write nothing larger, so nothing larger is read into memory.</summary>
 public static class ObjectSize
 {
     public const int BytesMax = 32 << 20;

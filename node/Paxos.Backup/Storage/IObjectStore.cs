@@ -1,9 +1,9 @@
 namespace Paxos.Backup.Storage;
 
-/// <summary>Where an archive's objects are. Names have slashes. Every call may throw <see cref="BackupException"/>.</summary>
+/// <summary>The storage behind an archive: a folder or an S3 bucket. Every call may throw <see cref="BackupException"/>.</summary>
 public interface IObjectStore : IDisposable
 {
-    /// <summary>Whether calls are free of charge, and the store looks empty while its volume is not mounted.</summary>
+    /// <summary>Whether this is a folder: requests cost nothing, and it looks empty while its volume is not mounted.</summary>
     public bool IsFolder => false;
 
     /// <summary>Whether several threads may read at once.</summary>
@@ -15,7 +15,7 @@ public interface IObjectStore : IDisposable
     /// <returns>Null if there is no such object.</returns>
     public byte[]? Read(string name);
 
-    /// <summary>The names directly in a folder, in ordinal order, without the folder's. Those of folders end with a slash.</summary>
+    /// <summary>The names directly in a folder, in ordinal order, relative to it. Subfolders end with a slash.</summary>
     /// <param name="folder">Ends with a slash, or is empty.</param>
     /// <param name="after">Only later names.</param>
     /// <returns>Read page by page while it is enumerated.</returns>

@@ -11,7 +11,7 @@ internal sealed class S3Credentials(CredentialChain chain) : AWSCredentials
     private readonly Lazy<AWSCredentials> source = new(chain.Find);
     private volatile ImmutableCredentials? current;
 
-    /// <summary>Asks a provider on this thread, which blocks meanwhile.</summary>
+    /// <summary>Gets credentials from a provider, blocking the calling thread.</summary>
     public static ImmutableCredentials Fetch(AWSCredentials provider)
     {
         if (provider is RefreshingAWSCredentials expiring)

@@ -6,7 +6,7 @@ using Amazon.S3.Model;
 
 namespace Paxos.Backup.Storage;
 
-/// <summary>Objects in a bucket of S3, or of a store that speaks its protocol.</summary>
+/// <summary>An object store in a bucket of S3 or an S3-compatible service.</summary>
 public sealed class S3Store : IObjectStore
 {
     /// <summary>For one call with its retries. An object of 8 MiB needs 140 KiB a second.</summary>
@@ -68,7 +68,7 @@ public sealed class S3Store : IObjectStore
 
     public byte[]? Read(string name) => Run("read", name, async limit =>
     {
-        // The library repeats a request, but not the reading of a body that was cut.
+        // The SDK retries a request, but not the reading of a truncated body.
         for (var attempt = 1; ; attempt++)
         {
             try
@@ -114,7 +114,7 @@ public sealed class S3Store : IObjectStore
             request.ContinuationToken = page.IsTruncated == true ? page.NextContinuationToken : null;
             var names = keys.Union(page.CommonPrefixes ?? []).Where(key => key.Length > prefix.Length).Select(key => key[prefix.Length..]);
 
-            // S3 lists the folder in StartAfter again, because its objects sort behind it.
+            // S3 lists the folder in StartAfter again, because its objects sort after it.
             foreach (var name in names.Where(name => string.CompareOrdinal(name, after) > 0).Order(StringComparer.Ordinal))
             {
                 yield return name;
@@ -136,17 +136,19 @@ public sealed class S3Store : IObjectStore
         transport.Dispose();
     }
 
-    // The library takes any XML for an empty listing. A short or unordered one would pass for an archive that lacks objects.
+    // The SDK parses any XML as an empty listing. A truncated or unordered listing would look like an archive with missing objects.
     private static string? FindFlaw(ListObjectsV2Response page, List<string> keys, string lastKey) => page switch
     {
-        { IsTruncated: null, Name: null } => "the answer is no listing. Check that the endpoint is that of S3, and not a web page.",
-        { IsTruncated: true, NextContinuationToken: null or "" } => "the server names no next page. Use one that has ListObjectsV2.",
+        { IsTruncated: null, Name: null } => "the response is not a bucket listing. "
+            + "Check that the endpoint is that of S3, and not a web page.",
+        { IsTruncated: true, NextContinuationToken: null or "" } => "the server sent no continuation token. "
+            + "Use a server that supports ListObjectsV2.",
         _ when keys is [var first, ..] && string.CompareOrdinal(first, lastKey) <= 0 =>
             "the server does not list names in order. Use a general purpose bucket.",
         _ => null,
     };
 
-    private TResult Run<TResult>(string verb, string name, Func<CancellationToken, Task<TResult>> call)
+    private TResult Run<TResult>(string action, string name, Func<CancellationToken, Task<TResult>> call)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
@@ -157,10 +159,10 @@ public sealed class S3Store : IObjectStore
         }
         catch (Exception failure) when (failure is not (BackupException or OutOfMemoryException))
         {
-            // Whatever the library or the other side does, it must not end a node.
+            // No failure of the SDK or the server may crash a node.
             cancellationToken.ThrowIfCancellationRequested();
             var reason = S3Failures.Explain(failure, server, location.Bucket!);
-            throw new BackupException($"s3://{location.Bucket}/{location.Path}{name} cannot be {verb}: {reason}", failure);
+            throw new BackupException($"s3://{location.Bucket}/{location.Path}{name} cannot be {action}: {reason}", failure);
         }
     }
 }

@@ -19,8 +19,8 @@ internal sealed class S3Transport(TimeSpan connectTimeout, SslClientAuthenticati
 
     private readonly HttpClient client = new(new BufferingHandler(connectTimeout, trust)) { Timeout = Timeout.InfiniteTimeSpan };
 
-    /// <summary>Lets a client of the library send through this.</summary>
-    /// <param name="endpoint">Null for Amazon's.</param>
+    /// <summary>Configures an SDK client to use this transport.</summary>
+    /// <param name="endpoint">Null for the default AWS endpoint.</param>
     public void Configure(ClientConfig config, string? endpoint, string? region)
     {
         config.HttpClientFactory = this;

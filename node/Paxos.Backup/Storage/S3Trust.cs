@@ -5,7 +5,9 @@ using Paxos.Api.Certificates;
 
 namespace Paxos.Backup.Storage;
 
-/// <summary>Which servers are trusted. AWS's bundle replaces the system's CAs, as in its own tools; a private CA adds to either.</summary>
+/// <summary>
+/// Builds the TLS trust for S3. AWS's bundle replaces the system's CAs, as in its own tools; a private CA adds to either.
+/// </summary>
 internal static class S3Trust
 {
     /// <exception cref="BackupException">A file cannot be read, or has no certificate.</exception>
@@ -32,7 +34,8 @@ internal static class S3Trust
             return [];
         }
 
-        var refusal = $"{path} must have whole certificates as PEM, each from -----BEGIN CERTIFICATE----- on. Give the CA's certificate.";
+        var refusal = $"{path} must contain complete PEM certificates, each starting with -----BEGIN CERTIFICATE-----. "
+            + "Give the CA's certificate.";
         try
         {
             var certificates = new X509Certificate2Collection();

@@ -13,13 +13,13 @@ public static class SecretText
     {
         try
         {
-            // A pipe or a device tells no length.
+            // A pipe or a device reports no length.
             using var file = File.OpenRead(path);
             var bytes = new byte[(file is { CanSeek: true, Length: > 0 and < BytesMax } ? file.Length : BytesMax) + 1];
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
             return length < bytes.Length && TextFile.TryRead(bytes.AsSpan(0, length), out var text, out _)
                 ? text
-                : throw new BackupException($"{path} must be a text of at most {BytesMax >> 20} MiB. Give the right file.");
+                : throw new BackupException($"{path} must be a text file of at most {BytesMax >> 20} MiB. Give the right file.");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -28,7 +28,7 @@ public static class SecretText
         }
     }
 
-    /// <summary>The lines that have more than a comment, without that, and with their numbers.</summary>
+    /// <summary>The non-empty lines with their line numbers, after comments are removed.</summary>
     /// <exception cref="BackupException">The file cannot be read.</exception>
     public static List<(int Number, string Text)> ReadLines(string path) =>
     [

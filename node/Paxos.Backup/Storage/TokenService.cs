@@ -4,7 +4,7 @@ using Amazon.SecurityToken.Model;
 
 namespace Paxos.Backup.Storage;
 
-/// <summary>A role to assume. What is null has its default.</summary>
+/// <summary>A role to assume. Null fields use their defaults.</summary>
 internal sealed record RoleSession(string Role, string? Name, int? DurationSeconds = null);
 
 /// <summary>AWS's Security Token Service, which gives a role's temporary credentials. It is called as S3 is, with the same CAs.</summary>
@@ -26,7 +26,7 @@ internal sealed class TokenService(AwsSettings settings, string? region, S3Trans
             (await client.AssumeRoleWithWebIdentityAsync(request, limit)).Credentials);
     });
 
-    /// <param name="source">Who asks for the role.</param>
+    /// <param name="source">The credentials that assume the role.</param>
     public AWSCredentials Assume(RoleSession session, AWSCredentials source, string? externalId) => new RoleCredentials(() =>
     {
         var request = new AssumeRoleRequest
@@ -54,7 +54,7 @@ internal sealed class TokenService(AwsSettings settings, string? region, S3Trans
             using var client = new AmazonSecurityTokenServiceClient(caller, config);
             return call(client, limit.Token).GetAwaiter().GetResult() is { AccessKeyId: not null, Expiration: not null } credentials
                 ? credentials
-                : throw new InvalidDataException("the answer has no credentials");
+                : throw new InvalidDataException("the response has no credentials");
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {

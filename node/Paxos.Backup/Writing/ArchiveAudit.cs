@@ -5,15 +5,15 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// What a history really has of the way to its newest state. It lists only what lies behind the newest base, so its cost does not grow with
-/// the archive's age.
+/// Checks that the archive has the objects needed to restore a history's newest state. It lists only the log after the newest base backup,
+/// so its cost does not grow with the archive's age.
 /// </summary>
 internal sealed class ArchiveAudit
 {
     private readonly ClusterArchive history;
     private readonly IReadOnlySet<(SegmentName, SegmentName)> compared;
 
-    /// <param name="knownBase">A base that the cluster has logged as its own.</param>
+    /// <param name="knownBase">A base backup that the cluster has logged as its own.</param>
     /// <param name="compared">The <see cref="EqualOverlaps"/> of the audit before, which are not read again.</param>
     /// <exception cref="BackupException">The archive cannot be read.</exception>
     public ArchiveAudit(ClusterArchive history, BaseName? knownBase, IReadOnlySet<(SegmentName, SegmentName)> compared)
@@ -39,18 +39,18 @@ internal sealed class ArchiveAudit
 
     public List<CheckName> Checks { get; }
 
-    /// <summary>Those without known damage.</summary>
+    /// <summary>The base backups without known damage.</summary>
     public List<BaseName> Bases { get; }
 
     public ArchiveTail Tail { get; private set; }
 
-    /// <summary>Whether it has two different logs for the same slots.</summary>
+    /// <summary>Whether the history has two different logs for the same slots.</summary>
     public bool IsForked { get; private set; }
 
     /// <summary>Segments that overlap and agree. They are known by name, because a clone's may arrive long after its slots.</summary>
     public HashSet<(SegmentName, SegmentName)> EqualOverlaps { get; } = [];
 
-    /// <summary>How many it has listed.</summary>
+    /// <summary>The number of segments listed.</summary>
     public int Segments { get; private set; }
 
     private void ReadLog(BaseName? knownBase)
@@ -74,7 +74,7 @@ internal sealed class ArchiveAudit
             Segments++;
         }
 
-        // No log leads to such a base, and the next segment must say so, or the gap before it would pass for a loss.
+        // No log precedes this backup. The next segment must record that, or the gap before it would look like data loss.
         Tail = Tail with { IsRestarted = newest is not null && Segments == 0 };
     }
 
@@ -89,7 +89,7 @@ internal sealed class ArchiveAudit
         return agree;
     }
 
-    // A base that has another key restores nothing with this learner's keys either.
+    // A backup encrypted with an unknown key counts as unreadable, since this learner's keys cannot restore it.
     private bool IsReadable(BaseName name)
     {
         try

@@ -6,12 +6,14 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>What an archiver gets from outside, so that it decides the same in a node and in the simulator.</summary>
-/// <param name="Url">Tells this archive from others that the cluster has had.</param>
-/// <param name="Warn">Takes sentences for the log and the cluster's events.</param>
+/// <summary>The archiver's external dependencies, injected so that it behaves the same in a node and in the simulator.</summary>
+/// <param name="Url">Distinguishes this archive from others that the cluster has had.</param>
+/// <param name="Warn">Receives warnings for the node's log and the cluster's events.</param>
 public sealed record ArchiverHost(ILearnerDisk Disk, string Url, Func<Archive> Open, TimeProvider Time, Prng Random, Action<string> Warn);
 
-/// <summary>What the parts of one archiver share. Other threads read only <see cref="Progress"/> and <see cref="ApplyDates"/>.</summary>
+/// <summary>
+/// State shared by the parts of an archiver. Other threads read only <see cref="Progress"/> and <see cref="ApplyDates"/>.
+/// </summary>
 internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, RecordRegister register) : IDisposable
 {
     private volatile ArchiveProgress progress = new();
@@ -29,13 +31,13 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
 
     public ByteWriter Scratch { get; } = new();
 
-    /// <summary>For the batches of a leader before 0.6.0, which have no date.</summary>
+    /// <summary>Fallback dates for the batches of a leader before 0.6.0, which have no date.</summary>
     public SlotDates ApplyDates { get; } = new();
 
     /// <inheritdoc cref="ArchiveAudit.EqualOverlaps"/>
     public HashSet<(SegmentName, SegmentName)> EqualOverlaps { get; set; } = [];
 
-    /// <summary>As it was when this step began.</summary>
+    /// <summary>The learner's position at the start of the current step.</summary>
     public LearnerPosition Position { get; set; } = null!;
 
     public ArchiveProgress Progress
@@ -60,7 +62,7 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
 
     public ClusterArchive History => Archive.Of(new HistoryId(Position.ClusterId, Record.Timeline));
 
-    /// <summary>Closes the archive. Its next use reads keys and credentials anew.</summary>
+    /// <summary>Closes the archive. Its next use reads keys and credentials again.</summary>
     public void Close()
     {
         archive?.Dispose();
@@ -69,11 +71,21 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
 
     public void Dispose() => Close();
 
-    /// <summary>The date of a batch; null for one that bears no time, which changes no key.</summary>
-    public DateTimeOffset? FindDate(Slot slot, Batch batch) =>
-        batch.ReadDate() is { } date ? DateTimeOffset.FromUnixTimeMilliseconds(date.Milliseconds)
-        : batch.ClusterTime > 0 ? ApplyDates.Find(slot, batch.ClusterTime)
-        : null;
+    /// <summary>The date of a batch; null for a batch without a timestamp, which changes no key.</summary>
+    public DateTimeOffset? FindDate(Slot slot, Batch batch)
+    {
+        if (batch.ReadDate() is { } date)
+        {
+            return DateTimeOffset.FromUnixTimeMilliseconds(date.Milliseconds);
+        }
+
+        if (batch.ClusterTime > 0)
+        {
+            return ApplyDates.Find(slot, batch.ClusterTime);
+        }
+
+        return null;
+    }
 
     /// <summary>Keeps uploads out of the bare mount point, where they would be hidden once the volume is back.</summary>
     /// <exception cref="BackupException">The archive is a folder that has lost this history's marker.</exception>
@@ -82,8 +94,8 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
         if (Record.IsEstablished && Archive.IsFolder && History.FindMarker() is null)
         {
             throw new BackupException(
-                $"{Archive.Url} lacks {History.Id.Folder}marker/, which this cluster has written. Mount the archive's volume, the same "
-                + "one for every learner. If it was emptied for good, run 'paxosctl backup now --reinitialize'.");
+                $"{Archive.Url} lacks {History.Id.Folder}marker/, which this cluster has written. Mount the archive's volume, the same one "
+                + "for every learner. If it was emptied permanently, run 'paxosctl backup now --reinitialize'.");
         }
     }
 

@@ -3,35 +3,39 @@ using Paxos.Backup.Reading;
 
 namespace Paxos.Backup.Writing;
 
+/// <summary>The overall state of continuous archiving.</summary>
 public enum ArchiveCondition
 {
     /// <summary>The newest state could be restored now.</summary>
     Healthy,
 
-    /// <summary>It could not, but nothing is wrong: the learner has just started, or the first backup is under way.</summary>
+    /// <summary>The newest state cannot be restored yet, because the learner has just started or the first backup is in progress.</summary>
     Starting,
 
     Unhealthy,
 }
 
+/// <summary>The outcome of the archive's most recent verification.</summary>
 public enum VerificationState
 {
     None,
 
-    /// <summary>The last one found no damage on the way to the newest state.</summary>
+    /// <summary>The last verification found no damage that affects the newest state.</summary>
     Good,
 
     Damaged,
 
-    /// <summary>The last one came to no result.</summary>
+    /// <summary>The last verification did not complete.</summary>
     Failed,
 
     Overdue,
 }
 
-/// <summary>Whether an archive does its job. Metrics, page, summary, conditions and alerts all follow from it (rule H6).</summary>
-/// <param name="Sentence">The condition for a person, with its cause.</param>
-/// <param name="Lag">The age of the oldest write that the archive lacks.</param>
+/// <summary>
+/// The health of continuous archiving. Metrics, the web UI, the summary, conditions and alerts all derive from it (rule H6).
+/// </summary>
+/// <param name="Sentence">The condition and its cause, as text for the user.</param>
+/// <param name="Lag">The age of the oldest write that is not archived yet: the current RPO.</param>
 public sealed record ArchiveHealth(
     ArchiveCondition Condition, string Sentence, TimeSpan Lag, VerificationState Verification, string VerificationSentence)
 {
@@ -40,23 +44,28 @@ public sealed record ArchiveHealth(
 
     public bool IsHealthy => Condition == ArchiveCondition.Healthy;
 
-    /// <summary>A function of its arguments alone.</summary>
+    /// <summary>Evaluates the health. This is a pure function.</summary>
     public static ArchiveHealth Judge(
         ArchiveProgress progress, LearnerPosition? position, TimeSpan lag, ArchiveOptions options, DateTimeOffset now)
     {
         var record = progress.Record;
         var age = TimeSpan.FromMilliseconds(position?.ClusterTime - record.Marker?.ClusterTime ?? 0);
-        var (verification, told) = JudgeVerification(record, age, now);
-        var (condition, sentence) = FindProblem(progress, lag, options) is { } problem ? (ArchiveCondition.Unhealthy, problem)
-            : !progress.IsKnown || position is null ? (ArchiveCondition.Starting, "The archive has not been read yet.")
-            : position.StoreBytes == 0 && record.Tail.Base is null
-                ? (ArchiveCondition.Healthy, "Nothing was written to the store yet, so there is nothing to archive.")
-            : record.Tail.Base is not { } newest ? (ArchiveCondition.Starting, DescribeMissingBase(progress))
-            : (ArchiveCondition.Healthy, $"The archive reaches to {Moment.Format(record.Tail.Date)}; its newest backup is {newest.Title}.");
-        return new ArchiveHealth(condition, sentence, lag, verification, told);
+        var (verification, verificationText) = EvaluateVerification(record, age, now);
+        var (condition, sentence) = FindProblem(progress, lag, options) switch
+        {
+            { } problem => (ArchiveCondition.Unhealthy, problem),
+            _ when !progress.IsKnown || position is null => (ArchiveCondition.Starting, "The archive has not been read yet."),
+            _ when record.Tail.Base is { } newest => (
+                ArchiveCondition.Healthy,
+                $"The archive has the log up to {Moment.Format(record.Tail.Date)}; its newest backup is {newest.Title}."),
+            _ when position.StoreBytes == 0 =>
+                (ArchiveCondition.Healthy, "Nothing was written to the store yet, so there is nothing to archive."),
+            _ => (ArchiveCondition.Starting, DescribeMissingBase(progress)),
+        };
+        return new ArchiveHealth(condition, sentence, lag, verification, verificationText);
     }
 
-    /// <summary>A sentence for a cluster that began blank beside another one's backups; empty for any other.</summary>
+    /// <summary>A warning for a cluster that started empty on an archive with another cluster's backups; otherwise empty.</summary>
     public static string DescribeOtherCluster(ArchiveRecord record) => record.OtherCluster == 0 ? string.Empty
         : $"The archive has backups of cluster {record.OtherCluster:x16}, and this cluster was not restored from them. If it should have "
             + "that data, restore it; 'paxosctl backup list' shows it. Otherwise give each cluster its own archive.";
@@ -75,15 +84,17 @@ public sealed record ArchiveHealth(
         _ => null,
     };
 
-    private static string DescribeMissingBase(ArchiveProgress progress) => "The archive has no backup that leads to the newest writes yet"
-        + (progress.BasePercent is { } done ? $"; {done}% of one are uploaded." : ".");
+    private static string DescribeMissingBase(ArchiveProgress progress) =>
+        "The archive has no backup yet from which the newest writes can be restored"
+        + (progress.BasePercent is { } done ? $"; a new backup is {done}% uploaded." : ".");
 
-    private static (VerificationState, string) JudgeVerification(ArchiveRecord record, TimeSpan age, DateTimeOffset now) => record switch
+    private static (VerificationState, string) EvaluateVerification(ArchiveRecord record, TimeSpan age, DateTimeOffset now) => record switch
     {
         { Tail.IsDamaged: true } =>
-            (VerificationState.Damaged, "The newest state needs an object that is missing or damaged. The uploader makes a new backup."),
+            (VerificationState.Damaged, "The newest state needs an object that is missing or damaged. "
+                + "The uploader is making a new backup."),
         { Unfinished: { } it } when it.Kind == CheckKind.Failed || now - it.Date > VerificationTimeMax =>
-            (VerificationState.Failed, $"The verification of {Moment.Format(it.Date)} came to no result. Its output has the reason."),
+            (VerificationState.Failed, $"The verification of {Moment.Format(it.Date)} did not complete. Its output has the reason."),
         { Verified: { } it } when now - it.Date > VerificationAgeMax =>
             (VerificationState.Overdue, $"The last verification was at {Moment.Format(it.Date)}. Run 'paxosctl backup verify'."),
         { Verified: { IsGood: true } it } => (VerificationState.Good, $"The archive was verified at {Moment.Format(it.Date)}."),

@@ -1,20 +1,22 @@
 namespace Paxos.Backup.Writing;
 
-/// <summary>When an archiver uploads and deletes.</summary>
+/// <summary>The intervals and the retention period of continuous archiving.</summary>
 public sealed record ArchiveOptions
 {
     /// <summary>The longest time between two segments while there is something new.</summary>
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Every moment of this time can be restored.</summary>
+    /// <summary>The retention period. Every point in time within it can be restored.</summary>
     public TimeSpan Keep { get; init; } = TimeSpan.FromDays(14);
 
-    /// <summary>A base is due when the log since the last one is as large as the store and as this; less replays in seconds.</summary>
+    /// <summary>
+    /// A base backup is due when the log since the last one reaches both this size and the store's. A smaller log replays in seconds.
+    /// </summary>
     public long BaseLogBytesMin { get; init; } = 256 << 20;
 
     public TimeSpan BaseInterval { get; init; } = TimeSpan.FromDays(1);
 
-    /// <summary>The longest time between two audits, at which keys and credentials are read anew too.</summary>
+    /// <summary>The longest time between two audits, at which keys and credentials are read again too.</summary>
     public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>The age of the oldest write that a healthy archive may lack: an upload may fail once, and takes some time itself.</summary>

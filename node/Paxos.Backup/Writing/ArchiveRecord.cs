@@ -4,13 +4,13 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>What a cluster knows about its archive. The uploader writes it to the log, and the other learners read it there.</summary>
+/// <summary>The replicated state of archiving. The uploader writes it to the log, and the other learners read it there.</summary>
 public sealed record ArchiveRecord
 {
-    /// <summary>Counts its changes; 0 while the log has none.</summary>
+    /// <summary>Incremented with each change; 0 until the first record is logged.</summary>
     public ulong Version { get; init; }
 
-    /// <summary>Random bits of the process that made this version.</summary>
+    /// <summary>The random ID of the process that wrote this version.</summary>
     public ulong Author { get; init; }
 
     /// <summary>The learner that uploads; empty if none is named.</summary>
@@ -18,13 +18,15 @@ public sealed record ArchiveRecord
 
     public uint Timeline { get; init; }
 
-    /// <summary>That of the timeline. It is logged before it is written, so a successor goes on with the same timeline.</summary>
+    /// <summary>
+    /// The timeline's marker. It is logged before it is written to the archive, so a successor continues the same timeline.
+    /// </summary>
     public HistoryMarker? Marker { get; init; }
 
     /// <summary>Whether the marker was written.</summary>
     public bool IsEstablished { get; init; }
 
-    /// <summary>The state that the cluster began from; null if it began blank, or no learner remembers it.</summary>
+    /// <summary>The state that the cluster was restored from; null if it started empty, or no learner remembers it.</summary>
     public Origin? RestoredFrom { get; init; }
 
     /// <summary>A cluster whose backups the archive had when this one began without a restore; 0 for none.</summary>
@@ -32,20 +34,22 @@ public sealed record ArchiveRecord
 
     public ArchiveTail Tail { get; init; } = ArchiveTail.Empty;
 
-    /// <summary>The result of the last verification of everything.</summary>
+    /// <summary>The result of the last full verification.</summary>
     public CheckName? Verified { get; init; }
 
-    /// <summary>A later one that has no result.</summary>
+    /// <summary>A later verification that has no result.</summary>
     public CheckName? Unfinished { get; init; }
 
-    /// <summary>A sentence about why the uploader cannot use the archive; empty if it can.</summary>
+    /// <summary>Why the uploader cannot use the archive; empty if it can.</summary>
     public string Failure { get; init; } = "";
 
-    /// <summary>A sentence about what the uploader's own disk lacks. While there is one, another learner should take over.</summary>
+    /// <summary>
+    /// What is wrong with the uploader's own disk; empty if nothing is. While it is set, another learner should take over.
+    /// </summary>
     public string Obstacle { get; init; } = "";
 
     /// <summary>A later version may append fields, which are ignored.</summary>
-    /// <exception cref="EncodingException">The bytes are no record.</exception>
+    /// <exception cref="EncodingException">The bytes are not a valid record.</exception>
     internal static ArchiveRecord Read(ref ByteReader reader) => new()
     {
         Version = reader.Varint(),
@@ -86,7 +90,7 @@ public sealed record ArchiveRecord
         new Slot(reader.Varint()),
         new Slot(reader.Varint()),
         new ChainHash(reader.Fixed64()),
-        NameFields.ToDate(reader.Varint()) ?? throw new EncodingException("The date of an archive's end is in no calendar."),
+        NameFields.ToDate(reader.Varint()) ?? throw new EncodingException("The date of an archive's end is out of range."),
         reader.SignedVarint())
     {
         ClusterTime = reader.SignedVarint(),

@@ -3,13 +3,13 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>The newest part of a history: its newest base, and the log without a gap up to its end.</summary>
+/// <summary>The newest part of a history: its newest base backup, and the log without a gap up to its end.</summary>
 /// <param name="Base">Null if there is none.</param>
-/// <param name="Start">The slot behind which that log begins.</param>
+/// <param name="Start">The slot after which that log starts.</param>
 /// <param name="End">Its last slot; none while the history is empty.</param>
 /// <param name="Hash">The chain hash there.</param>
 /// <param name="Date">The date there.</param>
-/// <param name="LogBytes">The size of the log since the base.</param>
+/// <param name="LogBytes">The size of the log since the base backup.</param>
 public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash Hash, DateTimeOffset Date, long LogBytes)
 {
     public static ArchiveTail Empty { get; } = new(null, Slot.None, Slot.None, ChainHash.Empty, DateTimeOffset.UnixEpoch, 0);
@@ -23,10 +23,10 @@ public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash
     /// <summary>Whether damage or a lost object is the reason for <see cref="NeedsBase"/>.</summary>
     public bool IsDamaged { get; init; }
 
-    /// <summary>Whether no base leads to the end, so that the newest slots cannot be restored.</summary>
+    /// <summary>Whether no base backup can be replayed to the end, so that the newest slots cannot be restored.</summary>
     public bool NeedsBase => Base is null || Base.Slot < Start;
 
-    /// <summary>Lets the log go on from another place.</summary>
+    /// <summary>Restarts the continuous log at another slot.</summary>
     public ArchiveTail Restart(Slot slot, ChainHash hash, DateTimeOffset date) =>
         this with { Start = slot, End = slot, Hash = hash, Date = date };
 
@@ -49,7 +49,7 @@ public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash
         IsDamaged = IsDamaged || (name.First > End.Next && !name.IsFirst),
     };
 
-    /// <summary>Notes that only a base of this slot or a later one leads to the end.</summary>
+    /// <summary>Records damage: only a base backup at or after this slot can be replayed to the end.</summary>
     public ArchiveTail WithDamageBefore(Slot slot) =>
         slot <= Base?.Slot ? this : this with { Start = Slot.Max(Start, slot), IsDamaged = true };
 }

@@ -6,15 +6,15 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// One learner's part in archiving: it uploads while the log names it, and else stands by. It may be killed at any moment, and has no
-/// thread or clock of its own. See docs/internals/archive.md.
+/// Continuous archiving on one learner. It uploads while the replicated record names it as the uploader, and is a standby otherwise. It may
+/// be killed at any time, and has no thread or clock of its own. See docs/internals/archive.md.
 /// </summary>
 public sealed class Archiver : IDisposable
 {
-    // A server's words go into the log, and so into the archive.
+    // A server's error text is replicated through the log, and so ends up in the archive.
     private const int FailureLengthMax = 1_000;
 
-    // Nearly every version is saved. After a restart of all learners, those that were not would be used a second time.
+    // Short, so that nearly every version is saved: after a restart of all learners, unsaved version numbers would be reused.
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(1);
 
     private readonly ArchiveContext context;
@@ -24,7 +24,7 @@ public sealed class Archiver : IDisposable
     private readonly Standby standby;
     private readonly long startedAt;
 
-    // By the monotonic clock, so that the lag does not depend on a date.
+    // When slots were applied, by the monotonic clock, so that the lag does not depend on the wall clock.
     private readonly SlotDates arrivals = new();
     private volatile LearnerPosition? position;
     private volatile bool isReinitializing;
@@ -55,7 +55,7 @@ public sealed class Archiver : IDisposable
     /// <summary>The learner keeps its log after this slot, so that it can take over.</summary>
     public Slot ArchivedTo => Progress.Record.Tail.End;
 
-    /// <summary>Whether <see cref="Reinitialize"/> has not been taken up yet, so that a failure may be the one that it ends.</summary>
+    /// <summary>Whether a <see cref="Reinitialize"/> request is pending, which may clear the current failure.</summary>
     public bool IsReinitializing => isReinitializing;
 
     private DateTimeOffset Uptime => DateTimeOffset.UnixEpoch + context.Time.GetElapsedTime(startedAt);
@@ -84,7 +84,7 @@ public sealed class Archiver : IDisposable
         return now is null ? [] : register.TakeDue();
     }
 
-    /// <summary>Any thread may call it.</summary>
+    /// <summary>Evaluates the health of archiving. Any thread may call it.</summary>
     public ArchiveHealth JudgeHealth()
     {
         var progress = Progress;
@@ -92,16 +92,16 @@ public sealed class Archiver : IDisposable
         return ArchiveHealth.Judge(progress, position, lag, context.Options, context.Time.GetUtcNow());
     }
 
-    /// <summary>Asks for a base that holds a slot. Any thread may call it.</summary>
+    /// <summary>Requests a base backup that includes a slot. Any thread may call it.</summary>
     public void RequestBase(Slot least) => backups.Request(least);
 
-    /// <summary>Lets the uploader write its marker again, into a folder that was emptied for good. Any thread may call it.</summary>
+    /// <summary>Lets the uploader write its marker again, into a folder that was emptied permanently. Any thread may call it.</summary>
     public void Reinitialize() => isReinitializing = true;
 
     /// <summary>Does a few calls to the archive, on the archiver's thread.</summary>
-    /// <param name="isLast">Whether the learner is about to stop, so that only the log counts, and at once.</param>
-    /// <returns>Whether it has done something, and more may be due.</returns>
-    /// <exception cref="BackupException">The archive fails. The next step opens it anew.</exception>
+    /// <param name="isLast">Whether the learner is shutting down. Then only the log is uploaded, immediately.</param>
+    /// <returns>Whether it made progress, and more may be due.</returns>
+    /// <exception cref="BackupException">A request to the archive failed. The next step reopens the archive.</exception>
     public bool Step(bool isLast = false)
     {
         if (position is not { } current)
@@ -113,13 +113,13 @@ public sealed class Archiver : IDisposable
         FollowLog();
         if (current.StoreBytes > 0 && current.Snapshot == Slot.None && context.Tail.End == Slot.None)
         {
-            // So the archive begins with the first write, however long the learners take to agree about it.
+            // An early snapshot lets the archive start at the first write, however long it takes to elect an uploader.
             context.Disk.RequestSnapshot(Slot.First);
         }
 
         try
         {
-            WriteMarkerIfAsked();
+            WriteMarkerIfRequested();
             var isBusy = uploader?.Step(isLast) ?? standby.Step(isLast);
             context.Progress = !isBusy && uploader is { IsSettled: true } ? Progress with { Failure = null } : Progress;
             return isBusy;
@@ -167,7 +167,7 @@ public sealed class Archiver : IDisposable
         context.ApplyDates.ForgetBefore(Slot.Min(context.Tail.End, context.Position.Snapshot));
     }
 
-    private void WriteMarkerIfAsked()
+    private void WriteMarkerIfRequested()
     {
         if (!isReinitializing)
         {

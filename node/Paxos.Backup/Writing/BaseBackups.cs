@@ -4,7 +4,7 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>Decides when a base is due, gets a snapshot for it, and uploads that.</summary>
+/// <summary>Decides when a base backup is due, gets a snapshot for it, and uploads that.</summary>
 internal sealed class BaseBackups(ArchiveContext context) : IDisposable
 {
     // Each attempt may read the whole store.
@@ -20,28 +20,41 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
     private long? awaitedSince;
     private (long At, TimeSpan Pause, string Reason)? damage;
 
-    /// <summary>The slot that somebody wants a base of; none if there is one.</summary>
+    /// <summary>The slot that a requested backup must include; none if such a backup already exists.</summary>
     public Slot Wanted => new Slot(Volatile.Read(ref wanted)) is var slot && !(slot <= context.Tail.Base?.Slot) ? slot : Slot.None;
 
-    /// <summary>The slot up to which the log must be uploaded before the base can be finished; none if nothing waits.</summary>
+    /// <summary>The slot up to which the log must be uploaded before the base backup can be finished; none if nothing waits.</summary>
     public Slot AwaitedLog => upload is { HasAllParts: true } ? upload.Manifest.Slot : Slot.None;
 
     public int? Percent => upload?.Percent;
 
-    /// <summary>Whether it has just met damage on this learner's disk.</summary>
+    /// <summary>Whether backups are paused after damage was found on this learner's disk.</summary>
     public bool IsBackingOff => damage is var (at, pause, _) && !context.Time.HasPassed(at, pause);
 
-    /// <summary>A sentence about why this learner cannot make the base that is due; empty if nothing hinders it.</summary>
-    public string Obstacle =>
-        damage is { } met && IsBackingOff ? $"{context.Position.Name} cannot make a backup until its disk is repaired. {met.Reason}"
-        : awaitedSince is not null && context.Time.HasPassed(awaitedSince, SnapshotTimeMax)
-            ? $"{context.Position.Name} makes no snapshot for the backup that is due. Look at its log and its disk's free space."
-            : string.Empty;
+    /// <summary>Why this learner cannot make the backup that is due; empty if it can.</summary>
+    public string Obstacle
+    {
+        get
+        {
+            if (damage is { } met && IsBackingOff)
+            {
+                return $"{context.Position.Name} cannot make a backup until its disk is repaired. {met.Reason}";
+            }
 
-    /// <summary>Any thread may call it.</summary>
+            if (awaitedSince is not null && context.Time.HasPassed(awaitedSince, SnapshotTimeMax))
+            {
+                return $"{context.Position.Name} has not made a snapshot for the backup that is due. "
+                    + "Look at its log and its disk's free space.";
+            }
+
+            return string.Empty;
+        }
+    }
+
+    /// <summary>Requests a base backup that includes a slot. Any thread may call it.</summary>
     public void Request(Slot least) => Volatile.Write(ref wanted, Math.Max(Volatile.Read(ref wanted), least.Number));
 
-    /// <returns>Whether it has done something.</returns>
+    /// <returns>Whether it made progress.</returns>
     public bool Step()
     {
         try
@@ -60,7 +73,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
         }
     }
 
-    /// <summary>Gives up the base that is under way. Its parts serve a successor with the same snapshot.</summary>
+    /// <summary>Abandons the backup in progress. A successor with the same snapshot reuses the uploaded parts.</summary>
     public void Abandon()
     {
         upload?.Dispose();
@@ -76,7 +89,8 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
 
     private bool Begin()
     {
-        var (tail, position) = (context.Tail, context.Position);
+        var tail = context.Tail;
+        var position = context.Position;
         awaitedSince = IsDue(tail) ? awaitedSince ?? context.Time.GetTimestamp() : null;
         if (awaitedSince is null || IsBackingOff)
         {
@@ -119,7 +133,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
             BackOff(slot, $"Its snapshot of slot {slot} is damaged or missing.");
         }
 
-        // Once is no damage: newer snapshots may have replaced it during a slow upload.
+        // One miss does not mean damage: a newer snapshot may have replaced this one during a slow upload.
         hasMissedSnapshot = snapshot is null;
         return true;
     }
@@ -133,7 +147,7 @@ internal sealed class BaseBackups(ArchiveContext context) : IDisposable
             return true;
         }
 
-        // The log comes first, so that the base before can prove this one.
+        // The log is uploaded first, so that this backup can be verified by a replay from the previous one.
         if (context.Tail.End < current.Manifest.Slot || current.Finish(context.History) is not { } name)
         {
             return false;

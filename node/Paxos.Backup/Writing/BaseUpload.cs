@@ -4,8 +4,8 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>Uploads a snapshot as a base, a part at a time. Parts that are there already are not sent again.</summary>
-/// <param name="date">That of the snapshot's slot.</param>
+/// <summary>Uploads a snapshot as a base backup, a part at a time. Parts that are there already are not sent again.</summary>
+/// <param name="date">The date of the snapshot's slot.</param>
 internal sealed class BaseUpload(IOpenSnapshot snapshot, DateTimeOffset date, LearnerPosition learner) : IDisposable
 {
     private bool[]? uploaded;
@@ -42,7 +42,7 @@ internal sealed class BaseUpload(IOpenSnapshot snapshot, DateTimeOffset date, Le
         return bytes;
     }
 
-    /// <summary>Writes the manifest, by which the base exists; null if parts have disappeared, which are then sent again.</summary>
+    /// <summary>Writes the manifest, which commits the backup; null if parts have disappeared, which are then sent again.</summary>
     public BaseName? Finish(ClusterArchive archive)
     {
         uploaded = archive.FindParts(Manifest);

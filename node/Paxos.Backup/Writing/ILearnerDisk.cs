@@ -3,7 +3,7 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>A learner as its archiver sees it, from the archiver's own thread.</summary>
+/// <summary>The archiver's access to its learner's log and snapshots. Called on the archiver's thread.</summary>
 public interface ILearnerDisk
 {
     /// <summary>Consecutive batches, up to about so many bytes; none if they are not written yet, null if they never will be.</summary>
@@ -18,23 +18,24 @@ public interface ILearnerDisk
     /// <summary>Makes a snapshot soon, unless the newest one holds this slot.</summary>
     public void RequestSnapshot(Slot least);
 
-    /// <summary>Has the learner fetch a value from another one.</summary>
+    /// <summary>Makes the learner fetch a damaged value from another learner.</summary>
     public void Repair(DamagedValueException damage);
 
-    /// <summary>What <see cref="SaveRecord"/> was given last; empty if there is nothing whole.</summary>
+    /// <summary>The record last passed to <see cref="SaveRecord"/>; empty if there is no intact one.</summary>
     public ReadOnlyMemory<byte> LoadRecord();
 
-    /// <summary>Keeps the archive's record beside the learner's log, which is trimmed.</summary>
-    /// <returns>Whether that has worked.</returns>
+    /// <summary>Saves the archive record in its own file, because the learner's log gets trimmed.</summary>
+    /// <returns>Whether it was saved.</returns>
     public bool SaveRecord(ReadOnlyMemory<byte> record);
 }
 
+/// <summary>A learner's snapshot, opened for upload as a base backup.</summary>
 public interface IOpenSnapshot : IDisposable
 {
-    /// <summary>Until it is prepared, only its slot and chain hash count.</summary>
+    /// <summary>Until the snapshot is prepared, only the slot and the chain hash are valid.</summary>
     public SnapshotManifest Manifest { get; }
 
-    /// <summary>Does a step of finding the manifest, which takes a pass over the values if they lie apart.</summary>
+    /// <summary>Does one step of computing the manifest. With key-value separation that takes a pass over the values.</summary>
     /// <returns>Whether the manifest is known, so that chunks can be read.</returns>
     /// <exception cref="Protocol.Encoding.EncodingException">It is damaged.</exception>
     public bool Prepare() => true;
@@ -43,9 +44,9 @@ public interface IOpenSnapshot : IDisposable
     public SnapshotChunk ReadChunk(int index);
 }
 
-/// <summary>A learner after one of its ticks.</summary>
+/// <summary>The state of a learner after one of its ticks.</summary>
 /// <param name="Snapshot">The slot of the newest durable snapshot.</param>
-/// <param name="StoreBytes">0 while the store is blank. It may yet begin from an origin, which no log can replay.</param>
+/// <param name="StoreBytes">0 while the store is blank. It may still be restored from a backup, which the log cannot replay.</param>
 public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedTo, ChainHash Hash, Slot Snapshot, long StoreBytes)
 {
     /// <inheritdoc cref="Protocol.Learning.ArchiveFeed.ChangedAt"/>

@@ -3,7 +3,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>Appends a learner's log to a tail that is proven, with the dates as they are.</summary>
+/// <summary>Uploads a learner's log as segments, appending to an archive whose end has been verified. Dates are not adjusted.</summary>
 internal sealed class LogUpload(ArchiveContext context)
 {
     private long? uploadedAt;
@@ -18,10 +18,11 @@ internal sealed class LogUpload(ArchiveContext context)
     }
 
     /// <summary>Uploads a segment if one is due.</summary>
-    /// <param name="urgentTo">Slots up to this one wait for no interval.</param>
+    /// <param name="urgentTo">Slots up to this one are uploaded without waiting for the interval.</param>
     public Outcome Step(Slot urgentTo)
     {
-        var (end, time) = (context.Tail.End, context.Time);
+        var end = context.Tail.End;
+        var time = context.Time;
         var isDue = urgentTo > end || (context.Position.ChangedAt > end
             && (time.HasPassed(uploadedAt, context.Options.Interval) || context.Disk.MeasureLogAfter(end) >= ClusterArchive.ObjectBytes));
         if (!isDue || context.Position.AppliedTo <= end)
@@ -111,12 +112,12 @@ internal sealed class LogUpload(ArchiveContext context)
         if (step?.Size < TimeSpan.Zero)
         {
             context.Host.Warn(
-                $"The cluster's clock went back from {Reading.Moment.Format(step.Expected)} to {Reading.Moment.Format(step.After)}. A "
-                + "restore to a time at which it was wrong needs a revision.");
+                $"The cluster's clock went back from {Reading.Moment.Format(step.Expected)} to {Reading.Moment.Format(step.After)}. "
+                + "To restore to a time at which the clock was wrong, name a revision.");
         }
     }
 
-    // The names of segments do not have it.
+    // Segment names do not include the cluster time, so it is read from the log.
     private ArchiveTail WithClusterTime(ArchiveTail tail) =>
         tail.ClusterTime == 0 && context.Disk.ReadLog(tail.End, 1) is [var last, ..] ? tail with { ClusterTime = last.ClusterTime } : tail;
 }

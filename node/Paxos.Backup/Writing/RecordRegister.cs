@@ -4,12 +4,12 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// The <see cref="ArchiveRecord"/> as the log has it. Of the notes with the same next version the first one counts, which makes each change
-/// a compare-and-set (rule H1). Snapshots do not have the record, so a learner that has skipped slots asks the others to repeat it. The
-/// learner's thread and the archiver's may both use it.
+/// Replicates the <see cref="ArchiveRecord"/> through log entries called notes. The first note with a given version wins, which makes each
+/// change a compare-and-set (rule H1). Snapshots do not contain the record, so a learner that has skipped slots asks the others to repeat
+/// it. Both the learner's thread and the archiver's may use it.
 /// </summary>
-/// <param name="archiveId">Stands for the URL. Notes about another archive are ignored.</param>
-/// <param name="author">Random bits of this process.</param>
+/// <param name="archiveId">A hash of the URL. Notes about another archive are ignored.</param>
+/// <param name="author">The random ID of this process.</param>
 internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider time)
 {
     private static readonly TimeSpan ResendInterval = TimeSpan.FromSeconds(1);
@@ -30,7 +30,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
         Repetition = 2,
         Barrier = 3,
 
-        /// <summary>A repetition by an uploader that has proved the archive's end.</summary>
+        /// <summary>A repetition by an uploader that has verified the archive's end.</summary>
         Confirmation = 4,
     }
 
@@ -38,10 +38,12 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
 
     public ulong Author => author;
 
-    /// <summary>Whether an uploader has confirmed the record since this process started. Disks that were put back have one too.</summary>
+    /// <summary>
+    /// Whether an uploader has confirmed the record since this process started. A record from disk may have been rolled back.
+    /// </summary>
     public bool IsConfirmed => isConfirmed;
 
-    /// <summary>Says whether this learner is such an uploader.</summary>
+    /// <summary>Sets whether this learner is an uploader that has verified the archive's end.</summary>
     public void Confirm(bool isProven)
     {
         lock (gate)
@@ -51,7 +53,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
         }
     }
 
-    /// <summary>Proposes the version after the record's own, until the log has any such version.</summary>
+    /// <summary>Proposes the record as the next version, and retries until some record with that version is logged.</summary>
     public void Propose(ArchiveRecord changed)
     {
         var next = changed with { Version = changed.Version + 1, Author = author };
@@ -111,7 +113,7 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
             }
             catch (EncodingException)
             {
-                // Every learner skips it alike.
+                // Every learner skips a malformed note in the same way.
             }
         }
     }
@@ -150,7 +152,8 @@ internal sealed class RecordRegister(ulong archiveId, ulong author, TimeProvider
     {
         if (kind == NoteKind.Barrier)
         {
-            var (sender, number) = (reader.Fixed64(), reader.Varint());
+            var sender = reader.Fixed64();
+            var number = reader.Varint();
             passed = sender == author && number > passed.Number ? (number, appliedTo) : passed;
             mustRepeat |= sender != author;
         }

@@ -6,27 +6,27 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// Deletes what has expired, an object at each step and on a thread of its own, so that no upload waits for it. Something has expired only
-/// if it is old both by the wall clock and by cluster time, which cannot run ahead (rule H7).
+/// Deletes expired archive objects, one per step and on its own thread, so that uploads never wait for it. An object expires only if it is
+/// old by both the wall clock and cluster time, which cannot run ahead (rule H7).
 /// </summary>
 public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOptions options, TimeProvider time) : IDisposable
 {
-    // The log is listed anew after so many deletions, so that a folder's first page is enough.
+    // The log is listed again after so many deletions, so that a folder's first page is enough.
     private const int SegmentsPerListing = 9_000;
 
-    // A wrong clock may have begun before the oldest base.
+    // Some expired clock steps are kept, because a clock may have gone wrong before the oldest backup.
     private const int ExpiredStepsKept = 100;
 
     private static readonly TimeSpan PassInterval = TimeSpan.FromHours(1);
 
-    // No deposed uploader finishes a base after this time.
+    // No deposed uploader finishes a base backup after this time.
     private static readonly TimeSpan UploadTimeMax = TimeSpan.FromDays(1);
 
     private IEnumerator<string>? pass;
     private long? begunAt;
 
     /// <returns>Whether it has deleted an object.</returns>
-    /// <exception cref="BackupException">The archive fails. The next pass begins anew.</exception>
+    /// <exception cref="BackupException">A request to the archive failed. The next pass starts over.</exception>
     public bool Step()
     {
         if (archiver is not { Position: { } position, Progress: { IsUploader: true, Tail.NeedsBase: false, Failure: null } progress })
@@ -50,7 +50,7 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
 
     public void Dispose() => pass?.Dispose();
 
-    // Manifests go first, so that no base is ever listed without its parts.
+    // Manifests go first, so that no base backup is ever listed without its parts.
     private static IEnumerable<string> ListBefore(ClusterArchive history, Slot oldest, int stepsKept)
     {
         var paths = history.ListBases().Where(name => name.Slot < oldest).Select(history.PathOf)
@@ -94,7 +94,7 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
         var settled = bases.FindLast(name => IsOlder(name, UploadTimeMax));
         var unfinished = settled is null ? [] : history.ListPartPaths(slot => slot < settled.Slot && !listed.Exists(it => it.Slot == slot));
 
-        // The newest base before the time that is kept leads into that time. Two always stay.
+        // The newest backup before the retention period is needed to restore the start of that period. At least two are kept.
         if (bases.SkipLast(1).LastOrDefault(name => IsOlder(name, options.Keep)) is not { } oldest)
         {
             return unfinished;
@@ -104,12 +104,12 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
         var outdated = checks.SkipLast(1).Where(check => check.To < oldest.Slot && check != verified).Select(history.PathOf);
         return ListBefore(history, oldest.Slot, ExpiredStepsKept).Concat(outdated).Concat(unfinished);
 
-        // A base without a label is at least as old as the next one that has one.
+        // A base backup without a label is at least as old as the next one that has one.
         bool IsOlder(BaseName name, TimeSpan age) =>
             labels.Find(label => label.Slot >= name.Slot) is { } label && now.AgeOf(name.Date, label.ClusterTime) >= age;
     }
 
-    // A timeline expires with the beginning of the next one, unless a clone has gone on with it. Its marker stays as the link.
+    // A timeline's age counts from the start of the next one, unless a clone has continued it. Its marker is kept for the lineage.
     private IEnumerable<string> ListExpiredTimelines(Archive archive, HistoryId id, Clocks now)
     {
         if (id.Timeline == 0 || new HistoryCatalog(archive, id.ClusterId) is not { All.Count: > 1 } catalog)

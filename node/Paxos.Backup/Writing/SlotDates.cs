@@ -3,12 +3,12 @@ using Paxos.Protocol.Log;
 namespace Paxos.Backup.Writing;
 
 /// <summary>
-/// When a learner applied its slots, by one of its clocks. Between two marks, and before the first, cluster time tells how much earlier a
-/// batch was. That never runs faster than a clock, so a date may be late but is not early. Any thread may use it.
+/// Records when a learner applied its slots, as samples (marks) of a clock. Dates between samples and before the first are estimated from
+/// cluster time, which never runs faster than a clock, so a date may be late but never early. Thread-safe.
 /// </summary>
 public sealed class SlotDates
 {
-    // Three hours of marks; then every second one goes.
+    // Three hours of marks; beyond that, every second one is dropped.
     private const int MarksMax = 100_000;
 
     private static readonly TimeSpan Distance = TimeSpan.FromMilliseconds(100);
@@ -36,7 +36,7 @@ public sealed class SlotDates
     }
 
     /// <summary>The date of an applied slot, in whole milliseconds; null for another.</summary>
-    /// <param name="clusterTime">That of its batch; null for the date by which it was certainly applied.</param>
+    /// <param name="clusterTime">The cluster time of its batch; null for the date by which it was certainly applied.</param>
     public DateTimeOffset? Find(Slot slot, long? clusterTime = null)
     {
         lock (gate)

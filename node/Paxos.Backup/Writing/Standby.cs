@@ -2,7 +2,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>A learner that the log does not name. It follows the record, and turns to the archive only to take over.</summary>
+/// <summary>
+/// The archiver's role on a learner that is not the uploader. It follows the replicated record, and takes over if the uploader is gone or
+/// stalls.
+/// </summary>
 internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups backups)
 {
     // Gossip finds the uploader within this time after a start, and a restarted uploader may be back.
@@ -34,7 +37,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
 
     private bool IsAsked => logged.Obstacle.Length > 0 && !backups.IsBackingOff;
 
-    /// <summary>The log has another record, which the context has taken.</summary>
+    /// <summary>Called when the log has delivered a new record and the context has adopted it.</summary>
     public void Follow(ArchiveRecord record)
     {
         if (record.Uploader != logged.Uploader || record.Tail.End != logged.Tail.End)
@@ -52,7 +55,8 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
     /// <inheritdoc cref="Archiver.Step"/>
     public bool Step(bool isLast)
     {
-        var (position, now) = (context.Position, context.Time.GetTimestamp());
+        var position = context.Position;
+        var now = context.Time.GetTimestamp();
         var isPending = position.StoreBytes > 0 && position.ChangedAt > context.Tail.End;
         stalledSince = isPending || logged.Failure.Length > 0 ? stalledSince ?? now : null;
         absentSince = position.Learners.Contains(logged.Uploader) ? null : absentSince ?? now;
@@ -88,7 +92,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
 
     private bool Lasts(long? since, TimeSpan duration) => since is not null && context.Time.HasPassed(since, duration);
 
-    // A learner that could not take over says so before it is needed. A bucket is asked until it has responded once.
+    // Reports an unreachable archive before a takeover is needed. A bucket is probed only until it has responded once.
     private void LookAtArchive()
     {
         if (context.Time.HasPassed(lookedAt, context.Options.Interval) && (!hasReachedArchive || context.Archive.IsFolder))
@@ -119,7 +123,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
             context.Progress = context.Progress with { IsKnown = true };
         }
 
-        // A claim without an effect means that there is no quorum. What this learner has applied matters most then.
+        // A claim that has no effect means that there is no quorum. That is when archiving what this learner has applied matters most.
         var claims = !isLast && ShouldClaim(continues);
         isAppending = continues && (isLast || (claims && claimed.Version == logged.Version));
         if (claims)

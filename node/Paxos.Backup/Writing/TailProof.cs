@@ -13,7 +13,7 @@ internal enum TailRelation
     /// <summary>The history has no slot.</summary>
     Empty,
 
-    /// <summary>The end lies on the log, and the learner has all that follows.</summary>
+    /// <summary>The archive's end matches the learner's log, and the learner has every later slot.</summary>
     Continues,
 
     /// <summary>The learner has not applied that slot.</summary>
@@ -22,14 +22,16 @@ internal enum TailRelation
     /// <summary>The end is the one that the cluster has logged, but the learner lacks what follows.</summary>
     Gap,
 
-    /// <summary>The learner lacks the log by which it could compare them.</summary>
+    /// <summary>The learner lacks the part of the log needed to compare them.</summary>
     Unproven,
 
     /// <summary>The history has another log, or a later timeline has taken its place.</summary>
     Diverged,
 }
 
-/// <summary>Audits a history, and proves that its end lies on this learner's log before anything is appended to it (rule H2).</summary>
+/// <summary>
+/// Audits a history, and verifies by the chain hash that its end matches this learner's log before anything is appended to it (rule H2).
+/// </summary>
 internal sealed class TailProof
 {
     private const int ReadBytes = ClusterArchive.ObjectBytes / 2;
@@ -65,7 +67,7 @@ internal sealed class TailProof
 
     public ArchiveAudit Audit { get; }
 
-    /// <summary>Where the log would go on.</summary>
+    /// <summary>The tail that uploads would append to.</summary>
     public ArchiveTail Tail { get; }
 
     /// <summary>Whether the last call has read some of the log, so that the next one should follow at once.</summary>
@@ -100,7 +102,12 @@ internal sealed class TailProof
             }
         }
 
-        return reached.Slot < slot ? TailRelation.Pending : reached.Hash == hash ? TailRelation.Continues : TailRelation.Diverged;
+        if (reached.Slot < slot)
+        {
+            return TailRelation.Pending;
+        }
+
+        return reached.Hash == hash ? TailRelation.Continues : TailRelation.Diverged;
     }
 
     // A cluster without a record, such as one whose archive has moved, tries its newest timeline. Returns whether that may be continued.
@@ -122,7 +129,8 @@ internal sealed class TailProof
         return !timelines.Except(current).Any(history => history.Id.Timeline == context.Record.Timeline);
     }
 
-    // The cluster knows what the archive should have. A lost end is uploaded again if the log still has it, and else needs a new base.
+    // The cluster knows what the archive should have. A lost end is uploaded again if the log still has it, and else needs a new base
+    // backup.
     private ArchiveTail Complete(ArchiveTail found, ArchiveTail known)
     {
         if (found.End < known.End && (known.IsRestarted || found.End == Slot.None || context.Disk.ReadLog(found.End.Next, 1) is null))

@@ -4,7 +4,7 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>Begins the uploader's history in the archive, and says where it comes from.</summary>
+/// <summary>Creates the uploader's timeline in the archive, and records its parent.</summary>
 internal sealed class Timelines(ArchiveContext context)
 {
     private bool hasSoughtParent;
@@ -15,7 +15,7 @@ internal sealed class Timelines(ArchiveContext context)
         set => context.Record = value;
     }
 
-    /// <summary>Leaves the present timeline as it is, and names a new one.</summary>
+    /// <summary>Switches to a new timeline, and leaves the current one unchanged.</summary>
     public void Fork(ArchiveAudit audit, string reason)
     {
         var parent = context.History.Id;
@@ -31,7 +31,10 @@ internal sealed class Timelines(ArchiveContext context)
             + "can be restored until it expires.");
     }
 
-    /// <summary>Logs the marker, writes it, and logs that. Only then would a successor miss it in a folder that is unmounted.</summary>
+    /// <summary>
+    /// Logs the marker, writes it to the archive, and logs that it was written. From then on a successor treats a missing marker as an
+    /// unmounted folder.
+    /// </summary>
     /// <returns>Whether all that is done.</returns>
     public bool Establish()
     {
@@ -42,7 +45,7 @@ internal sealed class Timelines(ArchiveContext context)
             Record = Record with { IsEstablished = true };
         }
 
-        // The only learner that knew of the restore may have been away at first. A marker with a parent sorts behind one without.
+        // The only learner that knew of the restore may have been down at first. A marker with a parent sorts after one without.
         if (!hasSoughtParent && Record is { IsEstablished: true, Marker.Parent: null, RestoredFrom.ClusterId: not 0 })
         {
             if (CreateFirstMarker() is { Parent: not null } marker)
@@ -57,7 +60,9 @@ internal sealed class Timelines(ArchiveContext context)
         return Record.IsEstablished && context.Register.Current.IsEstablished;
     }
 
-    /// <summary>Notices a blank start on another cluster's backups, until those are gone or the time of retention is over.</summary>
+    /// <summary>
+    /// Flags a cluster that started empty next to another cluster's backups, until those are gone or the retention period is over.
+    /// </summary>
     public void ReviewOtherCluster()
     {
         var age = TimeSpan.FromMilliseconds(context.Position.ClusterTime - Record.Marker?.ClusterTime ?? 0);

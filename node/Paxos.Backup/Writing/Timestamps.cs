@@ -1,5 +1,6 @@
 namespace Paxos.Backup.Writing;
 
+/// <summary>Helpers for timestamps of the monotonic clock.</summary>
 internal static class Timestamps
 {
     /// <summary>Whether a duration is over by the monotonic clock. What has never happened is long ago.</summary>

@@ -3,7 +3,10 @@ using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 
-/// <summary>The work of the learner that the log names. Only it makes bases, gives up slots, and begins timelines.</summary>
+/// <summary>
+/// The archiver's role on the one learner that is elected to upload. Only the uploader makes base backups, skips slots that cannot be
+/// archived, and starts timelines.
+/// </summary>
 internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackups backups)
 {
     // Time for the others to repeat a newer record, if this learner has skipped the slots of one.
@@ -26,7 +29,9 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
     private bool mustRestart;
     private (LearnerPosition Position, ulong Barrier)? restart;
 
-    /// <summary>Whether the cluster has had the chance to name another one. Until then it only appends to a proven end.</summary>
+    /// <summary>
+    /// Whether the cluster has had time to report a different uploader. Until then this one only appends to a verified end.
+    /// </summary>
     public bool IsConfirmed => firstBarrierAt is not null
         && (context.Position.IsAlone || context.Time.HasPassed(firstBarrierAt, RepetitionTime));
 
@@ -35,7 +40,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
 
     /// <inheritdoc cref="ArchiveRecord.Obstacle"/>
     public string Obstacle => lackingSince is null ? backups.Obstacle
-        : $"{context.Position.Name} lacks the log behind the archive's end, and waits for a learner that has it.";
+        : $"{context.Position.Name} lacks the log after the archive's end, and waits for a learner that has it.";
 
     private bool IsWritten => context.Tail.End > Slot.None;
 
@@ -83,13 +88,16 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         auditInterval = interval < context.Options.RefreshInterval ? interval : context.Options.RefreshInterval;
     }
 
-    // Returns whether the upload may go on.
+    // Returns whether the upload may continue.
     private bool Resolve(TailProof pending)
     {
         var relation = pending.Advance();
-        lackingSince = relation is TailRelation.Gap or TailRelation.Unproven ? lackingSince ?? context.Time.GetTimestamp()
-            : relation == TailRelation.Pending ? lackingSince
-            : null;
+        lackingSince = relation switch
+        {
+            TailRelation.Gap or TailRelation.Unproven => lackingSince ?? context.Time.GetTimestamp(),
+            TailRelation.Pending => lackingSince,
+            _ => null,
+        };
         if (relation == TailRelation.Pending || !(relation == TailRelation.Continues || MayDecide(relation)))
         {
             return false;
@@ -111,7 +119,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         return false;
     }
 
-    // A learner that lags is normal. Behind a barrier it has all that the cluster had chosen at the audit.
+    // A learner that lags is normal. After a barrier it has all that the cluster had chosen at the audit.
     private bool MayDecide(TailRelation relation) => IsConfirmed && relation switch
     {
         TailRelation.Empty => true,
@@ -122,15 +130,16 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
 
     private static string Explain(TailRelation relation) => relation switch
     {
-        TailRelation.Ahead => "the archive has slots that the cluster has not chosen, as after disks were put back",
-        TailRelation.Diverged => "the archive has another log than the cluster, as after disks were put back or cloned",
-        TailRelation.Unproven => "no learner has the log by which the archive's end could be compared",
+        TailRelation.Ahead => "the archive has slots that the cluster has not chosen, as after disks were rolled back",
+        TailRelation.Diverged => "the archive's log differs from the cluster's, as after disks were rolled back or cloned",
+        TailRelation.Unproven => "no learner has the log needed to verify the archive's end",
         _ => throw new UnreachableException($"{relation} begins no timeline."),
     };
 
     private void Accept(TailProof proven)
     {
-        var (audit, before) = (proven.Audit, context.Record);
+        var audit = proven.Audit;
+        var before = context.Record;
         var last = audit.Checks.FindLast(check => check.IsOfEverything);
         var record = before with
         {
@@ -172,7 +181,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
             return false;
         }
 
-        // A base must not finish in a history to which a clone of the cluster has written meanwhile.
+        // A base backup must not finish in a history to which a clone of the cluster has written meanwhile.
         if (!isLast && backups.AwaitedLog > auditedBase)
         {
             auditedBase = backups.AwaitedLog;

@@ -51,10 +51,10 @@ public sealed class ArchiveHealthTests : IDisposable
     public void A_verification_that_fails_for_a_missing_key_is_told_until_one_succeeds()
     {
         Assert.Throws<BackupException>(() => learner.Verify(objects.Open(new ArchiveKeys([new byte[32]]))));
-        Assert.Equal(VerificationState.Failed, JudgeAfter(TimeSpan.Zero));
+        Assert.Equal(VerificationState.Failed, EvaluateAfter(TimeSpan.Zero));
 
         learner.Verify(objects.Open());
-        Assert.Equal(VerificationState.Good, JudgeAfter(TimeSpan.Zero));
+        Assert.Equal(VerificationState.Good, EvaluateAfter(TimeSpan.Zero));
     }
 
     [Fact]
@@ -63,23 +63,23 @@ public sealed class ArchiveHealthTests : IDisposable
         var killing = new WorkProgress(_ => throw new OperationCanceledException());
         Assert.Throws<OperationCanceledException>(() => Verifier.Run(objects.Open(), new(), learner.Clock, killing, Assert.Fail));
 
-        Assert.Equal(VerificationState.None, JudgeAfter(TimeSpan.FromHours(23)));
-        Assert.Equal(VerificationState.Failed, JudgeAfter(TimeSpan.FromHours(2)));
+        Assert.Equal(VerificationState.None, EvaluateAfter(TimeSpan.FromHours(23)));
+        Assert.Equal(VerificationState.Failed, EvaluateAfter(TimeSpan.FromHours(2)));
     }
 
     [Fact]
     public void A_verification_is_overdue_a_month_after_the_first_backup_and_one_of_a_part_does_not_count()
     {
-        Assert.Equal(VerificationState.None, JudgeAfter(TimeSpan.FromDays(31)));
+        Assert.Equal(VerificationState.None, EvaluateAfter(TimeSpan.FromDays(31)));
         learner.Verify(objects.Open(), archiver.Progress.Bases[^1].Title);
-        Assert.Equal(VerificationState.Overdue, JudgeAfter(TimeSpan.FromDays(2)));
+        Assert.Equal(VerificationState.Overdue, EvaluateAfter(TimeSpan.FromDays(2)));
 
         learner.Verify(objects.Open());
-        Assert.Equal(VerificationState.Good, JudgeAfter(TimeSpan.FromDays(31)));
-        Assert.Equal(VerificationState.Overdue, JudgeAfter(TimeSpan.FromDays(2)));
+        Assert.Equal(VerificationState.Good, EvaluateAfter(TimeSpan.FromDays(31)));
+        Assert.Equal(VerificationState.Overdue, EvaluateAfter(TimeSpan.FromDays(2)));
     }
 
-    private VerificationState JudgeAfter(TimeSpan time)
+    private VerificationState EvaluateAfter(TimeSpan time)
     {
         learner.Wait(time);
         learner.Write(25, archiver);

@@ -6,7 +6,7 @@ using Paxos.Node.Tests.Disk;
 
 namespace Paxos.Node.Tests.Archiving;
 
-/// <summary>Moments, URLs and the files with secrets, as people write them.</summary>
+/// <summary>Points in time, URLs and the files with secrets, as people write them.</summary>
 public sealed class ArchiveInputTests : IDisposable
 {
     private const string Key = "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE=";
@@ -72,16 +72,16 @@ public sealed class ArchiveInputTests : IDisposable
     [InlineData("2026-10-25 02:30", "occurs twice in CET. Add the offset that you mean: +01:00 or +02:00")]
     [InlineData("2026-03-29 02:30", "the clocks skipped it")]
     [InlineData("01/02/2026 10:00", "may be on 2026-02-01 or on 2026-01-02")]
-    [InlineData("Dec 17 14:05:00", "is no moment. Give year, month, day and time")]
-    [InlineData("Monday 14:05", "is no moment")]
-    [InlineData("2026-12-17 14:05 UTC+1", "is no moment")]
-    [InlineData("20261217", "is no moment")]
-    [InlineData("2026-12-17 14:05 CST", "names no zone or several")]
+    [InlineData("Dec 17 14:05:00", "is not a point in time. Give year, month, day and time")]
+    [InlineData("Monday 14:05", "is not a point in time")]
+    [InlineData("2026-12-17 14:05 UTC+1", "is not a point in time")]
+    [InlineData("20261217", "is not a point in time")]
+    [InlineData("2026-12-17 14:05 CST", "is unknown or ambiguous")]
     [InlineData("2026-12-17 14:05 +25", "must have an offset from")]
-    [InlineData("2026-12-17 14:05 AM", "is in no calendar")]
-    [InlineData("Mon Dec 17 14:05:00 UTC 2026", "is in no calendar")]
-    [InlineData("2026-12-18", "is no moment")]
-    [InlineData("2026-02-30 10:00", "is in no calendar")]
+    [InlineData("2026-12-17 14:05 AM", "is not a valid date")]
+    [InlineData("Mon Dec 17 14:05:00 UTC 2026", "is not a valid date")]
+    [InlineData("2026-12-18", "is not a point in time")]
+    [InlineData("2026-02-30 10:00", "is not a valid date")]
     [InlineData("2026-12-18 15:01", "is in the future")]
     [InlineData("3 months ago", "has no duration")]
     public void A_moment_that_is_none_or_two_is_refused(string text, string words) =>

@@ -27,7 +27,7 @@ public sealed class ArchiverTests : IDisposable
         }
 
         Assert.InRange(archiver.Progress.Bases.Count, 3, 8);
-        Assert.Equal(archiver.Progress.Bases.Count - 1, AssertWhole().Proven);
+        Assert.Equal(archiver.Progress.Bases.Count - 1, AssertIntact().Proven);
     }
 
     [Fact]
@@ -43,10 +43,14 @@ public sealed class ArchiverTests : IDisposable
     [Fact]
     public void An_uploader_that_is_killed_after_any_call_leaves_a_good_archive_and_its_successor_sends_nothing_twice()
     {
-        for (var (fatal, wasKilled) = (1, true); wasKilled; fatal++)
+        var wasKilled = true;
+        for (var fatal = 1; wasKilled; fatal++)
         {
-            var (calls, own, store) = (0, new ScriptedLearner(), new MemoryObjects());
-            (store.AfterCall, wasKilled) = (() => _ = ++calls == fatal ? throw new OperationCanceledException() : 0, false);
+            var calls = 0;
+            var own = new ScriptedLearner();
+            var store = new MemoryObjects();
+            store.AfterCall = () => _ = ++calls == fatal ? throw new OperationCanceledException() : 0;
+            wasKilled = false;
             own.Options = own.Options with { Keep = TimeSpan.FromSeconds(30) };
             var archiver = own.NewArchiver(() => store.Open());
             for (var second = 0; second < 150; second++)
@@ -58,7 +62,8 @@ public sealed class ArchiverTests : IDisposable
                 }
                 catch (OperationCanceledException)
                 {
-                    (archiver, wasKilled) = (own.NewArchiver(() => store.Open()), true);
+                    archiver = own.NewArchiver(() => store.Open());
+                    wasKilled = true;
                     Assert.Empty(RestorePlan.ListChains(store.Open(), null).Count == 0 ? [] : own.Verify(store.Open()).Damage);
                     own.Drain(archiver);
                 }
@@ -124,7 +129,7 @@ public sealed class ArchiverTests : IDisposable
         learner.Step(first, isLast: true);
 
         objects.ListingDelay = 0;
-        AssertWhole();
+        AssertIntact();
         Assert.Equal(learner.Store.Revision, Restore(objects.Open()).State.Store.Revision);
     }
 
@@ -138,7 +143,8 @@ public sealed class ArchiverTests : IDisposable
         objects.IsFull = true;
         learner.Write(300);
         Assert.Throws<BackupException>(() => learner.Step(archiver));
-        (objects.IsFull, learner.TrimmedTo) = (false, new(isTrimmed ? 200UL : 0));
+        objects.IsFull = false;
+        learner.TrimmedTo = new(isTrimmed ? 200UL : 0);
 
         learner.Write(25, archiver);
 
@@ -146,7 +152,7 @@ public sealed class ArchiverTests : IDisposable
         Assert.Equal(isTrimmed ? (2, 1) : (1, 0), (chains.Count, archiver.Progress.GapCount));
         Assert.Empty(learner.Verify(objects.Open()).Damage);
         var within = Record.Exception(() => Restore(objects.Open(), new() { At = Start.AddSeconds(150) }));
-        Assert.Equal(isTrimmed, within?.Message.Contains("Choose a moment from", StringComparison.Ordinal) == true);
+        Assert.Equal(isTrimmed, within?.Message.Contains("Choose a point in time", StringComparison.Ordinal) == true);
         Assert.Equal(isTrimmed, chains[0].Gap is not null && chains[0].GapText.Contains("a new chain", StringComparison.Ordinal));
     }
 
@@ -160,7 +166,8 @@ public sealed class ArchiverTests : IDisposable
         var foreign = objects.Objects.Keys.ToList();
         learner.Options = learner.Options with { Keep = TimeSpan.FromHours(10) };
         using var archiver = learner.NewArchiver(() => objects.Open());
-        var (id, counts) = (learner.ClusterId, new List<int>());
+        var id = learner.ClusterId;
+        var counts = new List<int>();
 
         for (var hour = 0; hour < 60; hour++)
         {
@@ -173,7 +180,7 @@ public sealed class ArchiverTests : IDisposable
 
         Assert.InRange(counts[^1], 1, counts[15] + 15);
         Assert.Empty(foreign.Except(objects.Objects.Keys));
-        AssertWhole();
+        AssertIntact();
     }
 
     [Fact]
@@ -278,12 +285,12 @@ public sealed class ArchiverTests : IDisposable
         Assert.Empty(learner.Verify(objects.Open(keys)).Damage);
         Assert.All(objects.Objects.Values, content => Assert.Equal(-1, content.AsSpan().IndexOf("a-secret"u8)));
         Assert.Contains("is encrypted. Give", RefusalOf(ArchiveKeys.None), StringComparison.Ordinal);
-        Assert.Contains("is whole, but encrypted with a key that the key file lacks", RefusalOf(new([old])), StringComparison.Ordinal);
+        Assert.Contains("is intact, but encrypted with a key that the key file lacks", RefusalOf(new([old])), StringComparison.Ordinal);
 
         string RefusalOf(ArchiveKeys given) => Assert.Throws<BackupException>(() => Restore(objects.Open(given))).Message;
     }
 
-    private Verification AssertWhole()
+    private Verification AssertIntact()
     {
         var found = learner.Verify(objects.Open());
         Assert.Empty(found.Damage);

@@ -15,7 +15,7 @@ internal sealed class FakeTokenService : IAsyncDisposable
 
     public ConcurrentQueue<(IFormCollection Form, string Authorization)> Requests { get; } = [];
 
-    /// <summary>SeaweedFS takes only tokens that it has issued, or none.</summary>
+    /// <summary>SeaweedFS accepts only tokens that it has issued, or none.</summary>
     public string SessionToken { get; init; } = "session";
 
     public TimeSpan Lifetime { get; set; } = TimeSpan.FromHours(1);

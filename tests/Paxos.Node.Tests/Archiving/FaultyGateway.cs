@@ -37,14 +37,15 @@ internal sealed class FaultyGateway : IAsyncDisposable
 
     public string Endpoint => application.Urls.Single();
 
-    /// <summary>What answers the next requests, one each.</summary>
+    /// <summary>Handlers for the next requests, one each.</summary>
     public ConcurrentQueue<RequestDelegate> Next { get; } = [];
 
     public RequestDelegate? Always { get; set; }
 
     public static RequestDelegate Refuse(int status, string code, string message = "No.") => context =>
     {
-        (context.Response.StatusCode, context.Response.Headers.RetryAfter) = (status, "1");
+        context.Response.StatusCode = status;
+        context.Response.Headers.RetryAfter = "1";
         return context.Response.WriteAsync($"<Error><Code>{code}</Code><Message>{message}</Message></Error>");
     };
 
@@ -74,7 +75,8 @@ internal sealed class FaultyGateway : IAsyncDisposable
 
         using var response = await client.SendAsync(request);
         var body = await response.Content.ReadAsByteArrayAsync();
-        (context.Response.StatusCode, context.Response.ContentLength) = ((int)response.StatusCode, body.Length);
+        context.Response.StatusCode = (int)response.StatusCode;
+        context.Response.ContentLength = body.Length;
         if (body.Length > 0)
         {
             await context.Response.Body.WriteAsync(body.AsMemory(0, isCut ? body.Length / 2 : body.Length));

@@ -21,7 +21,8 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
     {
         using var folder = new ScratchFolder();
         using IObjectStore store = isS3 ? Open() : new FolderStore(folder.Sub("new"));
-        var (names, large) = (Enumerable.Range(0, 1_010).Select(it => $"{it:D5}-x").ToList(), RandomNumberGenerator.GetBytes(9 << 20));
+        var names = Enumerable.Range(0, 1_010).Select(it => $"{it:D5}-x").ToList();
+        var large = RandomNumberGenerator.GetBytes(9 << 20);
         Assert.Empty(store.List("a/"));
 
         Upload(store, names.Select(name => ($"a/log/{name}", new byte[1])));
@@ -56,7 +57,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
     }
 
     [Fact]
-    public async Task Each_mistake_has_its_cause_and_the_next_step()
+    public async Task Each_error_has_its_cause_and_the_next_step()
     {
         await using var gateway = new FaultyGateway(server.Port) { Always = FaultyGateway.Refuse(403, "RequestTimeTooSkewed") };
 
@@ -75,14 +76,15 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
     }
 
     [Fact]
-    public async Task Writes_go_on_while_S3_hangs_or_fails_and_then_the_chain_does()
+    public async Task Writes_continue_while_S3_hangs_or_fails_and_then_the_chain_does()
     {
         await using var gateway = new FaultyGateway(server.Port);
         var url = $"s3://{S3Server.Bucket}/orders?endpoint={gateway.Endpoint}";
         await using var cluster = await ArchivingCluster.StartAsync(1, url, $"archiveCredentials: {server.CredentialsFile}");
         await cluster.Clients[0].PutAsync("colour", "red");
         await cluster.ControlAsync("backup", "now", "--wait");
-        var (asked, released) = (new TaskCompletionSource(), new TaskCompletionSource());
+        var asked = new TaskCompletionSource();
+        var released = new TaskCompletionSource();
 
         gateway.Always = async context =>
         {
@@ -94,7 +96,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         await asked.Task.WaitAsync(ProcessCluster.Timeout);
         await cluster.Clients[0].PutAsync("colour", "blue");
         released.SetResult();
-        await cluster.UntilLoggedAsync(cluster.Nodes[0], "answers 503 SlowDown");
+        await cluster.UntilLoggedAsync(cluster.Nodes[0], "responded with 503 SlowDown");
         await cluster.Clients[0].PutAsync("colour", "black");
         gateway.Always = null;
         await cluster.UntilArchivedAsync();
@@ -104,7 +106,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
     }
 
     [Fact]
-    public async Task A_bucket_with_Object_Lock_takes_writes_and_deletions_and_keeps_the_versions()
+    public async Task A_bucket_with_Object_Lock_accepts_writes_and_deletions_and_keeps_the_versions()
     {
         using var client = server.Connect();
         await client.PutBucketAsync(new PutBucketRequest { BucketName = "locked", ObjectLockEnabledForBucket = true });
@@ -147,7 +149,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         Assert.Contains("The archive is good.", verified.Output, StringComparison.Ordinal);
     }
 
-    // From about 100 objects on, the body of a listing comes apart from its headers.
+    // From about 100 objects on, the body of a listing arrives separately from its headers.
     [Theory]
     [InlineData(200)]
     [LongInlineData(2_000)]
@@ -171,7 +173,7 @@ public sealed class ObjectStoreTests(S3Server server) : IClassFixture<S3Server>
         await cluster.ControlAsync("backup", "now", "--wait");
         await cluster.Nodes[0].StopAsync();
 
-        // These names sort behind every segment, so each audit of the log has them all.
+        // These names sort after every segment, so each audit of the log has them all.
         var log = $"new{count}/{store.List($"new{count}/").Single()}log/";
         Upload(store, Enumerable.Range(0, count).Select(number => ($"{log}other-{number}", new byte[1])));
         cluster.SetVariables(RuntimeVariables.NoSpareThreads);

@@ -22,15 +22,21 @@ public sealed partial class ReplayTests : IDisposable
     [Fact]
     public void Any_of_200_revisions_of_a_random_history_is_restored_as_the_model_had_it()
     {
-        var (prng, model, time, users) = (new Prng(34), new NaiveStore(), 1L, new List<string>());
-        var (any, expected) = (new AnyOperation(prng, model), new Dictionary<long, string>());
+        var prng = new Prng(34);
+        var model = new NaiveStore();
+        var time = 1L;
+        var users = new List<string>();
+        var any = new AnyOperation(prng, model);
+        var expected = new Dictionary<long, string>();
         using var archiver = learner.NewArchiver(() => objects.Open());
         learner.Do(0, Put("k", "first"));
         model.Apply(Put("k", "first"));
         learner.Drain(archiver);
         for (var slot = 0; slot < 500; slot++)
         {
-            var (pause, batch, before) = (prng.Next(0, 900), new List<Operation>(), model.Revision);
+            var pause = prng.Next(0, 900);
+            var batch = new List<Operation>();
+            var before = model.Revision;
             model.PassTime(time += pause);
             for (var count = prng.Next(1, 8); count > 0; count--)
             {
@@ -79,7 +85,8 @@ public sealed partial class ReplayTests : IDisposable
     {
         Fill();
         var withContent = objects.Objects.Where(it => it.Key.Split('/')[1] is "log" or "bases" or "backups").ToList();
-        var (prng, newest) = (new Prng(5), withContent[^1].Key);
+        var prng = new Prng(5);
+        var newest = withContent[^1].Key;
         foreach (var (name, whole) in withContent)
         {
             foreach (var at in new[] { 0, 8, 12, 16, 24, prng.Next(36, whole.Length - 1), whole.Length - 17, whole.Length - 1 })
@@ -91,7 +98,7 @@ public sealed partial class ReplayTests : IDisposable
 
             AssertRightOrRefused(name);
 
-            // Without its manifest a backup does not exist, and nothing behind the newest segment tells that it did.
+            // Without its manifest a backup does not exist, and nothing after the newest segment shows that it did.
             objects.Objects.Remove(name);
             if (!name.Contains("/backups/", StringComparison.Ordinal) && name != newest)
             {
@@ -111,12 +118,12 @@ public sealed partial class ReplayTests : IDisposable
         var warnings = new List<string>();
 
         Assert.Equal(learner.Store.Revision, Restore(objects.Open(), null, warnings).State.Store.Revision);
-        Assert.Contains("take its place", Assert.Single(warnings), StringComparison.Ordinal);
+        Assert.Contains("are used instead", Assert.Single(warnings), StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("at=2026-12-18T13:00:00Z", "Choose a moment from 2026-12-18T14:00:01Z to 2026-12-18T14:02:00Z")]
-    [InlineData("at=2026-12-18T15:00:00Z", "Choose a moment from 2026-12-18T14:00:01Z to 2026-12-18T14:02:00Z")]
+    [InlineData("at=2026-12-18T13:00:00Z", "Choose a point in time from 2026-12-18T14:00:01Z to 2026-12-18T14:02:00Z")]
+    [InlineData("at=2026-12-18T15:00:00Z", "Choose a point in time from 2026-12-18T14:00:01Z to 2026-12-18T14:02:00Z")]
     [InlineData("revision=500", "ends at revision 121, before 500")]
     [InlineData("backup=yesterday", "has no backup 'yesterday'. 'paxosctl backup list'")]
     [InlineData("cluster=00000000000000aa", "has nothing of cluster 00000000000000aa, only of")]
@@ -206,7 +213,7 @@ public sealed partial class ReplayTests : IDisposable
                 }
                 else
                 {
-                    Assert.Matches("No earlier backup|Choose a moment", damage.Message);
+                    Assert.Matches("No earlier backup|Choose a point in time", damage.Message);
                 }
             }
         }

@@ -119,13 +119,15 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
             await new KV.KVClient(client.Channel).TxnAsync(new() { Success = { puts.Select(put => new RequestOp { RequestPut = put }) } });
         }
 
-        var (before, revision) = ((await cluster.ControlAsync("get", "app/", "--prefix")).Output, await client.ReadRevisionAsync());
+        var before = (await cluster.ControlAsync("get", "app/", "--prefix")).Output;
+        var revision = await client.ReadRevisionAsync();
         await cluster.ControlAsync("del", "app/", "--prefix");
         await client.CompactAsync(revision + 1);
         await cluster.UntilArchivedAsync();
         var plan = JsonNode.Parse((await cluster.ControlAsync("undo", "app/", "--prefix", $"--to-revision={revision}", "-w=json")).Output)!;
         await client.PutAsync("app/00007", "written meanwhile");
-        var (writer, clock) = (WriteUntilGoneAsync(cluster.Clients[1], "beside"), Stopwatch.StartNew());
+        var writer = WriteUntilGoneAsync(cluster.Clients[1], "beside");
+        var clock = Stopwatch.StartNew();
 
         var undone = await cluster.ControlAsync(["undo", "app/", "--prefix", .. ((string)plan["options"]!).Split(' ')]);
 

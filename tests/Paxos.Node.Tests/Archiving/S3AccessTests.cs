@@ -141,7 +141,7 @@ public sealed class S3AccessTests : IAsyncLifetime, IDisposable
     [InlineData(403, "AccessDenied", "ann may not perform: kms:GenerateDataKey", "KMS key cannot be used")]
     [InlineData(403, "AccessDenied", "explicit deny in a service control policy", "access is denied")]
     [InlineData(403, "SecondLevelDomainForbidden", "Use virtual hosted style", "addressing=virtual")]
-    [InlineData(400, "QuotaExceeded", "The bucket is full", "answers 400")]
+    [InlineData(400, "QuotaExceeded", "The bucket is full", "responded with 400")]
     public void A_refusal_has_the_next_step_and_the_words_of_the_server(int status, string code, string message, string step)
     {
         s3.Always = FaultyGateway.Refuse(status, code, message);
@@ -165,7 +165,7 @@ public sealed class S3AccessTests : IAsyncLifetime, IDisposable
     [InlineData("own", "other", "^$")]
     [InlineData("other", null, "is not trusted")]
     [InlineData(null, "other", "is not trusted")]
-    [InlineData(null, "credentials", "must have whole certificates as PEM")]
+    [InlineData(null, "credentials", "must contain complete PEM certificates")]
     public async Task A_private_CA_is_trusted_where_the_bundle_or_the_setting_has_it(string? bundle, string? caFile, string refusal)
     {
         using var own = CreateCertificate("own");

@@ -3,7 +3,7 @@ using Paxos.Backup.Storage;
 
 namespace Paxos.Node.Tests.Archiving;
 
-/// <summary>Listings from a server that answers with given pages.</summary>
+/// <summary>Listings from a server that responds with given pages.</summary>
 public sealed class S3ListingTests
 {
     private const string More = "<IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinuationToken>";
@@ -23,8 +23,8 @@ public sealed class S3ListingTests
     }
 
     [Theory]
-    [InlineData("<html><body>Welcome</body></html>", "the answer is no listing")]
-    [InlineData("<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>", "names no next page")]
+    [InlineData("<html><body>Welcome</body></html>", "the response is not a bucket listing")]
+    [InlineData("<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>", "sent no continuation token")]
     [InlineData($"<ListBucketResult>{Last}<Contents><Key>a</Key></Contents></ListBucketResult>", "does not list names in order")]
     public async Task A_listing_that_may_lack_names_is_refused(string second, string words)
     {

@@ -63,7 +63,8 @@ internal sealed class ScriptedLearner : ILearnerDisk
     public void Drain(Archiver archiver)
     {
         // A step that only sends a note or asks for a snapshot has done nothing yet.
-        for (var (steps, idle) = (0, 0); idle < 12; steps++)
+        var idle = 0;
+        for (var steps = 0; idle < 12; steps++)
         {
             Assert.True(steps < 1_000, "the archiver does not come to rest");
             idle = Step(archiver) || processes[archiver].Retention.Step() ? 0 : idle + 1;

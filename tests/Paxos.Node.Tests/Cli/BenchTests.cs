@@ -98,7 +98,7 @@ public sealed class BenchTests
             ["--endpoints", $"{dead.Endpoint},{node.Endpoint}", .. Short, "-o", "json"]);
 
         Assert.Equal(0, outcome.ExitCode);
-        Assert.Contains("Going on without it.", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("Continuing without it.", outcome.Error, StringComparison.Ordinal);
         Assert.Equal(0, JsonDocument.Parse(outcome.Output).RootElement.GetProperty("failed").GetInt64());
     }
 }

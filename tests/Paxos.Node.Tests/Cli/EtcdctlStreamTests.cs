@@ -3,7 +3,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>Long-running verbs survive the loss of a node.</summary>
+/// <summary>Long-running commands survive the loss of a node.</summary>
 public sealed class EtcdctlStreamTests
 {
     [Fact]

@@ -12,12 +12,12 @@ public sealed class FailoverTests
     [Theory]
     [InlineData("write", "v")]
     [InlineData("read")]
-    public async Task An_unreachable_endpoint_is_skipped_for_the_next(params string[] verb)
+    public async Task An_unreachable_endpoint_is_skipped_for_the_next(params string[] command)
     {
         using var dead = ReservedPort.Refusing();
         await using var node = await FakeClientNode.StartAsync();
 
-        var outcome = await CommandLine.RunAsync(["--endpoints", $"{dead.Endpoint},{node.Endpoint}", .. verb]);
+        var outcome = await CommandLine.RunAsync(["--endpoints", $"{dead.Endpoint},{node.Endpoint}", .. command]);
 
         Assert.Equal(0, outcome.ExitCode);
         Assert.Empty(outcome.Error);
@@ -48,7 +48,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
-    public async Task A_write_that_gets_no_answer_may_have_happened_and_is_not_sent_to_another()
+    public async Task A_write_that_gets_no_response_may_have_happened_and_is_not_sent_to_another()
     {
         await using var silent = await FakeClientNode.StartAsync();
         await using var node = await FakeClientNode.StartAsync();
@@ -59,7 +59,7 @@ public sealed class FailoverTests
 
         Assert.Equal(3, outcome.ExitCode);
         Assert.Equal(
-            $"paxosctl: {silent.Endpoint} did not answer in time. The write may or may not have happened.\n",
+            $"paxosctl: {silent.Endpoint} did not respond in time. The write may or may not have happened.\n",
             outcome.Error);
         Assert.Empty(node.Store.Requests);
     }
@@ -93,7 +93,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
-    public async Task A_read_that_one_node_does_not_answer_goes_to_the_next()
+    public async Task A_read_that_one_node_does_not_serve_goes_to_the_next()
     {
         await using var holding = await FakeClientNode.StartAsync();
         await using var node = await FakeClientNode.StartAsync();
@@ -107,7 +107,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
-    public async Task A_write_is_sent_to_a_node_that_answers_reads()
+    public async Task A_write_is_sent_to_a_node_that_serves_reads()
     {
         await using var cutOff = await FakeClientNode.StartAsync();
         await using var node = await FakeClientNode.StartAsync();
@@ -129,7 +129,7 @@ public sealed class FailoverTests
         var outcome = await CommandLine.RunAsync("--endpoints", cutOff.Endpoint, "--timeout", "5s", "write", "v");
 
         Assert.Equal(3, outcome.ExitCode);
-        Assert.Equal($"paxosctl: {cutOff.Endpoint} did not answer in time. Nothing was written.\n", outcome.Error);
+        Assert.Equal($"paxosctl: {cutOff.Endpoint} did not respond in time. Nothing was written.\n", outcome.Error);
     }
 
     [Fact]
@@ -268,7 +268,7 @@ public sealed class FailoverTests
 
     [Theory]
     [InlineData(StatusCode.Unavailable, 3, "cannot serve now: why. Nothing was written.")]
-    [InlineData(StatusCode.DeadlineExceeded, 3, "did not answer in time. The write may or may not have happened.")]
+    [InlineData(StatusCode.DeadlineExceeded, 3, "did not respond in time. The write may or may not have happened.")]
     [InlineData(StatusCode.Aborted, 3, "aborted the request: why. The write may or may not have happened.")]
     [InlineData(StatusCode.ResourceExhausted, 1, "refused (ResourceExhausted): why. Nothing was written.")]
     [InlineData(StatusCode.InvalidArgument, 1, "refused (InvalidArgument): why. Nothing was written.")]

@@ -4,7 +4,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>A leader of the acceptors a, b and c that takes every change from the newest epoch.</summary>
+/// <summary>A leader of the acceptors a, b and c that accepts every change from the newest epoch.</summary>
 public sealed class FakeAcceptors : Acceptors.AcceptorsBase
 {
     public AcceptorsState State { get; } = new()
@@ -51,7 +51,8 @@ public sealed class FakeAcceptors : Acceptors.AcceptorsBase
 
     public void Decide(ChangeAcceptorsRequest request)
     {
-        (State.Epoch, State.Phase) = (State.Epoch + 1, LastPhase);
+        State.Epoch = State.Epoch + 1;
+        State.Phase = LastPhase;
         var kept = State.Disks.Where(disk => !request.Replace.Contains(disk.Name)).ToDictionary(disk => disk.Name);
         State.Names.Clear();
         State.Names.AddRange(request.Names);

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Paxos.Node.Tests.Cli;
 
 /// <summary>
-/// A client node without a cluster behind it: gRPC on a free loopback port, answering from <see cref="FakeStore"/>.
+/// A client node without a cluster behind it: gRPC on a free loopback port, serving from <see cref="FakeStore"/>.
 /// </summary>
 public sealed class FakeClientNode : IAsyncDisposable
 {

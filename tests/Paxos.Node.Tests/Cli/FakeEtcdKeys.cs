@@ -3,7 +3,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>etcd's calls on keys, answered by <see cref="FakeStore"/>.</summary>
+/// <summary>etcd's calls on keys, served by <see cref="FakeStore"/>.</summary>
 public sealed class FakeEtcdKeys(FakeStore store) : KV.KVBase
 {
     public override async Task<RangeResponse> Range(RangeRequest request, ServerCallContext context)
@@ -13,7 +13,7 @@ public sealed class FakeEtcdKeys(FakeStore store) : KV.KVBase
             await Task.Delay(Timeout.Infinite, context.CancellationToken);
         }
 
-        // By this one a client finds out whether the node answers.
+        // A client uses this call to check that the node responds.
         if (request.Key.ToStringUtf8() == "health")
         {
             return new RangeResponse();

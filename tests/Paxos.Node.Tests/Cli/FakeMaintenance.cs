@@ -3,7 +3,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>etcd's alarms: one for a full store, until it is ended by its name.</summary>
+/// <summary>etcd's alarms: one for a full store, until it is disarmed by name.</summary>
 public sealed class FakeMaintenance : Maintenance.MaintenanceBase
 {
     private readonly List<AlarmMember> raised = [new AlarmMember { MemberID = 10276657743932975437, Alarm = AlarmType.Nospace }];

@@ -3,7 +3,7 @@ using Paxos.Node.Protos;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>The calls about the client node itself, with fixed answers.</summary>
+/// <summary>The calls about the client node itself, with fixed responses.</summary>
 public sealed class FakeNodeService(FakeStore store) : ClientNode.ClientNodeBase
 {
     public override async Task<ResponsesResponse> Responses(ResponsesRequest request, ServerCallContext context)

@@ -22,13 +22,13 @@ public sealed class FakeStore
     /// <summary>What the node says of the whole cluster; null as older nodes have it.</summary>
     public ServiceHealth? Service { get; set; }
 
-    /// <summary>Whether reads of etcd's API stay without an answer, as at a node that is cut off from the others.</summary>
+    /// <summary>Whether reads of etcd's API get no response, as at a node that is cut off from the others.</summary>
     public bool HoldsReads { get; set; }
 
-    /// <summary>Every request that was answered, in order.</summary>
+    /// <summary>Every request that was served, in order.</summary>
     public ConcurrentQueue<IMessage> Requests { get; } = new();
 
-    /// <summary>The next call meets this instead of an answer.</summary>
+    /// <summary>The next call gets this fault instead of a response.</summary>
     public void FailNext(StatusCode status, string detail = "") =>
         FailNext(_ => throw new RpcException(new Status(status, detail)));
 

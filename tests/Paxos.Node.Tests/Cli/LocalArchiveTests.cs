@@ -15,7 +15,7 @@ public sealed class LocalArchiveTests
     {
         using var folder = new ScratchFolder();
         var directory = new LocalDirectory(folder.Path, LocalLayout.Documented);
-        directory.SetArchive($"archive: {folder.Path}\narchiveKeyFile: '/kept keys'\n", once: null);
+        directory.SetArchive($"archive: {folder.Path}\narchiveKeyFile: '/kept keys'\n", restoreSettings: null);
 
         var result = await CommandLine.RunAsync(
             ["local", "up", "--directory", folder.Path, "--node-binary=/bin/false", "--begin-from", folder.Path, .. options],
@@ -23,5 +23,16 @@ public sealed class LocalArchiveTests
             new() { ["PAXOS_ARCHIVE_KEY_FILE"] = variable });
 
         Assert.Contains($"{keys} cannot be read", result.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--restore-from")]
+    [InlineData("--begin-from")]
+    public void The_restore_source_has_both_names(string option)
+    {
+        var up = new System.CommandLine.Command("up");
+        _ = new LocalArchive(up);
+
+        Assert.Equal("backups", up.Parse([option, "backups"]).GetValue<string>("--restore-from"));
     }
 }

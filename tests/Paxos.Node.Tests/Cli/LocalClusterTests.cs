@@ -139,7 +139,8 @@ public sealed class LocalClusterTests : IAsyncLifetime
         var report = await cluster.UpAsync(TimeLimits.Process, CancellationToken.None);
 
         Assert.Equal(
-            $"2 of 3 nodes are ready and go on.\nlearner1 was not started: port {layout[1].PeerPort} (peer of learner1) is in use by "
+            "2 of 3 nodes are ready and keep running.\nlearner1 was not started: "
+            + $"port {layout[1].PeerPort} (peer of learner1) is in use by "
             + "another process.",
             FailureOf(report).Message);
         Assert.Equal(1, FailureOf(report).ExitCode);
@@ -155,7 +156,9 @@ public sealed class LocalClusterTests : IAsyncLifetime
 
         Assert.Equal(1, failure.ExitCode);
         Assert.StartsWith(
-            "2 of 3 nodes are ready and go on.\nlearner1 ended with exit code 7.\nThe end of ", failure.Message, StringComparison.Ordinal);
+            "2 of 3 nodes are ready and keep running.\nlearner1 exited with code 7.\nThe end of ",
+            failure.Message,
+            StringComparison.Ordinal);
         Assert.EndsWith("\n  the disk is on fire", failure.Message, StringComparison.Ordinal);
         Assert.Equal([true, false, true], layout.Select(node => processes.Find(node) is not null));
     }
@@ -184,7 +187,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
 
         Assert.Equal(1, failure.ExitCode);
         Assert.StartsWith(
-            "2 of 3 nodes are ready and go on.\nacceptor1 is not ready: Blank: another disk.\nA blank disk takes a member's place",
+            "2 of 3 nodes are ready and keep running.\nacceptor1 is not ready: Blank: another disk.\nA blank disk takes a member's place",
             failure.Message,
             StringComparison.Ordinal);
         Assert.Contains("rescue plan", failure.Message, StringComparison.Ordinal);
@@ -201,7 +204,8 @@ public sealed class LocalClusterTests : IAsyncLifetime
         var failure = FailureOf(await cluster.UpAsync(TimeLimits.Process, CancellationToken.None));
 
         Assert.Equal(1, failure.ExitCode);
-        Assert.StartsWith("2 of 3 nodes are ready and go on.\nlearner1 was not started: ", failure.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "2 of 3 nodes are ready and keep running.\nlearner1 was not started: ", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -323,7 +327,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         await cluster.DownAsync(TimeSpan.FromMilliseconds(300));
 
         Assert.Contains(
-            "client1 did not end within 0.3 s and is killed.", progress.ToString(), StringComparison.Ordinal);
+            "client1 did not exit within 0.3 s and is killed.", progress.ToString(), StringComparison.Ordinal);
         Assert.Null(processes.Find(layout[2]));
     }
 
@@ -359,7 +363,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         }
     }
 
-    private CommandFailure FailureOf(StartReport report) => report.ToCommandFailure(directory, new LocalCommands(Root));
+    private CommandFailure FailureOf(StartReport report) => report.ToCommandFailure(directory, new LocalHints(Root));
 
     private static CommandEnvironment Quiet(TextWriter error) => new()
     {

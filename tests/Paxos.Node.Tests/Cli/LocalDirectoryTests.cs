@@ -47,7 +47,7 @@ public sealed class LocalDirectoryTests : IDisposable
 
     [Fact]
     public void A_folder_in_a_suggested_command_is_quoted_for_the_shell() =>
-        Assert.EndsWith(@" --directory '/Ana'\''s data'", new LocalCommands("/Ana's data").Down, StringComparison.Ordinal);
+        Assert.EndsWith(@" --directory '/Ana'\''s data'", new LocalHints("/Ana's data").Down, StringComparison.Ordinal);
 
     [Fact]
     public void Deleting_data_leaves_what_is_not_the_nodes()
@@ -89,7 +89,7 @@ public sealed class LocalDirectoryTests : IDisposable
 
         var failure = Assert.Throws<CommandFailure>(directory.Lock);
 
-        Assert.Contains("Another 'paxosctl local' is at work", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("Another 'paxosctl local' is running", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -37,21 +37,21 @@ public sealed class PluginVerbTests : IDisposable
     [InlineData("install", "kubectl-paxos")]
     [InlineData("install", "kubectl_complete-paxos")]
     [InlineData("uninstall", "kubectl-paxos")]
-    public async Task Another_program_of_the_same_name_is_left_alone(string verb, string name)
+    public async Task Another_program_of_the_same_name_is_left_alone(string command, string name)
     {
         Directory.CreateDirectory(Bin);
         File.WriteAllText($"{Bin}/{name}", "mine");
 
-        var (exitCode, error) = await RunAsync(verb, path: home);
+        var (exitCode, error) = await RunAsync(command, path: home);
 
         Assert.Equal(1, exitCode);
         Assert.Contains($"'{Bin}/{name}' is not a link to paxosctl", error, StringComparison.Ordinal);
         Assert.Null(Assert.Single(Targets));
     }
 
-    private async Task<(int ExitCode, string Error)> RunAsync(string verb, string path)
+    private async Task<(int ExitCode, string Error)> RunAsync(string command, string path)
     {
-        var result = await CommandLine.RunAsync(["plugin", verb], Stream.Null, new() { ["HOME"] = home, ["PATH"] = path });
+        var result = await CommandLine.RunAsync(["plugin", command], Stream.Null, new() { ["HOME"] = home, ["PATH"] = path });
         return (result.ExitCode, result.Error);
     }
 }

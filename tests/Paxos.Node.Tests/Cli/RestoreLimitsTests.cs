@@ -5,7 +5,7 @@ namespace Paxos.Node.Tests.Cli;
 
 public sealed class RestoreLimitsTests
 {
-    // A thousand entries, and a cluster that tells a size of 100 kB.
+    // A thousand entries, and a cluster that reports a size of 100 kB.
     [Theory]
     [InlineData(10, 90, null, null)]
     [InlineData(10, 5_000, null, "quota is 100 kB. Nothing was written. Raise --quota-mebibytes.")]

@@ -12,7 +12,7 @@ using KeyValue = Paxos.Node.Protos.Etcd.KeyValue;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>Which files a restore takes, and that it writes nothing of the others.</summary>
+/// <summary>Which files a restore accepts, and that it writes nothing of the others.</summary>
 public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
 {
     // The pages of the sample: two leaves, their branch, and the list of buckets.
@@ -60,8 +60,8 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
     {
         var file = await SampleAsync();
 
-        await AssertRefusedAsync([], "is no snapshot");
-        await AssertRefusedAsync(new byte[3 * Page], "is no snapshot");
+        await AssertRefusedAsync([], "is not a snapshot");
+        await AssertRefusedAsync(new byte[3 * Page], "is not a snapshot");
         await AssertRefusedAsync(file[..Branch], "cut off after 5 of 7 pages");
         await AssertRefusedAsync(file, "add --skip-hash-check");
         await AssertRefusedAsync([.. file, .. new byte[32]], "its hash does not match");

@@ -30,7 +30,11 @@ public sealed class SnapshotUsersTests : IAsyncLifetime, IDisposable
 
     private SampleUsers Restored => new(target.Channel);
 
-    public async Task InitializeAsync() => (source, target) = (await StartPortAsync(), await StartPortAsync());
+    public async Task InitializeAsync()
+    {
+        source = await StartPortAsync();
+        target = await StartPortAsync();
+    }
 
     public async Task DisposeAsync()
     {
@@ -127,7 +131,8 @@ public sealed class SnapshotUsersTests : IAsyncLifetime, IDisposable
     {
         // These two have another order in UTF-16 than in the file.
         string[] names = ["root", "\uFF21", "\U0001F600", .. Enumerable.Range(0, 2_000).Select(number => $"{number,200}")];
-        var (store, key) = (new KeyValueStore(), Encoding.ASCII.GetBytes(new string('k', AccessTable.TokenKeyBytes)));
+        var store = new KeyValueStore();
+        var key = Encoding.ASCII.GetBytes(new string('k', AccessTable.TokenKeyBytes));
         Array.ForEach(names, name => store.Apply(new AddUserOperation(name, default)));
         store.Apply(new GrantRoleOperation("root", "root"));
         store.Apply(new EnableAuthOperation(key));

@@ -3,7 +3,7 @@ using System.Runtime.Versioning;
 namespace Paxos.Node.Tests.Cli;
 
 /// <summary>
-/// A program named paxos-node that starts in milliseconds: it listens on its web port and answers /readyz as the file
+/// A program named paxos-node that starts in milliseconds: it listens on its web port and serves /readyz as the file
 /// <c>NAME.behaviour</c> beside it says. Perl, because every Debian has it and a shell cannot listen.
 /// </summary>
 [SupportedOSPlatform("linux")]
@@ -12,13 +12,13 @@ internal static class StubNode
     /// <summary>Is ready at once; without a behaviour file every node is.</summary>
     public const string Ready = "ready";
 
-    /// <summary>Answers 503 with a reason, for ever.</summary>
+    /// <summary>Returns 503 with a reason, for ever.</summary>
     public const string Unready = "unready";
 
-    /// <summary>Answers 503 as an acceptor whose folder was emptied, for ever.</summary>
+    /// <summary>Returns 503 as an acceptor whose folder was emptied, for ever.</summary>
     public const string Blank = "blank";
 
-    /// <summary>Writes two lines and ends with exit code 7.</summary>
+    /// <summary>Writes two lines and exits with code 7.</summary>
     public const string Broken = "broken";
 
     /// <summary>Is ready and ignores SIGTERM.</summary>

@@ -26,7 +26,7 @@ internal static class ProtoMessages
             .SelectMany(file => file.Services).SelectMany(service => service.Methods).Select(method => method.InputType).Distinct(),
     ];
 
-    /// <summary>Requests that an empty store answers without an error.</summary>
+    /// <summary>Requests that an empty store serves without an error.</summary>
     public static IReadOnlyList<IMessage> KvSamples { get; } =
     [
         new RangeRequest { Key = Key, RangeEnd = ByteString.CopyFrom(0), Limit = 5, SortOrder = RangeRequest.Types.SortOrder.Descend },

@@ -25,7 +25,8 @@ internal static class ZeroRuns
 
     public static byte[] Unpack(byte[] packed, int bytesMax)
     {
-        var (file, length) = (new byte[bytesMax], 0);
+        var file = new byte[bytesMax];
+        var length = 0;
         for (var at = 0; at < packed.Length && length < bytesMax; at++)
         {
             var next = packed[at];

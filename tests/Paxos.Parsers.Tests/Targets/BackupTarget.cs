@@ -12,7 +12,7 @@ namespace Paxos.Parsers.Tests.Targets;
 
 /// <summary>
 /// A backup as <see cref="ZeroRuns"/>: a bbolt file, or the format before it. With an odd first byte the checksum of the meta page is made
-/// to fit. Once paxosctl has found a file whole, reading its keys must not fail.
+/// to fit. Once paxosctl has found a file intact, reading its keys must not fail.
 /// </summary>
 internal sealed class BackupTarget : ParserTarget
 {

@@ -6,7 +6,7 @@ namespace Paxos.Parsers.Tests.Targets;
 
 /// <summary>
 /// The body of a call of etcd's service KV. The first byte chooses the call, and with its highest bit the body gets a prefix that fits. The
-/// fast path must answer and store exactly what gRPC's own handler does.
+/// fast path must respond with and store exactly what gRPC's own handler does.
 /// </summary>
 internal sealed class FastPathTarget : PortTarget
 {
@@ -33,7 +33,8 @@ internal sealed class FastPathTarget : PortTarget
         var body = (choice & AddsPrefix) != 0 ? Prefixed(bytes) : bytes;
 
         // gRPC's handler takes any suffix, and the fast path does not.
-        var (fast, ordinary) = (Post(path, "application/grpc", body), Post(path, "application/grpc+other", body));
+        var fast = Post(path, "application/grpc", body);
+        var ordinary = Post(path, "application/grpc+other", body);
 
         Assert.Equal((ordinary.Http, ordinary.GrpcStatus, ordinary.GrpcMessage), (fast.Http, fast.GrpcStatus, fast.GrpcMessage));
         Assert.Equal(ordinary.Body, fast.Body);

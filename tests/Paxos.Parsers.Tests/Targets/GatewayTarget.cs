@@ -8,8 +8,8 @@ using Paxos.Parsers.Tests.Inputs;
 namespace Paxos.Parsers.Tests.Targets;
 
 /// <summary>
-/// The body of a request to the JSON gateway; the first byte chooses the path. The answer must be JSON, and an error must blame the caller
-/// and say why.
+/// The body of a request to the JSON gateway; the first byte chooses the path. The response must be JSON, and an error must blame the
+/// caller and say why.
 /// </summary>
 internal sealed class GatewayTarget : PortTarget
 {
@@ -32,14 +32,14 @@ internal sealed class GatewayTarget : PortTarget
             return false;
         }
 
-        var answer = Post($"/v3/{Paths[choice % Paths.Length]}", "application/json", body);
-        var lines = Encoding.UTF8.GetString(answer.Body).Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        var response = Post($"/v3/{Paths[choice % Paths.Length]}", "application/json", body);
+        var lines = Encoding.UTF8.GetString(response.Body).Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonNode.Parse(line, documentOptions: new() { MaxDepth = 1_000 })!).ToList();
 
-        Assert.True(answer.Http < HttpStatusCode.InternalServerError, $"{answer.Http}: {lines.LastOrDefault()}");
+        Assert.True(response.Http < HttpStatusCode.InternalServerError, $"{response.Http}: {lines.LastOrDefault()}");
         if (lines is not [.., { } last] || last["error"] is not { } error)
         {
-            Assert.Equal(HttpStatusCode.OK, answer.Http);
+            Assert.Equal(HttpStatusCode.OK, response.Http);
             return true;
         }
 

@@ -9,7 +9,7 @@ using Paxos.Parsers.Tests.Inputs;
 namespace Paxos.Parsers.Tests.Targets;
 
 /// <summary>
-/// Two segments of a journal, as <see cref="ZeroRuns"/>. Bit 0 of the first byte makes the checksums fit, so that the fields behind them
+/// Two segments of a journal, as <see cref="ZeroRuns"/>. Bit 0 of the first byte makes the checksums fit, so that the fields after them
 /// are reached; bit 1 opens the journal as one that is not synced. Without fitted checksums, a group that is read must be one that was
 /// written. A journal that opens must keep what it has shown, and take another group.
 /// </summary>
@@ -47,11 +47,12 @@ internal sealed class JournalTarget : ParserTarget
     protected override bool Read(byte[] input)
     {
         var (variant, packed) = input is [var first, .. var rest] ? (first, rest) : ((byte)0, []);
-        var (isForged, options) = ((variant & 1) != 0, Options(isSynced: (variant & 2) == 0));
+        var isForged = (variant & 1) != 0;
+        var options = Options(isSynced: (variant & 2) == 0);
         var disk = new CrashableDisk();
         foreach (var (name, segment) in names.Zip(ZeroRuns.Unpack(packed, names.Length * SegmentBytes).Chunk(SegmentBytes)))
         {
-            // Both copies of the header are read whatever the length, and the disk in memory allows no read behind a file's end.
+            // Both copies of the header are read whatever the length, and the disk in memory allows no read past a file's end.
             using var file = disk.Create(name);
             file.Allocate(SegmentHeader.DataOffset);
             file.Write(0, isForged ? FitHashes(segment) : segment);

@@ -45,7 +45,8 @@ internal sealed class JsonTarget : ParserTarget
     // The values of a stream, and a last empty one if the rest is refused.
     private static List<byte[]> Split(byte[] json, int firstArrival)
     {
-        var (values, left) = (new List<byte[]>(), new ReadOnlySequence<byte>(json, 0, firstArrival));
+        var values = new List<byte[]>();
+        var left = new ReadOnlySequence<byte>(json, 0, firstArrival);
         try
         {
             while (JsonMessages.TryTake(ref left, isCompleted: false, out var value))

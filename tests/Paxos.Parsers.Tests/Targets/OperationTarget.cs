@@ -11,7 +11,7 @@ namespace Paxos.Parsers.Tests.Targets;
 /// </summary>
 internal sealed class OperationTarget : ParserTarget
 {
-    // Each operation may answer with all that those before it have stored.
+    // Each operation may respond with all that those before it have stored.
     private const int OperationsMax = 32;
 
     private static readonly byte[] Separator = [0xFE, 0xFE];
@@ -22,7 +22,9 @@ internal sealed class OperationTarget : ParserTarget
 
     protected override bool Read(byte[] input)
     {
-        var (learner, isTaken, count) = (new SampleLearner(), true, 0);
+        var learner = new SampleLearner();
+        var isTaken = true;
+        var count = 0;
         foreach (var part in input.AsSpan().Split(Separator))
         {
             if (++count > OperationsMax)
@@ -43,8 +45,8 @@ internal sealed class OperationTarget : ParserTarget
             }
         }
 
-        var snapshot = WholeSnapshot.Of(learner.Machine);
-        Assert.Equal(snapshot.Items, WholeSnapshot.Of(snapshot.Restore()).Items);
+        var snapshot = CompleteSnapshot.Of(learner.Machine);
+        Assert.Equal(snapshot.Items, CompleteSnapshot.Of(snapshot.Restore()).Items);
         return isTaken;
     }
 }

@@ -1,8 +1,8 @@
 namespace Paxos.Parsers.Tests.Targets;
 
 /// <summary>
-/// A parser with what must hold whatever the bytes: it takes them or refuses them in the way that it documents, within bounds of time and
-/// memory, and what it has taken can be written and read again.
+/// A parser with what must hold whatever the bytes: it accepts them or refuses them in the way that it documents, within bounds of time and
+/// memory, and what it has accepted can be written and read again.
 /// </summary>
 internal abstract class ParserTarget : IDisposable
 {
@@ -10,19 +10,21 @@ internal abstract class ParserTarget : IDisposable
     private const long FixedBytes = 4 << 20;
     private const long BytesPerInputByte = 256;
 
-    // The processor's time and not the clock's, so that a busy machine fails nothing.
+    // CPU time instead of wall-clock time, so that a busy machine fails nothing.
     private static readonly TimeSpan TimeMax = TimeSpan.FromSeconds(2);
 
-    /// <summary>Inputs that the parser takes, from which others are made.</summary>
+    /// <summary>Inputs that the parser accepts, from which others are made.</summary>
     public abstract IReadOnlyList<byte[]> Samples { get; }
 
     /// <summary>Throws if a property does not hold. The bounds are those of the process, so nothing else may run beside it.</summary>
-    /// <returns>Whether the input was taken.</returns>
+    /// <returns>Whether the input was accepted.</returns>
     public bool Check(byte[] input)
     {
-        var (bytesBefore, timeBefore) = (GC.GetTotalAllocatedBytes(), Environment.CpuUsage.TotalTime);
+        var bytesBefore = GC.GetTotalAllocatedBytes();
+        var timeBefore = Environment.CpuUsage.TotalTime;
         var isTaken = Read(input);
-        var (bytes, time) = (GC.GetTotalAllocatedBytes() - bytesBefore, Environment.CpuUsage.TotalTime - timeBefore);
+        var bytes = GC.GetTotalAllocatedBytes() - bytesBefore;
+        var time = Environment.CpuUsage.TotalTime - timeBefore;
         Assert.True(bytes <= FixedBytes + (BytesPerInputByte * input.Length), $"Reading {input.Length} bytes has allocated {bytes}.");
         Assert.True(time <= TimeMax, $"Reading {input.Length} bytes has taken {time.TotalSeconds:F1} s of processor time.");
         return isTaken;
@@ -51,6 +53,6 @@ internal abstract class ParserTarget : IDisposable
         }
     }
 
-    /// <returns>Whether the input was taken.</returns>
+    /// <returns>Whether the input was accepted.</returns>
     protected abstract bool Read(byte[] input);
 }

@@ -29,14 +29,15 @@ internal abstract class PortTarget : ParserTarget
         base.Dispose();
     }
 
-    protected PortAnswer Post(string path, string contentType, byte[] body) => Wait(PostAsync(path, contentType, body));
+    protected PortResponse Post(string path, string contentType, byte[] body) => Wait(PostAsync(path, contentType, body));
 
     // The fuzzer calls a target synchronously.
     private static TResult Wait<TResult>(Task<TResult> task) => task.GetAwaiter().GetResult();
 
-    private async Task<PortAnswer> PostAsync(string path, string contentType, byte[] body)
+    private async Task<PortResponse> PostAsync(string path, string contentType, byte[] body)
     {
-        (store, writes) = (new StoreRole(), []);
+        store = new StoreRole();
+        writes = [];
         using var request = new HttpRequestMessage(HttpMethod.Post, port.Address + path)
         {
             Version = HttpVersion.Version20,
@@ -45,7 +46,7 @@ internal abstract class PortTarget : ParserTarget
         };
         using var response = await http.SendAsync(request);
         var headers = response.Headers.Concat(response.TrailingHeaders).ToLookup(header => header.Key, header => header.Value.Single());
-        return new PortAnswer(
+        return new PortResponse(
             response.StatusCode,
             headers["grpc-status"].SingleOrDefault(),
             headers["grpc-message"].SingleOrDefault(),
@@ -55,4 +56,5 @@ internal abstract class PortTarget : ParserTarget
 }
 
 /// <param name="Writes">The operations that have reached the store as writes, in hexadecimal.</param>
-internal sealed record PortAnswer(HttpStatusCode Http, string? GrpcStatus, string? GrpcMessage, byte[] Body, IReadOnlyList<string> Writes);
+internal sealed record PortResponse(
+    HttpStatusCode Http, string? GrpcStatus, string? GrpcMessage, byte[] Body, IReadOnlyList<string> Writes);

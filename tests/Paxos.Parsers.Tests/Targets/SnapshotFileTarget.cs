@@ -15,7 +15,7 @@ internal sealed class SnapshotFileTarget : ParserTarget
 {
     private const string Name = "snapshot";
 
-    private static readonly WholeSnapshot Written = WholeSnapshot.Of(new SampleLearner().Machine, chunkBytes: 64);
+    private static readonly CompleteSnapshot Written = CompleteSnapshot.Of(new SampleLearner().Machine, chunkBytes: 64);
 
     public override IReadOnlyList<byte[]> Samples { get; } = [[0, .. Encode()], [1, .. Encode()]];
 

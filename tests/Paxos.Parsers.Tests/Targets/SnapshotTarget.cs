@@ -11,12 +11,12 @@ namespace Paxos.Parsers.Tests.Targets;
 internal sealed class SnapshotTarget : ParserTarget
 {
     public override IReadOnlyList<byte[]> Samples { get; } =
-        [.. StoreSamples.Histories.Select(history => (byte[])[200, .. WholeSnapshot.Of(SampleLearner.After(history).Machine).Items])];
+        [.. StoreSamples.Histories.Select(history => (byte[])[200, .. CompleteSnapshot.Of(SampleLearner.After(history).Machine).Items])];
 
     protected override bool Read(byte[] input)
     {
         if (input is not [var size, _, ..]
-            || Parse<StateMachine, EncodingException>(WholeSnapshot.Forge(input[1..], size + 1).Restore) is not { } machine)
+            || Parse<StateMachine, EncodingException>(CompleteSnapshot.Forge(input[1..], size + 1).Restore) is not { } machine)
         {
             return false;
         }
@@ -27,8 +27,8 @@ internal sealed class SnapshotTarget : ParserTarget
             machine.Store.Sweep();
         }
 
-        var snapshot = WholeSnapshot.Of(machine);
-        Assert.Equal(snapshot.Items, WholeSnapshot.Of(snapshot.Restore()).Items);
+        var snapshot = CompleteSnapshot.Of(machine);
+        Assert.Equal(snapshot.Items, CompleteSnapshot.Of(snapshot.Restore()).Items);
         return true;
     }
 }

@@ -74,7 +74,7 @@ internal sealed class CheckGrammar
         }
 
         var endpoints = await context.FindEndpointsAsync(cancellationToken);
-        using var patient = context.Fork(context.Timeout > CleanupTimeout ? context.Timeout : CleanupTimeout);
+        using var longRunning = context.Fork(context.Timeout > CleanupTimeout ? context.Timeout : CleanupTimeout);
         TResult result;
         long revision;
         try
@@ -83,14 +83,14 @@ internal sealed class CheckGrammar
         }
         finally
         {
-            revision = await DeleteAsync(patient, key);
+            revision = await DeleteAsync(longRunning, key);
         }
 
         if (parsed.GetValue(compact))
         {
             printer.WriteLine($"Compacting with revision {revision}");
             var compaction = new CompactionRequest { Revision = revision, Physical = true };
-            await patient.CallAsync(
+            await longRunning.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Keys.CompactAsync(compaction, options), cancellationToken);
             printer.WriteLine($"Compacted with revision {revision}");
         }
@@ -98,7 +98,7 @@ internal sealed class CheckGrammar
         foreach (var endpoint in parsed.GetValue(defragment) ? endpoints : [])
         {
             printer.WriteLine($"Defragmenting \"{endpoint}\"");
-            var failure = await DefragVerb.TryDefragmentAsync(patient, endpoint, cancellationToken);
+            var failure = await DefragCommand.TryDefragmentAsync(longRunning, endpoint, cancellationToken);
             printer.WriteLine(failure is null ? $"Defragmented \"{endpoint}\"" : throw failure);
         }
 

@@ -40,7 +40,7 @@ internal sealed class CheckLoad(CommandContext context, ByteString prefix, Check
     private TimeSpan nextDue;
     private long begun;
 
-    /// <summary>No write is under way on return, also after a cancellation, so that all keys can be deleted.</summary>
+    /// <summary>No write is in flight on return, also after a cancellation, so that all keys can be deleted.</summary>
     public async Task<CheckResult> RunAsync(IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
     {
         using var channels = new BenchChannels(endpoints, plan.Clients, context.Timeout);
@@ -68,7 +68,7 @@ internal sealed class CheckLoad(CommandContext context, ByteString prefix, Check
     {
         byte[] key = [.. prefix.Span, .. new byte[plan.KeyBytes]];
         var failures = 0;
-        while (failures < ErrorsPerClientMax && TakeTurn() is { } wait)
+        while (failures < ErrorsPerClientMax && ScheduleNext() is { } wait)
         {
             await Task.Delay(wait, cancellationToken);
             Random.Shared.NextBytes(key.AsSpan(prefix.Length, RandomKeyBytes));
@@ -91,7 +91,7 @@ internal sealed class CheckLoad(CommandContext context, ByteString prefix, Check
     }
 
     // The time until the caller's next write; null at the end. After a stall only one write for each client is made up for, as in etcdctl.
-    private TimeSpan? TakeTurn()
+    private TimeSpan? ScheduleNext()
     {
         lock (schedule)
         {
@@ -99,7 +99,12 @@ internal sealed class CheckLoad(CommandContext context, ByteString prefix, Check
             var oldest = now - (plan.Interval * plan.Clients);
             var due = nextDue > oldest ? nextDue : oldest;
             nextDue = due + plan.Interval;
-            return due >= plan.Duration || begun++ >= plan.Keys ? null : due > now ? due - now : TimeSpan.Zero;
+            if (due >= plan.Duration || begun++ >= plan.Keys)
+            {
+                return null;
+            }
+
+            return due > now ? due - now : TimeSpan.Zero;
         }
     }
 }

@@ -27,7 +27,8 @@ internal static class CheckVerb
     {
         PrintErrors(printer, result);
         var rate = result.Latencies.Count / result.Elapsed.TotalSeconds;
-        var (slowest, deviation) = (result.Latencies.Longest.TotalSeconds, result.Latencies.StandardDeviation().TotalSeconds);
+        var slowest = result.Latencies.Longest.TotalSeconds;
+        var deviation = result.Latencies.StandardDeviation().TotalSeconds;
         (bool Holds, string Passed, string Failed, string Figure)[] criteria =
         [
             (rate > writesPerSecond * ShareOfRateMin, "PASS: Throughput is", "FAIL: Throughput too low:", $"{rate:0} writes/s"),
@@ -47,7 +48,7 @@ internal static class CheckVerb
     private static Command Perf(VerbBinder binder)
     {
         var grammar = new CheckGrammar(
-            "perf", "Writes at a fixed rate, and judges throughput and latency.", "150, 1,000, 8,000 or 15,000 writes a second.");
+            "perf", "Writes at a fixed rate, and checks throughput and latency.", "150, 1,000, 8,000 or 15,000 writes a second.");
         var duration = TypedOptions.Duration("--duration", "How long to write. [default: 60s]");
         grammar.Command.Add(duration);
         return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
@@ -82,7 +83,7 @@ internal static class CheckVerb
             PrintErrors(printer, result);
             if (result.Errors.Count > 0)
             {
-                throw CommandFailure.Rejected($"The cluster has taken {result.Latencies.Count} of {plan.Keys} keys.");
+                throw CommandFailure.Rejected($"The cluster accepted only {result.Latencies.Count} of {plan.Keys} keys.");
             }
 
             printer.WriteLine($"PASS: Approximate system memory used : {bytes / (1 << 20):F2} MB.");

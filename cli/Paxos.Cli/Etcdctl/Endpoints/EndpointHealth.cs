@@ -11,6 +11,7 @@ using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Etcdctl.Endpoints;
 
+/// <summary><c>endpoint health</c>, as in etcdctl.</summary>
 internal static class EndpointHealth
 {
     private static readonly string[] Titles = ["ENDPOINT", "HEALTH", "TOOK", "ERROR"];
@@ -54,7 +55,7 @@ internal static class EndpointHealth
         }
     }
 
-    // As for etcdctl, a user who may not read the key has had an answer all the same.
+    // As in etcdctl, "permission denied" counts as healthy: the endpoint has responded.
     private static async Task<RangeResponse?> ReadAsync(EndpointChannel channel, CallOptions options)
     {
         try

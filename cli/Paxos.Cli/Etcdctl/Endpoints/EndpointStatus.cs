@@ -81,7 +81,7 @@ internal sealed class EndpointQuery<TResponse>(
     Action<FieldsText, string, TResponse> addFields)
     where TResponse : class, IMessage
 {
-    /// <exception cref="CommandFailure">An endpoint did not answer. The responses of the others are printed.</exception>
+    /// <exception cref="CommandFailure">An endpoint did not respond. The responses of the others are printed.</exception>
     public async Task PrintAsync(
         CommandContext context, IReadOnlyList<EndpointTarget> endpoints, EtcdctlPrinter printer, CancellationToken cancellationToken)
     {
@@ -105,7 +105,7 @@ internal sealed class EndpointQuery<TResponse>(
         if (responses.Length < endpoints.Count)
         {
             throw new EtcdctlFailure(
-                EtcdctlExitCode.Error, $"{endpoints.Count - responses.Length} of {endpoints.Count} endpoints did not answer.");
+                EtcdctlExitCode.Error, $"{endpoints.Count - responses.Length} of {endpoints.Count} endpoints did not respond.");
         }
     }
 }

@@ -10,7 +10,7 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Etcdctl.Locking;
 
 /// <summary>
-/// Takes part in a lock or an election as etcd's clients do: each contender has a key <c>NAME/LEASE</c>, and the oldest key holds. The
+/// Takes part in a lock or an election as etcd's clients do: each contender has a key <c>NAME/LEASE</c>, and the oldest key wins. The
 /// services Lock and Election are not used, because there a broken connection costs the place in the queue.
 /// </summary>
 internal sealed class Contender(CommandContext context, string name, long leaseSeconds)
@@ -32,7 +32,7 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
         };
     }
 
-    /// <summary>Watches until the handler returns false, or until a compaction makes the caller read anew.</summary>
+    /// <summary>Watches until the handler returns false, or until a compaction makes the caller read again.</summary>
     /// <exception cref="CommandFailure">The server refused the watch.</exception>
     public static async Task WatchAsync(
         CommandContext context, WatchCreateRequest request, Func<WatchResponse, bool> handle, CancellationToken cancellationToken)
@@ -46,8 +46,8 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
         }
     }
 
-    /// <summary>Waits for its turn, prints its key, and holds until Ctrl-C.</summary>
-    /// <exception cref="CommandFailure">It was interrupted before its turn, or has lost its key.</exception>
+    /// <summary>Acquires the lock, prints its key, and holds it until Ctrl-C.</summary>
+    /// <exception cref="CommandFailure">It was interrupted while waiting, or has lost its key.</exception>
     public Task HoldUntilInterruptedAsync(ByteString value, EtcdctlPrinter printer, CancellationToken cancellationToken)
     {
         printer.Reject(OutputFormat.Table);
@@ -61,9 +61,9 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
         }
     }
 
-    /// <summary>Waits for its turn, does some work, and deletes its key.</summary>
+    /// <summary>Acquires the lock, runs the work, and releases the lock.</summary>
     /// <param name="work">Gets the contender's key, and a token that is cancelled when the key is lost.</param>
-    /// <exception cref="CommandFailure">It was interrupted before its turn, or has lost its key.</exception>
+    /// <exception cref="CommandFailure">It was interrupted while waiting, or has lost its key.</exception>
     public async Task HoldAsync(ByteString value, Func<RangeResponse, CancellationToken, Task> work, CancellationToken cancellationToken)
     {
         try
@@ -72,7 +72,7 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
             using var waiting = CancellationTokenSource.CreateLinkedTokenSource(session.Ended, cancellationToken);
             var own = await EnqueueAsync(session.Id, value, waiting.Token);
             session.EndWith(WaitUntilDeletedAsync(own, session.Ended));
-            var held = await WaitForTurnAsync(own, waiting.Token);
+            var held = await WaitUntilAcquiredAsync(own, waiting.Token);
             waiting.Token.ThrowIfCancellationRequested();
             await work(held, session.Ended);
         }
@@ -112,7 +112,7 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
     }
 
     // Each contender watches only the one before it, so a release wakes one and not all.
-    private async Task<RangeResponse> WaitForTurnAsync(KeyValue own, CancellationToken cancellationToken)
+    private async Task<RangeResponse> WaitUntilAcquiredAsync(KeyValue own, CancellationToken cancellationToken)
     {
         var before = FirstByAge(name, RangeRequest.Types.SortOrder.Descend);
         before.MaxCreateRevision = own.CreateRevision - 1;
@@ -139,7 +139,7 @@ internal sealed class Contender(CommandContext context, string name, long leaseS
         throw Expired();
     }
 
-    // The next contender takes over as soon as the key is gone. The next renewal would tell of it too late.
+    // The next contender takes over as soon as the key is gone. The next renewal would detect that too late.
     private async Task WaitUntilDeletedAsync(KeyValue own, CancellationToken cancellationToken)
     {
         using var fork = context.Fork();

@@ -17,11 +17,15 @@ internal sealed class LeaseSession : IAsyncDisposable
     private readonly CancellationTokenSource ended = new();
     private readonly List<Task> guards = [];
 
-    private LeaseSession(CommandContext context, long id) => (this.context, Id) = (context, id);
+    private LeaseSession(CommandContext context, long id)
+    {
+        this.context = context;
+        Id = id;
+    }
 
     public long Id { get; }
 
-    /// <summary>Cancelled when the lease has ended, or may have because no renewal was answered within its time.</summary>
+    /// <summary>Cancelled when the lease has expired, or may have because no renewal succeeded within its TTL.</summary>
     public CancellationToken Ended => ended.Token;
 
     /// <exception cref="CommandFailure">No lease was granted.</exception>
@@ -53,7 +57,7 @@ internal sealed class LeaseSession : IAsyncDisposable
         ended.Dispose();
         if (isLost)
         {
-            // Scripts learn of the loss by the exit, which must not wait for a cluster that does not answer.
+            // Scripts learn of the loss by the exit, which must not wait for a cluster that does not respond.
             return;
         }
 
@@ -91,7 +95,7 @@ internal sealed class LeaseSession : IAsyncDisposable
     {
         var interval = timeToLive / LeaseKeepAlive.RenewalsPerTimeToLive;
 
-        // Every endpoint gets its turn within the time that is left.
+        // The timeout is short enough to try every endpoint before the lease expires.
         using var own = context.Fork(timeToLive - interval < context.Timeout ? timeToLive - interval : context.Timeout);
         do
         {

@@ -13,7 +13,7 @@ namespace Paxos.Cli.Etcdctl.Mirroring;
 internal sealed class Mirror(
     CommandContext source, StoreConnection destination, ByteString prefix, ByteString destinationPrefix, int operationsMax)
 {
-    // A request may have 1.5 MiB; the rest is room for its framing.
+    // A request may have 1.5 MiB; the rest is reserved for its framing.
     private const int TransactionBytesMax = 1_500_000;
 
     // A range can only be limited by its number of keys, so each page is sized by the one before it.
@@ -34,7 +34,7 @@ internal sealed class Mirror(
     private string NextStep => nextRevision == 0 ? "The copy is incomplete; start again." : $"Continue with --rev {nextRevision}.";
 
     /// <param name="revision">The first revision to mirror; 0 or 1: all keys are copied first.</param>
-    /// <exception cref="CommandFailure">A request was refused, a write is unanswered, or needed revisions are compacted.</exception>
+    /// <exception cref="CommandFailure">A request was refused, a write got no response, or needed revisions are compacted.</exception>
     public async Task RunAsync(long revision, CancellationToken cancellationToken)
     {
         // A wrong address fails here. Later on, a cluster that does not serve is waited for.
@@ -43,8 +43,9 @@ internal sealed class Mirror(
         var target = (await ReadAsync(destination, probe, cancellationToken)).Header;
         if (origin.ClusterId == target.ClusterId && destinationPrefix.Span.StartsWith(prefix.Span))
         {
-            // This is no proof: two etcds with the same settings have the same id.
-            source.WriteWarning($"Both clusters have the id {origin.ClusterId:x}. If they are one, stop: each copy is copied again.");
+            // This is not proof: two etcds with the same settings have the same id.
+            source.WriteWarning($"Both clusters have the id {origin.ClusterId:x}. If they are the same cluster, stop now: "
+                + "keys would be copied in a loop.");
         }
 
         try
@@ -98,7 +99,8 @@ internal sealed class Mirror(
 
     private async Task WriteAsync(IEnumerable<Event> changes, CancellationToken cancellationToken)
     {
-        var (batch, bytes) = (new TxnRequest(), 0);
+        var batch = new TxnRequest();
+        var bytes = 0;
         foreach (var change in changes)
         {
             var key = ByteString.CopyFrom([.. destinationPrefix.Span, .. change.Kv.Key.Span[prefix.Length..]]);
@@ -115,7 +117,8 @@ internal sealed class Mirror(
             if (batch.Success.Count == operationsMax || bytes + size > TransactionBytesMax)
             {
                 await CommitAsync(batch, cancellationToken);
-                (batch, bytes) = (new TxnRequest(), 0);
+                batch = new TxnRequest();
+                bytes = 0;
             }
 
             batch.Success.Add(operation);
@@ -125,7 +128,7 @@ internal sealed class Mirror(
         await CommitAsync(batch, cancellationToken);
     }
 
-    // An unanswered write ends the mirror: it could still be executed behind later ones, and leave an old value there for good.
+    // A write with an unknown outcome stops the mirror: it could still be applied after later writes, and leave a stale value.
     private async Task CommitAsync(TxnRequest batch, CancellationToken cancellationToken)
     {
         if (batch.Success.Count == 0)

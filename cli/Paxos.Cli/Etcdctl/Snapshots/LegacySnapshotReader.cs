@@ -12,7 +12,7 @@ internal static class LegacySnapshotReader
     /// <summary>Whether the file begins with a head of version 1: length, tag, length, tag, 1.</summary>
     public static bool Recognizes(FileRegion file) => file.Slice(0, Math.Min(5, file.Length)).Read() is [_, 0x0A, _, 0x08, 1];
 
-    /// <param name="advance">Takes the number of bytes that were just read.</param>
+    /// <param name="advance">Receives the number of bytes that were just read.</param>
     public static BackupIndex Read(FileRegion file, Action<int> advance)
     {
         var index = new BackupIndex(bytes => SnapshotEntry.Parser.ParseFrom(bytes).KeyValue) { Bytes = file.Length };

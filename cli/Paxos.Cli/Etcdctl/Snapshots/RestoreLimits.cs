@@ -42,10 +42,11 @@ internal static class RestoreLimits
     }
 
     /// <summary>Why entries of these sizes do not fit; null if they may.</summary>
-    /// <param name="size">The cluster's <c>dbSizeQuota</c>; 0 if it tells none.</param>
+    /// <param name="size">The cluster's <c>dbSizeQuota</c>; 0 if it reports none.</param>
     public static string? FindExcess(IEnumerable<(int KeyBytes, long Bytes)> entries, long size, MemoryBound? memory)
     {
-        var (bytes, quota) = (entries.Sum(entry => entry.Bytes), memory?.QuotaBytes ?? size);
+        var bytes = entries.Sum(entry => entry.Bytes);
+        var quota = memory?.QuotaBytes ?? size;
         if (quota > 0 && bytes > quota)
         {
             return $"The snapshot's keys and values have {GoText.Size(bytes)}, and the cluster's quota is {GoText.Size(quota)}. "
@@ -60,7 +61,8 @@ internal static class RestoreLimits
             : null;
     }
 
-    // Limits depend on version and settings, so the cluster judges: it checks a put even in the branch of a transaction that never runs.
+    // Limits depend on version and settings, so the cluster decides: it validates a put even in the branch of a transaction that never
+    // runs.
     private static async Task ProbeAsync(KeyValue pair, CommandContext context, CancellationToken cancellationToken)
     {
         var put = new PutRequest { Key = pair.Key, Value = pair.Value, Lease = pair.Lease };

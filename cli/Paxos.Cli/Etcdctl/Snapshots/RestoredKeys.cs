@@ -103,7 +103,8 @@ internal sealed class RestoredKeys(CommandContext context)
     // A transaction that exceeds this cluster's limits is halved.
     private async Task WriteAsync(TxnRequest transaction, CancellationToken cancellationToken)
     {
-        var (compares, puts) = (transaction.Compare, transaction.Success);
+        var compares = transaction.Compare;
+        var puts = transaction.Success;
         var response = await Context.RunAsync(
             Effect.Changes, (channel, options) => SendUnlessTooLargeAsync(transaction, channel, options), cancellationToken);
         if (response is not null)
@@ -118,7 +119,7 @@ internal sealed class RestoredKeys(CommandContext context)
         }
         else
         {
-            // A pair that only just fits into a request leaves no room for its comparison, which goes ahead on its own.
+            // A pair that barely fits into a request leaves no space for its comparison, which is sent first on its own.
             await WriteAsync(new TxnRequest { Compare = { compares } }, cancellationToken);
             await Context.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Keys.PutAsync(puts[0].RequestPut, options), cancellationToken);

@@ -16,7 +16,8 @@ namespace Paxos.Cli.Etcdctl.Snapshots;
 
 /// <summary>
 /// The users and roles of a snapshot that is being restored. They are added to the cluster's own, so every step can be repeated.
-/// Authentication is enabled before the first key is written. The snapshot has only hashes, so the restore goes on as a temporary user.
+/// Authentication is enabled before the first key is written. The snapshot has only password hashes, so the restore continues as a
+/// temporary user.
 /// </summary>
 internal sealed class RestoredUsers(BackupIndex index, CommandContext context, CancellationToken cancellationToken) : IDisposable
 {
@@ -31,14 +32,14 @@ internal sealed class RestoredUsers(BackupIndex index, CommandContext context, C
     public CommandContext Writer => temporary ?? context;
 
     /// <summary>Adds roles and users.</summary>
-    /// <exception cref="CommandFailure">They cannot be read, or the cluster does not take them.</exception>
+    /// <exception cref="CommandFailure">They cannot be read, or the cluster does not accept them.</exception>
     public async Task WriteAsync()
     {
         try
         {
             var (roles, users) = BackupReader.ReadUsers(index);
 
-            // etcd 3.4 refuses this call, which is as well: it would ignore the hashes, and give every user the empty password.
+            // etcd 3.4 refuses this call, which is fortunate: it would ignore the hashes, and give every user the empty password.
             isEnabled = (await CallAsync(Effect.None, (auth, options) => auth.AuthStatusAsync(new(), options))).Enabled;
             await WriteRolesAsync(roles);
             await WriteUsersAsync([.. users.Where(user => user.Name != TemporaryUser)]);

@@ -12,18 +12,18 @@ namespace Paxos.Cli.Etcdctl.Snapshots;
 /// <summary>Checks and reads a snapshot file.</summary>
 internal static class SavedSnapshot
 {
-    /// <summary>The most for a snapshot's revision and for its bump, so that a store accepts their sum.</summary>
+    /// <summary>The limit for a snapshot's revision and for its bump, so that a store accepts their sum.</summary>
     public const long RevisionMax = long.MaxValue / 4;
 
     /// <summary>Whether the last 32 bytes are the hash of everything before them.</summary>
     public static bool IsComplete(FileStream file) => SnapshotTrailer.IsPresent(file) && SnapshotTrailer.Matches(file, _ => { });
 
-    /// <exception cref="CommandFailure">The file is damaged, or no snapshot.</exception>
+    /// <exception cref="CommandFailure">The file is damaged, or not a snapshot.</exception>
     public static SnapshotHead ReadHead(FileStream file) => Read(file, checksHash: true, _ => { }).Head;
 
     /// <summary>Reads through the whole file, with progress.</summary>
     /// <param name="checksHash">Whether the hash must match if there is one.</param>
-    /// <exception cref="CommandFailure">The file is damaged, or no snapshot.</exception>
+    /// <exception cref="CommandFailure">The file is damaged, or not a snapshot.</exception>
     public static BackupIndex Read(FileStream file, bool checksHash, CommandContext context, CancellationToken cancellationToken)
     {
         var bytes = 0L;
@@ -36,8 +36,8 @@ internal static class SavedSnapshot
         });
     }
 
-    /// <param name="advance">Takes the number of bytes that were just read.</param>
-    /// <exception cref="CommandFailure">The file is damaged, or no snapshot.</exception>
+    /// <param name="advance">Receives the number of bytes that were just read.</param>
+    /// <exception cref="CommandFailure">The file is damaged, or not a snapshot.</exception>
     public static BackupIndex Read(FileStream file, bool checksHash, Action<int> advance)
     {
         if (!file.CanSeek)
@@ -52,10 +52,10 @@ internal static class SavedSnapshot
             var database = LegacySnapshotReader.Recognizes(content)
                 ? null
                 : BoltReader.Open(content) ?? throw Refusal(
-                    file, "is no snapshot. Give a file from 'snapshot save', or etcd's member/snap/db; unpack it if it is compressed.");
+                    file, "is not a snapshot. Give a file from 'snapshot save', or etcd's member/snap/db; unpack it if it is compressed.");
             if (checksHash && SnapshotTrailer.IsPresent(file) && !SnapshotTrailer.Matches(file, advance))
             {
-                throw new InvalidDataException("its hash does not match what it holds");
+                throw new InvalidDataException("its hash does not match its content");
             }
 
             var index = database is null ? LegacySnapshotReader.Read(content, advance) : BackupReader.Read(database, advance);

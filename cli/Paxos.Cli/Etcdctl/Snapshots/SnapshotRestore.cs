@@ -33,11 +33,14 @@ internal static class SnapshotRestore
             Description = "Compacts all earlier revisions; always on.",
             DefaultValueFactory = _ => true,
         };
-        var skipsHash = new Option<bool>("--skip-hash-check") { Description = "Takes a file without a valid hash: etcd's member/snap/db." };
+        var skipsHash = new Option<bool>("--skip-hash-check")
+        {
+            Description = "Accepts a file without a valid hash, such as etcd's member/snap/db.",
+        };
         var continues = new Option<bool>("--continue") { Description = "Resumes an interrupted restore of this file." };
         var skipsUsers = new Option<bool>("--without-users") { Description = "Leaves out users and roles, and enables no authentication." };
         var command = new EtcdctlCommand(
-            "restore", "Writes a snapshot into a running, empty cluster; watches from before end as compacted.")
+            "restore", "Writes a snapshot into a running, empty cluster; earlier watches fail as compacted.")
         {
             file, bump, marksCompacted, skipsHash, continues, skipsUsers,
         };
@@ -184,7 +187,7 @@ internal static class SnapshotRestore
             cancellationToken);
         await context.Environment.Error.WriteLineAsync(revision > 0
             ? $"Revisions continue from {revision}."
-            : "This cluster's version cannot continue from another revision: revisions begin anew. Restart whatever watched the old "
-                + "cluster.");
+            : "This cluster's version cannot continue from another revision: revisions start over. "
+                + "Restart whatever watched the old cluster.");
     }
 }

@@ -10,7 +10,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Users;
 
-/// <summary>One run of a verb on etcd's Auth service.</summary>
+/// <summary>One run of a command on etcd's Auth service.</summary>
 internal sealed record AuthCalls(ParseResult Parsed, CommandContext Context, EtcdctlPrinter Printer, CancellationToken CancellationToken)
 {
     public delegate AsyncUnaryCall<TResponse> Call<TResponse>(Auth.AuthClient auth, CallOptions options);
@@ -19,8 +19,8 @@ internal sealed record AuthCalls(ParseResult Parsed, CommandContext Context, Etc
     public string this[Argument<string?> argument] => Parsed.GetValue(argument)
         ?? throw EtcdctlFailure.BadArguments($"{Parsed.CommandResult.Command.Name} command requires {argument.Name} as its argument");
 
-    public static Command Bind(VerbBinder binder, EtcdctlCommand verb, Func<AuthCalls, Task> action) =>
-        binder.Bind(verb, (parsed, context, printer, cancellationToken) =>
+    public static Command Bind(VerbBinder binder, EtcdctlCommand command, Func<AuthCalls, Task> action) =>
+        binder.Bind(command, (parsed, context, printer, cancellationToken) =>
         {
             printer.Reject(OutputFormat.Table);
             return action(new(parsed, context, printer, cancellationToken));
@@ -34,7 +34,7 @@ internal sealed record AuthCalls(ParseResult Parsed, CommandContext Context, Etc
         where TResponse : IMessage => Print(await SendAsync(Effect.Changes, call), [done], _ => { });
 
     /// <param name="lines">The format simple; keys in them are as <see cref="ByteText"/> decodes them.</param>
-    /// <param name="addFields">Adds the fields behind the header.</param>
+    /// <param name="addFields">Adds the fields after the header.</param>
     public void Print(IMessage response, IEnumerable<string> lines, Action<FieldsText> addFields) => Printer.Print(
         response,
         () => lines.ToList().ForEach(line => Printer.WriteRaw(ByteText.Encode(line).Span)),

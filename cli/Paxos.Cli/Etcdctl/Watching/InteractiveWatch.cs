@@ -42,7 +42,8 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
 
     private static async Task<string> ReadLineAsync(StreamReader input, CancellationToken cancellationToken)
     {
-        var (line, next) = (new StringBuilder(), new char[1]);
+        var line = new StringBuilder();
+        var next = new char[1];
         while (await input.ReadAsync(next, cancellationToken) > 0)
         {
             if (next[0] == '\n')
@@ -60,7 +61,7 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
         throw EtcdctlFailure.InvalidInput("error reading watch request line: EOF");
     }
 
-    // A watch that fails ends all. One that the server cancels ends alone.
+    // A failed watch stops all of them. A watch that the server cancels does not affect the others.
     private async Task SuperviseUntilAsync(Task awaited)
     {
         Task ended;

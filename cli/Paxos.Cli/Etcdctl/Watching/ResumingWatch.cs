@@ -13,7 +13,7 @@ internal sealed class ResumingWatch(WatchCreateRequest request)
 {
     private static readonly TimeSpan StableTime = TimeSpan.FromSeconds(5);
 
-    // A node that is cut off learns of no change. With this header it ends the watch instead, as for etcdctl.
+    // A partitioned node sees no changes. With this header, which etcdctl sends too, it cancels the watch instead of stalling.
     private static readonly Metadata RequireLeader = new() { { "hasleader", "true" } };
 
     private readonly TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -25,8 +25,8 @@ internal sealed class ResumingWatch(WatchCreateRequest request)
     public static string CancelReason(WatchResponse response) =>
         response.CompactRevision == 0 ? response.CancelReason : "etcdserver: mvcc: required revision has been compacted";
 
-    /// <param name="handle">Gets each response, and returns whether the watch goes on.</param>
-    /// <returns>The last response: one that ended the handler's interest, or with which the server cancelled the watch.</returns>
+    /// <param name="handle">Gets each response, and returns whether the watch continues.</param>
+    /// <returns>The last response: the one for which the handler returned false, or with which the server cancelled the watch.</returns>
     /// <exception cref="CommandFailure">The watch was refused, or never began.</exception>
     public async Task<WatchResponse> FollowAsync(
         CommandContext context, Func<WatchResponse, Task<bool>> handle, CancellationToken cancellationToken)
@@ -81,9 +81,14 @@ internal sealed class ResumingWatch(WatchCreateRequest request)
 
             // Only periodic notifications count as progress: etcd 3.4 may send a requested one (id -1) ahead of events.
             var isUpToDate = request.StartRevision == 0 || response is { Created: false, WatchId: >= 0 };
-            request.StartRevision = response.Events.Count > 0 ? response.Events[^1].Kv.ModRevision + 1
-                : isUpToDate ? Math.Max(request.StartRevision, response.Header.Revision + 1)
-                : request.StartRevision;
+            if (response.Events.Count > 0)
+            {
+                request.StartRevision = response.Events[^1].Kv.ModRevision + 1;
+            }
+            else if (isUpToDate)
+            {
+                request.StartRevision = Math.Max(request.StartRevision, response.Header.Revision + 1);
+            }
         }
 
         throw new RpcException(new Status(StatusCode.Unavailable, "the watch ended"));

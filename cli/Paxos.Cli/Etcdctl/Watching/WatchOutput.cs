@@ -7,7 +7,7 @@ namespace Paxos.Cli.Etcdctl.Watching;
 /// <summary>Prints the responses of a watch, and runs its command for each change.</summary>
 internal static class WatchOutput
 {
-    /// <returns>Whether the watch goes on.</returns>
+    /// <returns>Whether the watch continues.</returns>
     public static async Task<bool> ReportAsync(
         EtcdctlPrinter printer, WatchResponse response, ChildCommand? command, CancellationToken cancellationToken)
     {

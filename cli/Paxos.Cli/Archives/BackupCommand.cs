@@ -1,0 +1,121 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary><c>backup now|list|verify</c>, and the commands of <see cref="RestoreCommands"/>. Only <c>now</c> needs a cluster.</summary>
+internal static class BackupCommand
+{
+    public static Command Create(VerbBinder binder) => new("backup", "Manages backups in the archive, and point-in-time recovery.")
+    {
+        CreateNow(binder),
+        CreateList(binder),
+        CreateVerify(binder),
+        RestoreCommands.CreateRestore(binder),
+        RestoreCommands.CreateExport(binder),
+    };
+
+    private static Command CreateNow(VerbBinder binder)
+    {
+        var wait = new Option<bool>("--wait") { Description = "Waits until the backup is in the archive." };
+        var reinitialize = new Option<bool>("--reinitialize") { Description = "Reinitializes the archive in a folder that was emptied." };
+        var command = new Command("now", "Makes a backup of everything written so far.") { wait, reinitialize };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var state = await RequestStateAsync(new() { Reinitialize = parsed.GetValue(reinitialize) });
+            using var progress = new SlowProgress(context.Environment, () => state.HasPercent
+                ? $"{state.Learner} has uploaded {state.Percent}%"
+                : $"{state.Learner} is writing a snapshot");
+            while (parsed.GetValue(wait) && Find() is null)
+            {
+                await Task.Delay(CommandContext.PauseAfterFailure, cancellationToken);
+                state = await RequestStateAsync(new() { Slot = state.WantedSlot });
+                progress.Update();
+            }
+
+            if (Find() is not { } made)
+            {
+                context.Printer.Print(
+                    new JsonObject { ["slot"] = state.WantedSlot },
+                    output => output.WriteLine($"{state.Learner} is making a backup. 'paxosctl backup list' shows it when it is done."));
+                return;
+            }
+
+            var name = new BaseName(new(made.Slot), made.Revision, DateTimeOffset.FromUnixTimeMilliseconds(made.Date), made.Bytes, default);
+            var history = new HistoryId(Archive.ParseClusterId(state.ClusterId) ?? 0, HistoryId.ParseTimeline(state.Timeline) ?? 0);
+            var backup = new ListedBackup(name, history, Check: null);
+            context.Printer.Print(backup.ToJson(), output => ListedBackup.WriteTable(output, [backup]));
+
+            ArchivedBackup? Find() => state.Backups.FirstOrDefault(backup => backup.Slot >= state.WantedSlot);
+
+            async Task<ArchiveState> RequestStateAsync(BackUpRequest request) => await context.CallAsync(
+                Effect.None, (channel, options) => channel.Backups.BackUpAsync(request, options), cancellationToken) switch
+            {
+                { Failure: not "" } it => throw CommandFailure.Rejected($"{it.Learner}: {PrintableText.FromText(it.Failure)}"),
+                { Blank: true } => throw CommandFailure.Rejected("Nothing was written to the store yet, so there is nothing to back up."),
+                var it => it,
+            };
+        });
+    }
+
+    private static Command CreateList(VerbBinder binder)
+    {
+        var cluster = PointArguments.CreateCluster();
+        var command = new Command("list", "Lists the backups, and the time ranges that can be restored.") { cluster };
+        var arguments = new ArchiveArguments(command);
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var id = PointArguments.ParseCluster(parsed.GetValue(cluster));
+            using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
+            var listing = await ArchiveArguments.RunAsync(context, it => new ArchiveListing(archive, id, it), cancellationToken);
+            context.Printer.Print(listing.ToJson(), listing.Write);
+        });
+    }
+
+    private static Command CreateVerify(VerbBinder binder)
+    {
+        var name = new Argument<string?>("NAME") { Description = "One backup; default: everything.", Arity = ArgumentArity.ZeroOrOne };
+        var cluster = PointArguments.CreateCluster();
+        var timeline = PointArguments.CreateTimeline();
+        var command = new Command("verify", "Verifies each backup by replaying the log onto the previous one.") { name, cluster, timeline };
+        var arguments = new ArchiveArguments(command);
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var point = new RestorePoint
+            {
+                ClusterId = PointArguments.ParseCluster(parsed.GetValue(cluster)),
+                Timeline = PointArguments.ParseTimeline(parsed.GetValue(timeline)),
+                Backup = parsed.GetValue(name),
+            };
+            using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
+            point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
+            var clock = Stopwatch.StartNew();
+            var found = await ArchiveArguments.RunAsync(
+                context, it => Verifier.Run(archive, point, context.Environment.Time, it, context.WriteWarning), cancellationToken);
+            var document = new JsonObject
+            {
+                ["clusterId"] = $"{found.History.ClusterId:x16}",
+                ["timeline"] = $"{found.History.Timeline:x8}",
+                ["good"] = found.Damage.Count == 0,
+                ["provenBackups"] = found.Proven,
+                ["revisions"] = found.Revisions,
+                ["damage"] = new JsonArray([.. found.Damage.Select(sentence => (JsonNode)sentence)]),
+            };
+            context.Printer.Print(document, output => output.WriteLine(found.Describe(clock.Elapsed)));
+            if (found.Damage.Count > 0)
+            {
+                throw CommandFailure.Rejected("The archive is damaged. "
+                    + "'paxosctl backup now' makes a full backup that does not depend on the damaged objects.");
+            }
+        });
+    }
+}

@@ -1,0 +1,168 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Paxos.Backup.Etcd;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos;
+using Paxos.Operator.Api.Yaml;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary><c>backup restore</c> and <c>backup export</c>. Both rebuild the state locally, and neither touches a cluster.</summary>
+internal static class RestoreCommands
+{
+    public static Command CreateRestore(VerbBinder binder)
+    {
+        var target = new Option<string?>("--target") { Description = "A new file for the learners' settings.", HelpName = "FILE" };
+        var command = new Command("restore", "Tests a restore locally, and prints the settings that restore a new cluster from it.")
+        {
+            target,
+        };
+        var points = new PointArguments(command);
+        var arguments = new ArchiveArguments(command);
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var point = points.Read(parsed, context.Environment);
+            var path = parsed.GetValue(target);
+            CheckIsNew("--target", path);
+            var access = await arguments.ResolveAsync(parsed, context, cancellationToken);
+            var clock = Stopwatch.StartNew();
+            point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
+            var (replay, id, exact) = await ReplayAsync(access, point, context, cancellationToken);
+            var settings = new JsonObject { ["beginFrom"] = $"{access.Location}#{exact}" };
+            (string Name, string? Path)[] files =
+                [("beginKeyFile", access.KeyFile), ("beginCredentials", access.Credentials), ("beginCaFile", access.CaFile)];
+            foreach (var file in files.Where(file => file.Path is not null))
+            {
+                settings[file.Name] = Path.GetFullPath(file.Path!);
+            }
+
+            if (path is not null)
+            {
+                await File.WriteAllTextAsync(path, YamlWriter.Write(settings), cancellationToken);
+            }
+
+            var document = ToJson(replay, id);
+            document["settings"] = settings;
+            context.Printer.Print(document, output =>
+            {
+                Table.WriteFacts(output, [.. Describe(replay, id, context), ("Took", $"{clock.Elapsed.TotalSeconds:0.0} s here")]);
+                output.WriteLine("\nStart a new cluster with empty data folders, and give every learner these settings"
+                    + (path is null ? $":\n\n{YamlWriter.Write(settings).TrimEnd()}" : $": {path}"));
+                output.WriteLine("\nIn a PaxosCluster, give spec.bootstrap.fromBackup the archive's destination, and:\n");
+                output.WriteLine($"clusterId: \"{id.ClusterId:x16}\"");
+                output.Write(exact.Timeline is { } timeline ? $"timeline: \"{timeline:x8}\"\n" : "");
+                output.WriteLine(point.Revision is { } revision
+                    ? $"revision: \"{revision}\""
+                    : $"at: \"{replay.Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}\"");
+            });
+        });
+    }
+
+    public static Command CreateExport(VerbBinder binder)
+    {
+        var file = new Argument<string>("FILE") { Description = "The new file." };
+        var command = new Command("export", "Writes a recovery point as a snapshot file, which etcd's tools read.") { file };
+        var points = new PointArguments(command);
+        var arguments = new ArchiveArguments(command);
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var point = points.Read(parsed, context.Environment);
+            var path = parsed.GetRequiredValue(file);
+            CheckIsNew("FILE", path);
+            var access = await arguments.ResolveAsync(parsed, context, cancellationToken);
+            point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
+            var (replay, id, _) = await ReplayAsync(access, point, context, cancellationToken);
+            await WriteAsync(path, BackupFile.LayOut(replay.State.Store.Snapshot()), id.ClusterId, context, cancellationToken);
+            context.Printer.Print(
+                ToJson(replay, id), output => Table.WriteFacts(output, [.. Describe(replay, id, context), ("File", path)]));
+        });
+    }
+
+    private static void CheckIsNew(string name, string? path)
+    {
+        if (path is not null && (path.Length == 0 || Path.Exists(path) || !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))))
+        {
+            throw CommandFailure.Usage($"{name} must be a new file in a folder that exists. It is '{PrintableText.FromText(path)}'.");
+        }
+    }
+
+    // The exact point names the state by its place in the log, because the archive may keep growing.
+    private static Task<(Replay Replay, HistoryId Id, RestorePoint Exact)> ReplayAsync(
+        ArchiveAccess access, RestorePoint point, CommandContext context, CancellationToken cancellationToken) => ArchiveArguments.RunAsync(
+        context,
+        progress =>
+        {
+            using var archive = access.Open(context.Environment.ReadVariable, cancellationToken);
+            var plan = RestorePlan.Make(archive, point, context.Environment.Time.GetUtcNow());
+            var replay = Replay.Run(plan, progress, context.WriteWarning);
+            var id = plan.History.Id;
+            return (replay, id, new RestorePoint
+            {
+                ClusterId = id.ClusterId,
+                Timeline = archive.ListHistories().Count(other => other.ClusterId == id.ClusterId) > 1 ? id.Timeline : null,
+                Revision = point.Revision,
+                Slot = replay.State.AppliedTo,
+            });
+        },
+        cancellationToken);
+
+    private static async Task WriteAsync(
+        string path, BoltWriter file, ulong id, CommandContext context, CancellationToken cancellationToken)
+    {
+        var part = $"{path}.part";
+        var left = file.Length;
+        using var progress = new SlowProgress(context.Environment, () => $"Writing the file: {GoText.Size(left)} left");
+        try
+        {
+            File.Delete(part);
+            await using (var output = Etcdctl.Snapshots.SnapshotSave.CreatePrivate(part))
+            {
+                await foreach (var (bytes, remaining) in BackupFile.EncodeAsync(file, new SnapshotHead { ClusterId = id }))
+                {
+                    await output.WriteAsync(bytes, cancellationToken);
+                    left = remaining;
+                    progress.Update();
+                }
+
+                output.Flush(flushToDisk: true);
+            }
+
+            File.Move(part, path);
+        }
+        finally
+        {
+            File.Delete(part);
+        }
+    }
+
+    private static JsonObject ToJson(Replay replay, HistoryId id) => new()
+    {
+        ["clusterId"] = $"{id.ClusterId:x16}",
+        ["timeline"] = $"{id.Timeline:x8}",
+        ["date"] = Moment.Format(replay.Date),
+        ["revision"] = replay.State.Store.Revision,
+        ["keys"] = replay.State.Store.KeyCount,
+        ["bytes"] = replay.State.Store.Bytes,
+    };
+
+    private static (string, string)[] Describe(Replay replay, HistoryId id, CommandContext context)
+    {
+        var store = replay.State.Store;
+        var local = TimeZoneInfo.ConvertTime(replay.Date, context.Environment.Time.LocalTimeZone);
+        return
+        [
+            ("Cluster", $"{id}"),
+            ("State of", $"{Moment.Format(replay.Date)}, which is {local:yyyy-MM-dd HH:mm:ss zzz} here"),
+            ("Revision", $"{store.Revision}"),
+            ("Keys", $"{store.KeyCount}; {GoText.Size(store.Bytes)} with their history"),
+            ("Users", $"{store.Access.Users.Count}"),
+            ("Made of", $"the backup {replay.Base.Title} and {replay.State.AppliedTo.Number - replay.Base.Slot.Number} slots of the log"),
+        ];
+    }
+}

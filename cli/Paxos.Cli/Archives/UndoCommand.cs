@@ -1,0 +1,150 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using Google.Protobuf;
+using Paxos.Backup.Format;
+using Paxos.Backup.Reading;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Store.Engine;
+
+namespace Paxos.Cli.Archives;
+
+/// <summary><c>undo</c>: reverts keys to an earlier state with ordinary writes, while the store stays online.</summary>
+internal static class UndoCommand
+{
+    /// <summary>Even an idle cluster logs something within this time, and the archive has it.</summary>
+    private static readonly TimeSpan ArchiveDelayMax = TimeSpan.FromSeconds(45);
+
+    public static Command Create(VerbBinder binder)
+    {
+        var to = new Option<string?>("--to") { Description = $"The time, {Moment.Forms}. Needs the archive.", HelpName = "MOMENT" };
+        var toRevision = TypedOptions.Number("--to-revision", "The revision, instead of a point in time.", 0, long.MaxValue, 0);
+        var seen = TypedOptions.Number("--seen-revision", "The plan's revision; keys changed since then are skipped.", 0, long.MaxValue, 0);
+        var unleased = new Option<bool>("--without-leases")
+        {
+            Description = "Also restores keys whose lease has expired, without a lease.",
+        };
+        var yes = new Option<bool>("--yes") { Description = "Applies the changes; without it only the plan is shown." };
+        var command = new Command("undo", "Reverts keys to an earlier state while the store stays online.")
+        {
+            to, toRevision, seen, unleased, yes,
+        };
+        var keys = new KeyArguments(command);
+        var arguments = new ArchiveArguments(command);
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var selection = keys.Read(parsed);
+            var revision = parsed.GetValue(toRevision);
+            var point = (parsed.GetValue(to), revision) switch
+            {
+                ({ } text, 0) => new RestorePoint { At = ArchiveArguments.ParsePointInTime(to.Name, text, context.Environment) },
+                (null, > 0) => new RestorePoint { Revision = revision },
+                _ => throw CommandFailure.Usage("'undo' needs either --to or --to-revision. 'paxosctl history' shows the revisions."),
+            };
+            var header = await selection.ReadHeaderAsync(context, cancellationToken);
+            var now = parsed.GetValue(seen) is > 0 and var given ? given : header.Revision;
+            var store = new RangePages(context, selection);
+            await CheckRevisionsAsync(store, revision, now, header.Revision, cancellationToken);
+            StoreView? view = null;
+            if (revision == 0 || !await store.HasAsync(revision, cancellationToken))
+            {
+                using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
+                view = await ReadArchiveAsync(archive, point with { ClusterId = header.ClusterId }, context, cancellationToken);
+                revision = view.Revision;
+            }
+
+            using var undo = new Undo(context, parsed.GetValue(unleased));
+            await undo.PlanAsync(
+                store.ReadAsync(now, cancellationToken),
+                view is null ? store.ReadAsync(revision, cancellationToken) : Select(view, selection).ToAsyncEnumerable(),
+                now == header.Revision ? null : store.ReadAsync(header.Revision, cancellationToken),
+                cancellationToken);
+            await RunAsync(undo, $"--to-revision {revision} --seen-revision {now} --yes", parsed.GetValue(yes), context, cancellationToken);
+        });
+    }
+
+    private static async Task CheckRevisionsAsync(
+        RangePages store, long target, long seen, long newest, CancellationToken cancellationToken)
+    {
+        if (target > seen || seen > newest)
+        {
+            throw CommandFailure.Usage("--to-revision must be at most --seen-revision, which must be at most the store's revision, "
+                + $"{newest}. They are {target} and {seen}.");
+        }
+
+        if (!await store.HasAsync(seen, cancellationToken))
+        {
+            throw CommandFailure.Rejected($"--seen-revision {seen} is compacted. Leave it out, and look at the new plan.");
+        }
+    }
+
+    private static async Task RunAsync(Undo undo, string options, bool writes, CommandContext context, CancellationToken cancellationToken)
+    {
+        var plan = undo.Plan;
+        var expired = plan.Expired == 0 ? ""
+            : $" Skipped because their leases have expired: {plan.Expired}; --without-leases brings them back too.";
+        context.Printer.PrintMessage(
+            $"Keys to bring back: {plan.Recreated}, to change: {plan.Change}, to delete: {plan.Deleted}.{expired}");
+        var document = new JsonObject { ["comeBack"] = plan.Recreated, ["change"] = plan.Change, ["go"] = plan.Deleted };
+        document["expired"] = plan.Expired;
+        if (await undo.FindBlockerAsync(cancellationToken) is { } obstacle)
+        {
+            var refusal = $"Nothing was written, because the undo could not finish. {obstacle}";
+            document["obstacle"] = writes ? throw CommandFailure.Rejected(refusal) : obstacle;
+            context.WriteWarning(refusal);
+        }
+
+        if (!writes)
+        {
+            document["options"] = options;
+            context.Printer.Print(document, output => output.WriteLine($"Nothing was written. To apply exactly this plan, use: {options}"));
+            return;
+        }
+
+        context.WriteError($"If this is interrupted, resume with: {options}");
+        var (written, left) = await undo.WriteAsync(cancellationToken);
+        document["written"] = written;
+        document["left"] = left;
+        context.Printer.Print(document, output => output.WriteLine($"Keys written: {written}, left because they had changed: {left}."));
+    }
+
+    private static async Task<StoreView> ReadArchiveAsync(
+        Archive archive, RestorePoint point, CommandContext context, CancellationToken cancellationToken)
+    {
+        // A state that lacks the last writes before the target time would undo those too.
+        var time = context.Environment.Time;
+        var waiting = new ProgressLine(context.Environment);
+        point = point with { Running = await ArchiveArguments.QueryHistoryAsync(context, cancellationToken) };
+        RestorePlan plan;
+        while ((plan = await RunAsync(_ => RestorePlan.Make(archive, point, time.GetUtcNow()))).IsBeyondEnd)
+        {
+            if (time.GetUtcNow() - point.At > ArchiveDelayMax)
+            {
+                var end = Moment.Format(plan.History.LastWrite!.Value);
+                throw CommandFailure.Rejected($"The archive ends at {end}, before that point in time. "
+                    + "Give an earlier one, or --to-revision.");
+            }
+
+            waiting.Show("Waiting until the archive reaches that point in time.");
+            await Task.Delay(CommandContext.PauseAfterFailure, time, cancellationToken);
+        }
+
+        waiting.End();
+        return await RunAsync(progress => Replay.Run(plan, progress, context.WriteWarning).State.Store.Snapshot());
+
+        Task<TResult> RunAsync<TResult>(Func<WorkProgress, TResult> work) => ArchiveArguments.RunAsync(context, work, cancellationToken);
+    }
+
+    private static IEnumerable<KeyValue> Select(StoreView view, KeySelection keys) => view.ListNewest()
+        .Where(listed => listed.ReadWithoutValue() is { IsTombstone: false } key && keys.Contains(key.Key.Span))
+        .Select(listed => listed.Read())
+        .Select(key => new KeyValue
+        {
+            Key = UnsafeByteOperations.UnsafeWrap(key.Key),
+            Value = UnsafeByteOperations.UnsafeWrap(key.Value),
+            Lease = key.Lease,
+        });
+}

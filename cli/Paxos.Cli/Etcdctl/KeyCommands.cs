@@ -1,0 +1,76 @@
+using System.CommandLine;
+using System.Globalization;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos.Etcd;
+
+namespace Paxos.Cli.Etcdctl;
+
+/// <summary><c>get</c>, <c>put</c>, <c>del</c> and <c>compaction</c>, as in etcdctl.</summary>
+internal static class KeyCommands
+{
+    public static IEnumerable<Command> Create(VerbBinder binder) => [Get(binder), Put(binder), Del(binder), Compaction(binder)];
+
+    private static Command Get(VerbBinder binder)
+    {
+        var grammar = new GetGrammar();
+        var stream = new Option<bool>("--stream") { Description = "Gets the keys in chunks, with the timeout for each." };
+        grammar.Command.Add(stream);
+        return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
+        {
+            var valueOnly = grammar.PrintsValueOnly(parsed, printer.Format);
+            var request = grammar.ToRequest(parsed);
+            var response = await (parsed.GetValue(stream)
+                ? new StreamedRange(context, printer, valueOnly).ReadAsync(request, cancellationToken)
+                : context.CallAsync(Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(request, options), cancellationToken));
+            KeyResponseOutput.Print(printer, response, valueOnly);
+        });
+    }
+
+    private static Command Put(VerbBinder binder)
+    {
+        var grammar = new PutGrammar();
+        return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
+        {
+            var request = await grammar.ToRequestAsync(parsed, context.Environment.Input, cancellationToken);
+            var response = await context.CallAsync(
+                Effect.Changes, (channel, options) => channel.Etcd.Keys.PutAsync(request, options), cancellationToken);
+            KeyResponseOutput.Print(printer, response);
+        });
+    }
+
+    private static Command Del(VerbBinder binder)
+    {
+        var grammar = new DelGrammar();
+        return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
+        {
+            var request = grammar.ToRequest(parsed);
+            var response = await context.CallAsync(
+                Effect.Changes, (channel, options) => channel.Etcd.Keys.DeleteRangeAsync(request, options), cancellationToken);
+            KeyResponseOutput.Print(printer, response);
+        });
+    }
+
+    private static Command Compaction(VerbBinder binder)
+    {
+        var revision = Operand.Create("REVISION", "The oldest revision that can still be read.");
+        var physical = new Option<bool>("--physical") { Description = "Waits until the memory is free, too." };
+        var command = new EtcdctlCommand("compaction", "Compacts the history before a revision.") { revision, physical };
+        command.Aliases.Add("compact");
+        return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
+        {
+            var text = parsed.GetValue(revision) ?? throw EtcdctlFailure.BadArguments("compaction command needs 1 argument");
+            if (!long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+            {
+                throw new EtcdctlFailure(EtcdctlExitCode.Error, $"A revision must be a whole number. It is '{text}'.");
+            }
+
+            var request = new CompactionRequest { Revision = number, Physical = parsed.GetValue(physical) };
+            await context.CallAsync(
+                Effect.Changes, (channel, options) => channel.Etcd.Keys.CompactAsync(request, options), cancellationToken);
+            printer.Output.WriteLine($"compacted revision {number}");
+        });
+    }
+}

@@ -1,0 +1,53 @@
+using System.CommandLine;
+using Google.Protobuf;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Verbs;
+using Paxos.Node.Protos.Etcd;
+
+namespace Paxos.Cli.Etcdctl.Locking;
+
+/// <summary><c>lock</c>: holds a distributed lock, as in etcdctl.</summary>
+internal static class LockCommand
+{
+    public static Command Create(VerbBinder binder)
+    {
+        var name = Operand.Create("NAME", "The lock.");
+        var words = new Argument<string[]>("COMMAND")
+        {
+            Description = "Runs while the lock is held, with ETCD_LOCK_KEY and ETCD_LOCK_REV. One with options goes after '--'.",
+        };
+        var ttl = TypedOptions.Number(
+            "--ttl", "The seconds after which the lock of a dead holder is free; 0: 60.", 0, int.MaxValue, fallback: 10);
+        var verb = new EtcdctlCommand("lock", "Waits for a lock, and holds it until Ctrl-C or while a command runs.", showsKeys: true)
+        {
+            name, words, ttl,
+        };
+        return binder.Bind(verb, (parsed, context, printer, cancellationToken) =>
+        {
+            var contender = new Contender(
+                context,
+                parsed.GetValue(name)
+                    ?? throw EtcdctlFailure.BadArguments("lock takes a lock name argument and an optional command to execute"),
+                parsed.GetValue(ttl) is > 0 and var seconds ? seconds : Contender.DefaultLeaseSeconds);
+            if (parsed.GetValue(words) is not { Length: > 0 } given)
+            {
+                return contender.HoldUntilInterruptedAsync(ByteString.Empty, printer, cancellationToken);
+            }
+
+            var command = new ChildCommand(context, given);
+            return contender.HoldAsync(ByteString.Empty, (own, lost) => RunAsync(command, own, lost, cancellationToken), cancellationToken);
+        });
+    }
+
+    private static async Task RunAsync(ChildCommand command, RangeResponse own, CancellationToken lost, CancellationToken cancellationToken)
+    {
+        var exitCode = await command.RunAsync(
+            [("ETCD_LOCK_KEY", own.Kvs[0].Key.ToStringUtf8()), ("ETCD_LOCK_REV", $"{own.Header.Revision}")], lost, cancellationToken);
+        lost.ThrowIfCancellationRequested();
+        if (exitCode != 0)
+        {
+            throw new EtcdctlFailure(exitCode, $"exit status {exitCode}");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using System.CommandLine;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Verbs;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Cli.Etcdctl.Users;
+
+/// <summary><c>auth enable|disable|status</c>, as in etcdctl.</summary>
+internal static class AuthCommand
+{
+    public static Command Create(VerbBinder binder) => new("auth", "Switches authentication on or off.")
+    {
+        AuthCalls.Bind(binder, new("enable", "Requires a user with permission for every request. The user root must exist."), EnableAsync),
+        AuthCalls.Bind(binder, new("disable", "Lets everybody do everything. Users and roles stay."), DisableAsync),
+        AuthCalls.Bind(binder, new("status", "Shows whether authentication is on."), StatusAsync),
+    };
+
+    private static async Task EnableAsync(AuthCalls run)
+    {
+        const string Root = AuthSpec.Root;
+        try
+        {
+            await run.SendAsync(Effect.Changes, (auth, options) => auth.AuthEnableAsync(new(), options));
+        }
+        catch (CommandFailure failure) when (failure.Message.Contains("root user does not have root role", StringComparison.Ordinal))
+        {
+            if (!(await run.SendAsync(Effect.None, (auth, options) => auth.RoleListAsync(new(), options))).Roles.Contains(Root))
+            {
+                await run.SendAsync(Effect.Changes, (auth, options) => auth.RoleAddAsync(new() { Name = Root }, options));
+            }
+
+            await run.SendAsync(Effect.Changes, (auth, options) => auth.UserGrantRoleAsync(new() { User = Root, Role = Root }, options));
+            await run.SendAsync(Effect.Changes, (auth, options) => auth.AuthEnableAsync(new(), options));
+        }
+
+        run.Printer.WriteLine("Authentication Enabled");
+        if (run.Context.Endpoints.Any(endpoint => !endpoint.UsesTls))
+        {
+            run.Context.WriteWarning(
+                "warning: this connection is plaintext, so passwords and tokens can be read on the way. See 'paxosctl help tls create'.");
+        }
+    }
+
+    private static async Task DisableAsync(AuthCalls run)
+    {
+        await run.SendAsync(Effect.Changes, (auth, options) => auth.AuthDisableAsync(new(), options));
+        run.Printer.WriteLine("Authentication Disabled");
+    }
+
+    private static async Task StatusAsync(AuthCalls run)
+    {
+        var status = await run.SendAsync(Effect.None, (auth, options) => auth.AuthStatusAsync(new(), options));
+        run.Print(status, [$"Authentication Status: {GoText.Boolean(status.Enabled)}", $"AuthRevision: {status.AuthRevision}"], fields =>
+        {
+            fields.Add("Enabled", status.Enabled);
+            fields.Add("AuthRevision", status.AuthRevision);
+        });
+    }
+}

@@ -1,0 +1,261 @@
+using System.CommandLine;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Security;
+using Paxos.Cli.Verbs;
+
+namespace Paxos.Cli.Local;
+
+/// <summary><c>local up|down|status</c>, which <c>run.sh</c> calls.</summary>
+internal static class LocalCommand
+{
+    private static readonly TimeSpan UpTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan RestoreTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan DownTimeout = TimeSpan.FromSeconds(10);
+
+    public static Command Create(VerbBinder binder)
+    {
+        var directory = new Option<string?>("--directory")
+        {
+            Description = "The folder of data, logs and process ids. [default: .paxos; in a read-only folder ~/.local/state/paxos]",
+            HelpName = "FOLDER",
+            Recursive = true,
+        };
+        var down = new Command("down", "Stops the nodes; their data stays.");
+        var status = new Command("status", "Shows each node's process and whether it is ready.");
+        return new Command("local", "Runs ten nodes with one role each, or three with all roles, as processes on this machine.")
+        {
+            directory,
+            CreateUp(binder, Folder),
+            binder.Bind(down, (parsed, context, _) => DownAsync(context, Folder(parsed, context))),
+            binder.Bind(status, (parsed, context, cancellationToken) =>
+                StatusAsync(context, Folder(parsed, context), cancellationToken)),
+        };
+
+        string Folder(ParseResult parsed, CommandContext context) => parsed.GetValue(directory) switch
+        {
+            null => DefaultDirectory.Find(context.Environment.ReadVariable),
+            "" => throw CommandFailure.Usage("--directory must be a folder. It is empty; leave the option out for the default."),
+            var given => given,
+        };
+    }
+
+    private static (LocalDirectory Directory, LocalCluster Cluster) Open(CommandContext context, ClusterLocation location)
+    {
+        var directory = new LocalDirectory(location.Path, location.Layout);
+        var processes = new NodeProcesses(location.Binary, directory);
+        return (directory, new LocalCluster(location.Layout, directory, processes, context.Environment));
+    }
+
+    private static Command CreateUp(VerbBinder binder, Func<ParseResult, CommandContext, string> folder)
+    {
+        var binary = new Option<string?>("--node-binary")
+        {
+            Description = $"The program paxos-node. [{NodeProgram.Variable}; default: the one beside paxosctl]",
+            HelpName = "FILE",
+        };
+        var fresh = new Option<bool>("--fresh") { Description = "Stops any running nodes, and deletes their data first." };
+        var combined = new Option<bool>("--combined") { Description = "Three nodes that each hold all four roles, instead of the ten." };
+        var acceptors = TypedOptions.OptionalNumber(
+            "--acceptors",
+            "Changes to 3, 4 or 5 acceptors online, and deletes the folders of removed ones.",
+            LocalLayout.AcceptorsMin,
+            LocalLayout.AcceptorsMax);
+        var tls = new Option<bool>("--tls")
+        {
+            Description = "TLS on every port, with certificates in the folder's tls/. Later starts keep it, until --tls=false or --fresh.",
+        };
+        var up = new Command("up", "Starts the nodes that do not run, and waits until all are ready.")
+        {
+            binary, fresh, combined, acceptors, tls,
+        };
+        var archive = new LocalArchive(up);
+        return binder.Bind(up, async (parsed, context, cancellationToken) =>
+        {
+            var path = folder(parsed, context);
+            var count = parsed.GetValue(acceptors);
+            var layout = (parsed.GetValue(combined), count) switch
+            {
+                (false, _) => LocalLayout.WithAcceptors(Math.Max(count ?? 0, LocalLayout.CountAcceptorsIn(path))),
+                (true, null) => LocalLayout.Combined,
+                _ => throw CommandFailure.Usage($"--combined has three nodes, and takes no --acceptors {count}. Leave out one of the two."),
+            };
+            var location = new ClusterLocation(path, layout, NodeProgram.Find(parsed.GetValue(binary), context.Environment));
+            var request = new StartRequest(
+                parsed.GetValue(fresh),
+                count,
+                parsed.GetResult(tls) is { Implicit: false } ? parsed.GetValue(tls) : null,
+                await binder.ReadCredentialsAsync(parsed, cancellationToken),
+                await archive.ReadAsync(parsed, context, new LocalDirectory(path, layout), parsed.GetValue(fresh), cancellationToken));
+            await UpAsync(context, location, request, cancellationToken);
+        });
+    }
+
+    private static async Task UpAsync(
+        CommandContext context, ClusterLocation location, StartRequest request, CancellationToken cancellationToken)
+    {
+        var fresh = request.IsFresh;
+        var acceptors = request.Acceptors;
+        var (directory, cluster) = Open(context, location);
+
+        // All checks come before the first change, so that a start that is refused neither leaves a folder nor deletes data.
+        directory.CheckIsOurs();
+        CheckOtherLayout(context, location);
+        cluster.CheckPorts(fresh);
+        var usesTls = ChooseTls(request, directory, cluster);
+        CheckArchive(request, directory, cluster);
+        using var alone = directory.Lock();
+        var wanted = location.Layout == LocalLayout.Combined ? location
+            : location with { Layout = LocalLayout.WithAcceptors(acceptors ?? LocalLayout.AcceptorsMin) };
+        if (fresh)
+        {
+            await cluster.DownAsync(context.TimeoutOr(DownTimeout));
+            directory.DeleteData();
+            location = wanted;
+            (directory, cluster) = Open(context, location);
+        }
+
+        LocalTls.Prepare(directory, location.Layout, usesTls);
+        var (archive, restore) = request.Archive;
+        directory.SetArchive(archive, fresh || restore.Length > 0 ? restore : null);
+        await cluster.StopEmptiedAsync();
+        var report = await cluster.UpAsync(context.TimeoutOr(restore.Length > 0 ? RestoreTimeout : UpTimeout), cancellationToken);
+        directory.SetArchive(archive, report.Failures.Count == 0 ? "" : null);
+        var changes = new LocalAcceptors(location.Layout, directory, cluster, context.Environment, context.TimeoutOr(UpTimeout))
+        {
+            Credentials = request.Credentials,
+        };
+        var mayChange = report.Failures.All(failure => failure.IsOutside);
+        if (mayChange && acceptors is not null)
+        {
+            report = await changes.ChangeAsync(report, wanted.Layout, cancellationToken);
+            location = wanted;
+        }
+        else if (mayChange && report.Failures.Count > 0)
+        {
+            report = await changes.HealAsync(report, cancellationToken);
+        }
+
+        await PrintAsync(context, location, report, cancellationToken);
+    }
+
+    private static void CheckArchive(StartRequest request, LocalDirectory directory, LocalCluster cluster)
+    {
+        var (archive, restore) = request.Archive;
+        if (!request.IsFresh && (archive != directory.ArchiveSettings || restore.Length > 0) && cluster.Running is > 0 and var running)
+        {
+            throw CommandFailure.Rejected($"{running} nodes run with other settings in '{directory.Root}'. Nothing was changed. "
+                + $"Stop them first; their data stays: {new LocalHints(directory.Root).Down}");
+        }
+    }
+
+    private static bool ChooseTls(StartRequest request, LocalDirectory directory, LocalCluster cluster)
+    {
+        var before = File.Exists(directory.TlsMarker);
+        var wanted = request.UsesTls ?? (before && !request.IsFresh);
+        if (wanted)
+        {
+            TlsMaterial.RequireOpenSsl();
+        }
+
+        return wanted == before || request.IsFresh || cluster.Running == 0 ? wanted : throw CommandFailure.Rejected(
+            $"{cluster.Running} nodes run {(before ? "with" : "without")} TLS in '{directory.Root}'. Nothing was changed. "
+            + $"Stop them first; their data stays: {new LocalHints(directory.Root).Down}");
+    }
+
+    private static async Task PrintAsync(
+        CommandContext context, ClusterLocation location, StartReport report, CancellationToken cancellationToken)
+    {
+        var (directory, cluster) = Open(context, location);
+        if (report is { Started: 0, Failures: [], HasChangedAcceptors: false })
+        {
+            context.Printer.PrintMessage("All nodes are already running; nothing was changed.");
+        }
+
+        LocalStatus.Print(await cluster.StatusAsync(cancellationToken), context.Printer);
+        if (report.Failures.Count > 0)
+        {
+            throw report.ToCommandFailure(directory, new LocalHints(location.Path));
+        }
+
+        // Without some of its acceptors the cluster may have none to spare.
+        if (report.Outsiders == 0 && !await GossipWait.UntilClientsKnowAsync(directory.Endpoints, cancellationToken))
+        {
+            context.Printer.PrintMessage($"Gossip has not converged yet, so '{ShellCommands.Program} status' may lag behind.");
+        }
+
+        if (location.Path != DefaultDirectory.InWorkingFolder)
+        {
+            context.Printer.PrintMessage($"Data and logs are in {location.Path}.");
+        }
+
+        context.Printer.PrintMessage(directory.Tls is { } tls
+            ? LocalTls.FirstSteps(tls, location.Layout[0], location.Path == DefaultDirectory.Choose(context.Environment.ReadVariable))
+            : $"{ShellCommands.FirstSteps(clientPort: 6001)}\n  {ShellCommands.Program} nodes");
+    }
+
+    // A list of ten stopped nodes would mislead a user who is in the wrong folder.
+    private static async Task StatusAsync(CommandContext context, string path, CancellationToken cancellationToken)
+    {
+        var (_, cluster) = Open(context, ClusterLocation.LastStarted(path));
+        var other = cluster.Running == 0 ? NodeProcessFinder.FindOtherFolder(path) : null;
+        var isHere = cluster.Running > 0 || Directory.Exists(path);
+        if (!isHere && other is not null)
+        {
+            throw CommandFailure.Rejected($"There is no '{path}' here. {DescribeOtherCluster(other)}");
+        }
+
+        LocalStatus.Print(await cluster.StatusAsync(cancellationToken), context.Printer);
+        if (!isHere || other is not null)
+        {
+            context.Environment.Error.WriteLine(
+                other is null ? $"There is no '{path}' here: no local cluster was started from this folder." : DescribeOtherCluster(other));
+        }
+    }
+
+    private static string DescribeOtherCluster(string folder) =>
+        $"A local cluster runs from '{folder}': {new LocalHints(folder).Status}";
+
+    private static async Task DownAsync(CommandContext context, string path)
+    {
+        var (directory, cluster) = Open(context, ClusterLocation.LastStarted(path));
+        if (!Directory.Exists(path) && cluster.Running == 0)
+        {
+            context.Printer.PrintMessage("No node is running.");
+            if (NodeProcessFinder.FindOtherFolder(path) is { } other)
+            {
+                context.Environment.Error.WriteLine(DescribeOtherCluster(other));
+            }
+
+            return;
+        }
+
+        using var alone = directory.Lock();
+        var stopped = await cluster.DownAsync(context.TimeoutOr(DownTimeout));
+        context.Printer.PrintMessage(
+            stopped == 0 ? "No node is running." : $"Stopped {stopped} nodes. Their data stays in {path}.");
+    }
+
+    // Both layouts use the same ports, and a folder's cluster file has the nodes of one.
+    private static void CheckOtherLayout(CommandContext context, ClusterLocation location)
+    {
+        var last = ClusterLocation.LastStarted(location.Path);
+        var running = last.Layout[0] == location.Layout[0] ? 0 : Open(context, last).Cluster.Running;
+        if (running > 0)
+        {
+            throw CommandFailure.Rejected(
+                $"{running} of the nodes {last.Layout[0].Name} to {last.Layout[^1].Name} run in '{location.Path}'. "
+                + $"Stop them first: {new LocalHints(location.Path).Down}");
+        }
+    }
+
+    /// <param name="UsesTls">Null: as before.</param>
+    private sealed record StartRequest(
+        bool IsFresh, int? Acceptors, bool? UsesTls, Credentials? Credentials, (string ArchiveSettings, string RestoreSettings) Archive);
+
+    private sealed record ClusterLocation(string Path, IReadOnlyList<LocalNode> Layout, string Binary)
+    {
+        // The program does not matter, because nothing is started.
+        public static ClusterLocation LastStarted(string path) => new(path, LocalLayout.FindIn(path), "paxos-node");
+    }
+}

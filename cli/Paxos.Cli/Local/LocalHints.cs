@@ -1,0 +1,22 @@
+using Paxos.Cli.Output;
+using Paxos.Cli.Verbs;
+
+namespace Paxos.Cli.Local;
+
+/// <summary>
+/// Commands for a local cluster that a user can type in the working folder: a checkout's scripts where they exist, else paxosctl.
+/// </summary>
+/// <param name="directory">The cluster's folder, as the user gave it.</param>
+internal sealed class LocalHints(string directory)
+{
+    private const string Script = "run.sh";
+
+    private string DirectoryOption => directory == DefaultDirectory.InWorkingFolder ? "" : $" --directory {ShellWord.Quote(directory)}";
+
+    public string Status => $"{ShellCommands.Program} local status{DirectoryOption}";
+
+    public string Up => File.Exists(Script) ? $"./{Script}{DirectoryOption}" : $"{ShellCommands.Program} local up{DirectoryOption}";
+
+    public string Down =>
+        File.Exists(Script) ? $"./{Script} stop{DirectoryOption}" : $"{ShellCommands.Program} local down{DirectoryOption}";
+}

@@ -1,0 +1,177 @@
+using System.CommandLine;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Security;
+using Paxos.Cli.Verbs;
+
+namespace Paxos.Cli.Tls;
+
+/// <summary><c>tls create|show|renew</c>: a cluster's CAs and certificates in a folder.</summary>
+/// <param name="defaultNodes">The nodes of a new folder where none are named.</param>
+internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
+{
+    private readonly Argument<string> path = new("FOLDER") { Description = "The folder of the CAs and certificates." };
+
+    private readonly Option<long> days = TypedOptions.Number(
+        "--days", "How long new certificates are valid; never beyond their CA.", 1, 1825, TlsFolder.DefaultLifetime.Days);
+
+    private enum AuthorityName
+    {
+        Nodes,
+        Clients,
+    }
+
+    public Command Create(VerbBinder binder)
+    {
+        var shown = new Argument<string>("PATH") { Description = "A folder of 'tls create', or any PEM file." };
+        return new("tls", "Creates, shows and renews a cluster's CAs and certificates.")
+        {
+            CreateCreate(binder),
+            Bind(binder, new("show", "Lists certificates. The exit code is 1 if one cannot be used.") { shown },
+                (parsed, context) => Show(context, parsed.GetRequiredValue(shown))),
+            CreateRenew(binder),
+        };
+    }
+
+    private static Option<string[]> Repeated(string name, string helpName, string description) =>
+        new(name) { HelpName = helpName, Description = description };
+
+    private static IEnumerable<string> Items(ParseResult parsed, Option<string[]> option) =>
+        (parsed.GetValue(option) ?? []).SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries)).Distinct();
+
+    private static Command Bind(VerbBinder binder, Command command, Action<ParseResult, CommandContext> action) =>
+        binder.Bind(command, (parsed, context, _) =>
+        {
+            TlsMaterial.RequireOpenSsl();
+            action(parsed, context);
+            return Task.CompletedTask;
+        });
+
+    private static TlsFolder Open(CommandContext context, string root) => root.Length == 0 || File.Exists(root)
+        ? throw CommandFailure.Usage($"FOLDER must name a folder, such as orders.tls. '{root}' does not.")
+        : new(root, context.Environment.Time);
+
+    private static TlsFolder OpenExisting(CommandContext context, string root) => Open(context, root) is { Exists: true } folder
+        ? folder
+        : throw CommandFailure.Rejected($"'{root}' has no CAs of paxosctl. To create them: paxosctl tls create {ShellWord.Quote(root)}");
+
+    private static void Show(CommandContext context, string root)
+    {
+        var folder = Path.Exists(root) && !Directory.Exists(root) ? null : OpenExisting(context, root);
+        var all = Print(context, folder?.Authorities.Select(authority => authority.TrustFile) ?? [root], folder?.Pairs ?? []);
+        foreach (var authority in folder?.Authorities.Where(authority => authority.DueStep != ReplacementStep.Trust) ?? [])
+        {
+            context.Printer.PrintMessage(TlsOutput.DescribeReplacement(authority));
+        }
+
+        if (all.Find(one => one.Problem is not null) is { } bad)
+        {
+            throw CommandFailure.Rejected($"'{bad.File}' is {bad.Problem}. See 'paxosctl help tls renew'.");
+        }
+    }
+
+    private static List<ShownCertificate> Print(CommandContext context, IEnumerable<string> bundles, IEnumerable<PairFiles> pairs)
+    {
+        var now = context.Environment.Time.GetUtcNow();
+        List<ShownCertificate> all =
+        [
+            .. bundles.SelectMany(file => TlsMaterial.ReadCertificates(SecretFile.Read("The file", file))
+                .Select(facts => new ShownCertificate(file, facts, PairFiles.CheckValidity(facts, now)))),
+            .. pairs.Select(pair => new ShownCertificate(pair.CertificateFile, pair.Facts, pair.FindProblem(now))),
+        ];
+        TlsOutput.Print(context.Printer, all, now);
+        return all;
+    }
+
+    private Command CreateCreate(VerbBinder binder)
+    {
+        var cluster = new Option<string?>("--cluster-name") { Description = "As the nodes' setting. [default: paxos]", HelpName = "NAME" };
+        var nodes = Repeated("--node", "NAME[=ROLE,…]", "A node; once for each. Without roles, a name such as acceptor1 has its own "
+            + "and any other has all four. [default: the ten of 'local up']");
+        var hosts = Repeated("--host", "HOST,…", "Names and addresses by which applications reach the nodes, besides localhost.");
+        var users = Repeated("--user", "NAME,…", "Users who get a client certificate, besides root.");
+        var command = new Command("create", "Creates two CAs and the certificates, or adds what a folder lacks.")
+        {
+            path, cluster, nodes, hosts, users, days,
+        };
+        return Bind(binder, command, (parsed, context) =>
+        {
+            var folder = Open(context, parsed.GetRequiredValue(path));
+            var isNew = folder.Cluster is null;
+            var fallback = isNew ? defaultNodes : [];
+            var named = parsed.GetValue(nodes) is [_, ..] given ? given : fallback;
+            var request = new TlsRequest(
+                TlsNames.ParseLabel(cluster.Name, parsed.GetValue(cluster) ?? folder.Cluster ?? TlsFolder.DefaultCluster),
+                [.. named.SelectMany(node => node.Contains('=') ? [node] : node.Split(',')).Select(TlsNames.ParseNode)],
+                [.. Items(parsed, hosts).Select(TlsNames.ParseHost)],
+                [.. Items(parsed, users).Select(TlsNames.ParseUser)]);
+            if (request.Nodes.CountBy(node => node.Name).FirstOrDefault(name => name.Value > 1).Key is { } twice)
+            {
+                throw CommandFailure.Usage($"--node {twice} is given twice. List its roles in one: --node {twice}=ROLE,ROLE");
+            }
+
+            var written = folder.Ensure(request with { Lifetime = TimeSpan.FromDays(parsed.GetValue(days)) });
+            Print(context, isNew ? folder.Authorities.Select(authority => authority.TrustFile) : [], written);
+            var summary = written.Count == 0
+                ? "The folder is up to date; no certificate was issued."
+                : "All other certificates stay as they are.";
+            context.Printer.PrintMessage(isNew ? TlsOutput.DescribeUse(folder) : summary);
+        });
+    }
+
+    private Command CreateRenew(VerbBinder binder)
+    {
+        var nodes = Repeated("--node", "NAME,…", "Only the certificates of these nodes.");
+        var users = Repeated("--user", "NAME,…", "Only the certificates of these users.");
+        var due = new Option<bool>("--due") { Description = "Only certificates with less than a third of their life left." };
+        var name = TypedOptions.OptionalChoice<AuthorityName>("--ca", [], "nodes|clients", "Replaces this CA, by one --step at a time.");
+        var step = TypedOptions.OptionalChoice<ReplacementStep>(
+            "--step", [], "trust|issue|drop", "Trusts a new CA as well; issues its certificates; drops the old CA.");
+        var command = new Command("renew", "Issues certificates again with new keys, or replaces a CA. Nodes need no restart.")
+        {
+            path, nodes, users, due, name, step, days,
+        };
+        return Bind(binder, command, (parsed, context) =>
+        {
+            var folder = OpenExisting(context, parsed.GetRequiredValue(path));
+            var lifetime = TimeSpan.FromDays(parsed.GetValue(days));
+            PairFiles[] chosen = [.. Items(parsed, nodes).Select(folder.Node), .. Items(parsed, users).Select(folder.User)];
+            if (parsed.GetValue(name) is null && parsed.GetValue(step) is null)
+            {
+                Renew(context, folder, chosen, parsed.GetValue(due), lifetime);
+                return;
+            }
+
+            var authority = parsed.GetValue(name) == AuthorityName.Clients ? folder.ClientsAuthority : folder.NodesAuthority;
+            if (parsed.GetValue(name) is null || parsed.GetValue(step) is not { } next || chosen.Length > 0 || parsed.GetValue(due))
+            {
+                throw CommandFailure.Usage(
+                    $"--ca and --step go together, without --node, --user and --due, as in: {authority.CommandFor(authority.DueStep)}");
+            }
+
+            folder.Replace(authority, next, lifetime);
+            Print(context, [authority.TrustFile], folder.Pairs.Where(pair => next == ReplacementStep.Issue && pair.Authority == authority));
+            context.Printer.PrintMessage(TlsOutput.DescribeReplacement(authority));
+        });
+    }
+
+    private static void Renew(CommandContext context, TlsFolder folder, PairFiles[] chosen, bool onlyDue, TimeSpan lifetime)
+    {
+        if (chosen.Except(folder.Pairs).FirstOrDefault() is { } unknown)
+        {
+            throw CommandFailure.Usage($"'{unknown.CertificateFile}' is not a certificate in the folder. 'paxosctl tls create' adds one.");
+        }
+
+        PairFiles[] pairs = [.. (chosen.Length > 0 ? chosen : folder.Pairs).Where(pair => !onlyDue || folder.IsDue(pair.Facts))];
+        folder.Renew(pairs, lifetime);
+        Print(context, [], pairs);
+        context.Printer.PrintMessage(pairs.Length == 0 ? "No certificate is due."
+            : "Copy each certificate with its key to where it is used; nodes reload them within 10 s. The old ones stay valid.");
+        foreach (var authority in folder.Authorities.Where(authority => folder.IsDue(authority.Trusted[^1])))
+        {
+            context.WriteWarning($"warning: the {authority.Name} CA expires at {authority.Trusted[^1].Validity.NotAfter:u}, and its "
+                + $"certificates with it. Replace it: {authority.CommandFor(authority.DueStep)}");
+        }
+    }
+}
