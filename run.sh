@@ -4,14 +4,14 @@ set -euo pipefail
 
 usage() {
   cat << 'USAGE'
-Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archive URL] [--begin-from SOURCE [--at TIME]]
+Usage: ./run.sh [up] [--combined] [--fresh] [--acceptors 3|4|5] [--tls] [--archive URL] [--restore-from SOURCE [--at TIME]]
                                  start the nodes that are not running, and wait until all are ready;
                                  --combined: three nodes that each hold all four roles, instead of the ten;
                                  --fresh stops them if they are running, and deletes their data first;
                                  --acceptors changes their number while the cluster serves;
                                  --tls: TLS on every port, with certificates in .paxos/tls/, until --tls=false or --fresh;
                                  --archive: continuous backup to a folder or to S3, for point-in-time recovery;
-                                 --begin-from: restore a new cluster from such an archive, or from a snapshot file;
+                                 --restore-from: restore a new cluster from such an archive, or from a snapshot file;
                                  --archive-key-file FILE: the keys of both, if they are encrypted;
                                  paths are relative to this script's folder
        ./run.sh stop             stop the nodes, the ten or the three; their data stays in .paxos/
