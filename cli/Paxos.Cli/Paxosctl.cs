@@ -275,7 +275,7 @@ internal sealed class Paxosctl
     {
         var commands = parsed.CommandResult.Command.Subcommands.Select(command => command.Name).ToList();
         return commands.Count > 0 && parsed.UnmatchedTokens is [var word, ..]
-            ? $"Unknown command '{word}'.{WordSuggestion.Suggest(word, commands)} The commands are {string.Join(", ", commands)}."
+            ? $"Unknown verb '{word}'.{WordSuggestion.Suggest(word, commands)} The verbs are {string.Join(", ", commands)}."
             : parsed.Errors[0].Message;
     }
 

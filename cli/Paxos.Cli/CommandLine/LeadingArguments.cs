@@ -97,7 +97,7 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
     private CommandFailure UnknownCommand(string word)
     {
         TypographicDash.Check(word, globals.All.SelectMany(option => option.Aliases.Append(option.Name)));
-        return CommandFailure.Usage($"Unknown command '{word}'.{Hint(word)} The commands are {string.Join(", ", Verbs)}.");
+        return CommandFailure.Usage($"Unknown verb '{word}'.{Hint(word)} The verbs are {string.Join(", ", Verbs)}.");
     }
 
     private string Hint(string word) =>
