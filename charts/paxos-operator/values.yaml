@@ -11,7 +11,7 @@ image:
   # Names of Secrets for the registry.
   pullSecrets: []
 
-# 0 to 3. One operator is active. A second one stands by, and takes over within seconds when the first one ends.
+# 0 to 3. One operator is active. A second one stands by, and takes over within seconds when the first one exits.
 replicas: 1
 
 # The namespaces whose PaxosClusters are managed, as one name or a list. The operator has rights in these only. Empty means all namespaces.

@@ -1,5 +1,9 @@
-# A patch for Argo CD's ConfigMap argocd-cm: how it tells the health of a PaxosCluster.
+# A patch for Argo CD's ConfigMap argocd-cm: how it tells the health of a PaxosCluster and of a PaxosBackup.
 data:
+  resource.customizations.health.paxos.dev_PaxosBackup: |
+    local status = obj.status or {}
+    local health = {Completed = "Healthy", Expired = "Healthy", Failed = "Degraded"}
+    return {status = health[status.phase or ""] or "Progressing", message = status.message or ""}
   resource.customizations.health.paxos.dev_PaxosCluster: |
     local status = obj.status or {}
     if status.observedGeneration ~= obj.metadata.generation then
@@ -17,6 +21,9 @@ data:
     end
     if status.initialized and is.QuorumAvailable and is.QuorumAvailable.status == "False" then
       return {status = "Degraded", message = is.QuorumAvailable.message}
+    end
+    if is.Degraded and is.Degraded.status == "True" then
+      return {status = "Degraded", message = is.Degraded.message}
     end
     if is.Ready and is.Ready.status == "True" then
       return {status = "Healthy", message = is.Ready.message}

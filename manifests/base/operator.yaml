@@ -42,7 +42,7 @@ rules:
   - apiGroups: [paxos.dev]
     resources: [paxosbackups/status]
     verbs: [patch]
-  # The drill that verifies an archive.
+  # The CronJob that verifies an archive.
   - apiGroups: [batch]
     resources: [cronjobs]
     verbs: [get, create, patch, delete]
@@ -226,7 +226,7 @@ metadata:
     helm.sh/chart: paxos-operator-0.6.0
 spec:
   replicas: 1
-  # The old pod ends before the new one starts: two versions must not manage the same clusters.
+  # The old pod stops before the new one starts: two versions must not manage the same clusters.
   strategy:
     type: RollingUpdate
     rollingUpdate:

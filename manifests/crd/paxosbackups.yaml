@@ -1,4 +1,4 @@
-# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 makes it anew.
+# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -27,7 +27,7 @@ spec:
     - name: Phase
       type: string
       jsonPath: ".status.phase"
-      description: "Pending, Running, Completed or Expired."
+      description: "Pending, Running, Completed, Expired or Failed."
     - name: Backup
       type: string
       jsonPath: ".status.backup"
@@ -74,7 +74,7 @@ spec:
                 pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
                 maxLength: 40
               deletionPolicy:
-                description: "A backup outlives its resource, until the cluster's spec.backup.keep has passed: later moments need it."
+                description: "A backup outlives its resource, until the cluster's spec.backup.keep has passed: later restores need it."
                 type: string
                 enum:
                 - Retain
@@ -87,15 +87,16 @@ spec:
             type: object
             properties:
               phase:
-                description: "Expired once the archive has deleted it."
+                description: "Expired once the archive has deleted it. Failed is final."
                 type: string
                 enum:
                 - Pending
                 - Running
                 - Completed
                 - Expired
+                - Failed
               message:
-                description: "What it waits for."
+                description: "What it waits for, or why it failed."
                 type: string
               backup:
                 description: "Its name in the archive, for spec.bootstrap.fromBackup.name."
@@ -123,6 +124,46 @@ spec:
                 description: "When it was last verified with success."
                 type: string
                 format: date-time
+              conditions:
+                description: "Complete and Failed, as in a Job, and Progressing until one of them is true."
+                type: array
+                maxItems: 8
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - type
+                items:
+                  description: "One of them."
+                  type: object
+                  required:
+                  - type
+                  - status
+                  properties:
+                    type:
+                      description: "What it is about."
+                      type: string
+                    status:
+                      description: "Whether it is so."
+                      type: string
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                    reason:
+                      description: "Why, in one word for programs."
+                      type: string
+                      default: ""
+                    message:
+                      description: "Why, for people, with the next step where one is needed."
+                      type: string
+                      default: ""
+                    observedGeneration:
+                      description: "The generation of the spec that it was found for."
+                      type: integer
+                      format: int64
+                    lastTransitionTime:
+                      description: "When its status changed last."
+                      type: string
+                      format: date-time
             default:
               phase: Pending
               message: "Waits for a running PaxosCluster of the name in spec.cluster, which must have spec.backup."

@@ -1,4 +1,5 @@
-# The smallest definition of a cluster. Everything else has a default; see 'kubectl explain pxc.spec' and docs/operate/kubernetes.md.
+# A small cluster with a node for each role: nine pods, which request 1,152 MiB of memory and 7 GiB of disk. combined.yaml needs three pods.
+# Only version, image and acceptors.storage.size are required; see 'kubectl explain pxc.spec' and docs/operate/kubernetes.md.
 apiVersion: paxos.dev/v1alpha1
 kind: PaxosCluster
 metadata:
@@ -7,6 +8,18 @@ spec:
   version: "0.6.0"
   image:
     repository: paxos-node
+  consensus:
+    quotaMebibytes: 128
+  # A node sizes its caches by its memory limit, and without one by its host's memory.
+  proposers:
+    resources: {limits: {memory: 512Mi}}
+  clients:
+    resources: {limits: {memory: 512Mi}}
+  learners:
+    resources: {limits: {memory: 512Mi}}
+    storage:
+      size: 2Gi
   acceptors:
+    resources: {limits: {memory: 512Mi}}
     storage:
       size: 1Gi

@@ -42,7 +42,7 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
         Json,
         async (content, token) =>
             await JsonNode.ParseAsync(await content.ReadAsStreamAsync(token), cancellationToken: token) as JsonObject
-                ?? throw ApiServerException.NoResponse(request.ToString(), "the answer is no object", null),
+                ?? throw ApiServerException.NoResponse(request.ToString(), "the response is not an object", null),
         cancellationToken);
 
     /// <summary>Like <see cref="SendAsync"/>, but returns null where the object does not exist.</summary>
@@ -118,7 +118,7 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {
-            throw ApiServerException.NoResponse(request.ToString(), $"no answer within {Timeout.TotalSeconds} s", e);
+            throw ApiServerException.NoResponse(request.ToString(), $"no response within {Timeout.TotalSeconds} s", e);
         }
         catch (Exception e) when (e is HttpRequestException or IOException or JsonException or KubeConfigException)
         {

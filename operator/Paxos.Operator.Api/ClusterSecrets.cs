@@ -1,3 +1,7 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
+
 namespace Paxos.Operator.Api;
 
 /// <summary>The names and keys of the Secrets that the operator keeps for a cluster with TLS. Certificates and keys are PEM.</summary>
@@ -19,11 +23,18 @@ public sealed record ClusterSecrets(string Cluster)
     /// <summary>In <see cref="Trust"/>: the server certificates of other CAs, which the operator accepts as they are.</summary>
     public const string ServersKey = "servers.crt";
 
+    /// <summary>In a user's Secret: the URL of the client service, as etcd's clients take it.</summary>
+    public const string EndpointsKey = "endpoints";
+
+    public const string HostKey = "host";
+    public const string PortKey = "port";
     public const string UserNameKey = "username";
     public const string PasswordKey = "password";
 
     /// <summary>The user of the web port.</summary>
     public const string WebUser = "paxos";
+
+    private static readonly Regex ObjectName = TextPatterns.ToRegex(TextPatterns.ObjectPattern);
 
     /// <summary>Certificate and key of the nodes' CA.</summary>
     public string NodesAuthority => $"{Cluster}-nodes-ca";
@@ -43,6 +54,16 @@ public sealed record ClusterSecrets(string Cluster)
     /// <summary>Returns the Secret with the certificates and keys of a StatefulSet's nodes.</summary>
     public static string OfWorkload(string workload) => $"{workload}-tls";
 
-    /// <summary>Returns the Secret with a user's certificate and key.</summary>
-    public string OfUser(string user) => $"{Cluster}-user-{user}";
+    /// <summary>Returns the Secret with which an application connects as a user.</summary>
+    public string OfUser(string user)
+    {
+        if (user.Split('.').All(ObjectName.IsMatch))
+        {
+            return $"{Cluster}-user-{user}";
+        }
+
+        // Users' names may have characters that those of Secrets may not. The hash keeps Billing and BILLING apart.
+        var allowed = string.Concat(user.Select(one => char.IsAsciiLetterOrDigit(one) ? char.ToLowerInvariant(one) : '-'));
+        return $"{Cluster}-user-{allowed}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)))[..8]}";
+    }
 }

@@ -1,4 +1,5 @@
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Reporting;
 using static Paxos.Operator.Api.Resource.PaxosBackupStatus;
 
 namespace Paxos.Operator.Planning;
@@ -9,11 +10,23 @@ namespace Paxos.Operator.Planning;
 /// <param name="IsWhole">Whether those are all.</param>
 /// <param name="WantedSlot">The slot that the backup includes which was just asked for; 0 if none was.</param>
 public sealed record ArchiveListing(
-    string ClusterId, string? Obstacle, IReadOnlyList<PaxosBackupStatus> Backups, bool IsWhole, long WantedSlot);
+    string ClusterId, string? Obstacle, IReadOnlyList<PaxosBackupStatus> Backups, bool IsWhole, long WantedSlot)
+{
+    public DateTimeOffset ListedAt { get; init; }
+}
 
 /// <summary>Keeps a cluster's PaxosBackups equal to its archive, as a pure function.</summary>
 public static class BackupPlanner
 {
+    private const string Complete = "Complete";
+    private const string Progressing = "Progressing";
+
+    /// <summary>A backup fails when the archive cannot be used for so long. A restart of the learners takes less.</summary>
+    private static readonly TimeSpan BlockedMax = TimeSpan.FromMinutes(10);
+
+    /// <summary>A backup also fails when it is not complete after this time.</summary>
+    private static readonly TimeSpan RunningMax = TimeSpan.FromHours(12);
+
     /// <summary>The slot to ask a backup for: 0 for all that is written; null if no resource waits for one.</summary>
     public static long? FindRequest(IReadOnlyList<PaxosBackup> present, string clusterId)
     {
@@ -42,8 +55,41 @@ public static class BackupPlanner
 
         // A learner that has just started, or only stands by, may not know the newest ones yet.
         var unknown = present.Where(backup => backup.Scheduled is not null && !IsOlderThanListed(backup.Status, archive));
-        return [.. asked, .. scheduled.Concat(unknown).DistinctBy(backup => backup.Name)
-            .Where(backup => !asked.Exists(own => own.Status.Backup == backup.Scheduled || own.Name == backup.Name))];
+        var others = scheduled.Concat(unknown).DistinctBy(backup => backup.Name)
+            .Where(backup => !asked.Exists(own => own.Status.Backup == backup.Scheduled || own.Name == backup.Name));
+        return [.. asked.Concat(others).Select(backup => WithConditions(backup, present, archive))];
+    }
+
+    private static PaxosBackup WithConditions(PaxosBackup backup, IReadOnlyList<PaxosBackup> present, ArchiveListing archive)
+    {
+        var status = backup.Status;
+        var previous = present.FirstOrDefault(known => known.Name == backup.Name)?.Status.Conditions ?? [];
+        var reason = status.Phase ?? Pending;
+        var message = status.Message ?? "";
+
+        // The spec of a PaxosBackup cannot change, so it has one generation.
+        var found = new ConditionList(previous, generation: 1, archive.ListedAt);
+        found.Add(Complete, status.Phase is Completed or Expired, reason, message);
+        found.Add(Failed, status.Phase == Failed, reason, message);
+        if (IsWaiting(backup))
+        {
+            found.Add(Progressing, archive.Obstacle is null, archive.Obstacle is null ? reason : "ArchiveUnavailable", message);
+        }
+
+        return backup with { Status = status with { Conditions = found.All.SequenceEqual(previous) ? previous : found.All } };
+    }
+
+    private static string? FindFailure(PaxosBackupStatus status, ArchiveListing archive)
+    {
+        if (archive.Obstacle is { } obstacle && FalseFor(Progressing) >= BlockedMax)
+        {
+            return $"No backup was possible for {BlockedMax.TotalMinutes} minutes: {obstacle.TrimEnd('.')}.";
+        }
+
+        return FalseFor(Complete) >= RunningMax ? $"It was not complete after {RunningMax.TotalHours} hours." : null;
+
+        TimeSpan? FalseFor(string type) =>
+            archive.ListedAt - status.Conditions?.FirstOrDefault(one => one.Type == type && one.Status == "False")?.LastTransitionTime;
     }
 
     private static bool IsWaiting(PaxosBackup backup) => backup is { Scheduled: null, Status.Phase: null or Pending or Running };
@@ -57,12 +103,23 @@ public static class BackupPlanner
     {
         if (!IsWaiting(backup))
         {
+            var expired = backup.Status with { Phase = Expired, Message = "The archive has deleted it, as spec.backup.keep says." };
             return archive.Backups.FirstOrDefault(listed => listed.Backup == backup.Status.Backup)
-                ?? (archive.IsWhole && IsOlderThanListed(backup.Status, archive) ? backup.Status with { Phase = Expired } : backup.Status);
+                ?? (archive.IsWhole && IsOlderThanListed(backup.Status, archive) ? expired : backup.Status);
         }
 
         var slot = SlotOf(backup, archive.ClusterId) ?? (archive is { WantedSlot: > 0, Obstacle: null } ? archive.WantedSlot : null);
-        return archive.Backups.FirstOrDefault(listed => listed.Slot >= slot) ?? new PaxosBackupStatus
+        if (archive.Backups.FirstOrDefault(listed => listed.Slot >= slot) is { } done)
+        {
+            return done;
+        }
+
+        if (FindFailure(backup.Status, archive) is { } failure)
+        {
+            return new PaxosBackupStatus { Phase = Failed, Message = $"{failure} Create another PaxosBackup to try again." };
+        }
+
+        return new PaxosBackupStatus
         {
             Phase = slot is null ? Pending : Running,
             Message = archive.Obstacle ?? "A learner writes and uploads it.",

@@ -6,7 +6,7 @@ using Paxos.Operator.Planning.Rules;
 namespace Paxos.Operator.Planning;
 
 /// <summary>
-/// Plans the next steps for a cluster. It is a pure function without memory, so an operator that is killed at any moment continues where it
+/// Plans the next steps for a cluster. It is a pure function without memory, so an operator that is killed at any time continues where it
 /// was after its restart.
 /// </summary>
 public static class Planner

@@ -27,7 +27,7 @@ internal sealed record OperatorSettings
     /// <summary>How long other instances wait for a leader that does not renew its lease.</summary>
     public TimeSpan LeaseDuration { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>A leader ends after this time without a renewal. Shorter than <see cref="LeaseDuration"/>, so two never lead.</summary>
+    /// <summary>A leader exits after this time without a renewal. Shorter than <see cref="LeaseDuration"/>, so two never lead.</summary>
     public TimeSpan RenewDeadline { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The time between two attempts to acquire or renew the lease.</summary>

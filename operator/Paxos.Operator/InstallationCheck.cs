@@ -59,7 +59,7 @@ internal sealed class InstallationCheck(KubernetesClient client, HttpClient web,
         catch (Exception failure) when (failure is HttpRequestException
             || (failure is OperationCanceledException && !cancellationToken.IsCancellationRequested))
         {
-            return (false, $"The operator does not answer at {path}: {failure.Message}");
+            return (false, $"The operator does not respond at {path}: {failure.Message}");
         }
     }
 

@@ -4,7 +4,7 @@ namespace Paxos.Swarm.Rollout;
 
 /// <summary>
 /// A manager can neither list nor empty the volumes of other hosts, so an acceptor whose volume has a removed disk gets a volume of another
-/// name. A label of its host records that name, because the service that has it ends with <c>docker stack rm</c>.
+/// name. A label of its host records that name, because the service that has it is removed by <c>docker stack rm</c>.
 /// </summary>
 internal static class AcceptorVolumes
 {
@@ -23,6 +23,6 @@ internal static class AcceptorVolumes
     private static string LabelOf(ServicePlan service) => $"{service.Cluster}.{service.Name}.volume";
 
     // The only host of a swarm may have got its placement labels after it was read.
-    private static SwarmHost? HostOf(ServicePlan service, SwarmHosts hosts) =>
+    public static SwarmHost? HostOf(ServicePlan service, SwarmHosts hosts) =>
         hosts.All is [var only] ? only : hosts.All.FirstOrDefault(host => host.Satisfies(service.Constraints));
 }

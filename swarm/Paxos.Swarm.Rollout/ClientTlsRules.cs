@@ -13,7 +13,7 @@ internal static class ClientTlsRules
     public static async Task CheckAsync(
         StackMembers members, IReadOnlyList<StackService> services, TlsStage wanted, CancellationToken cancellationToken)
     {
-        var clients = services.Where(service => service.Role == NodeNames.Client).ToList();
+        var clients = services.Where(service => service.Roles.Contains(NodeNames.Client)).ToList();
         var running = clients.Select(service => service.Tls).ToList();
         if ((wanted == TlsStage.Required && running.Contains(TlsStage.Off))
             || (wanted == TlsStage.Off && running.Contains(TlsStage.Required)))

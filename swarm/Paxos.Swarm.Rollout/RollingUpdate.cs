@@ -32,7 +32,7 @@ internal sealed class RollingUpdate(
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Swarm replaces a container within a moment, or not at all when the change needs no new container.</summary>
+    /// <summary>Swarm replaces a container within seconds, or not at all when the change needs no new container.</summary>
     private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Longer than a container may take to stop: until then it keeps its ports, and no host is free for the next one.</summary>
@@ -69,7 +69,7 @@ internal sealed class RollingUpdate(
 
             if (next.IsLeader)
             {
-                await members.TransferLeadershipAsync(next.Name, progress, cancellationToken);
+                await members.TransferLeadershipAsync(next.Name, target: "", progress, cancellationToken);
             }
 
             await ChangeAsync(service, services, hosts, timeout, cancellationToken);

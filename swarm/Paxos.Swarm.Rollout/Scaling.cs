@@ -24,6 +24,11 @@ internal static partial class Scaling
     {
         var (role, number) = Parse(change);
         var cluster = await ResourceFile.ReadAsync(context, file, cancellationToken);
+        if (cluster.Spec.IsCombined && role != "acceptors")
+        {
+            throw CommandFailure.Usage($"{file} has the layout Combined, whose acceptors have all roles. Use acceptors=N for {change}.");
+        }
+
         var scaled = cluster with { Spec = WithReplicas(cluster.Spec, role, number) };
 
         // Parsing the changed resource checks every rule, including those of the field itself.

@@ -59,10 +59,13 @@ internal sealed class StackAcceptors(
 
         try
         {
-            await ResizeAsync(members.Acceptors, state, [.. wanted.Except(moving)], cancellationToken);
+            await ResizeAsync(members, state, [.. wanted.Except(moving)], cancellationToken);
             foreach (var acceptor in moving)
             {
-                await MoveAsync(members.Acceptors, acceptor, cancellationToken);
+                // A node that has moved has taken its client port to another host.
+                var present = await StackState.ReadExistingAsync(docker, change.Stack.Cluster, cancellationToken);
+                using var moved = new StackMembers(context, present, hosts, access);
+                await MoveAsync(moved, acceptor, cancellationToken);
             }
         }
         finally
@@ -73,7 +76,7 @@ internal sealed class StackAcceptors(
         return true;
     }
 
-    // Services that are only missing may be made again: the cluster may have no leader for want of them.
+    // Services that are only missing may be made again: the cluster may have no leader without them.
     private void CheckWithoutLeader(CommandFailure failure, bool allowDowntime)
     {
         var isGrowing = wanted.Any(acceptor => ServiceOf(acceptor) is null)
@@ -93,8 +96,7 @@ internal sealed class StackAcceptors(
     }
 
     // Acceptors that move and do not run anyway, as after the loss of their host, join in the same change as new ones.
-    private async Task ResizeAsync(
-        AcceptorsConnection leader, AcceptorsState state, ServicePlan[] rest, CancellationToken cancellationToken)
+    private async Task ResizeAsync(StackMembers members, AcceptorsState state, ServicePlan[] rest, CancellationToken cancellationToken)
     {
         ServicePlan[] starting = [.. rest.Where(acceptor => ServiceOf(acceptor) is null || Moves(acceptor))];
         ServicePlan[] joining = [.. starting.Union(rest.Where(it => !state.Names.Contains(it.Name) || HasRemovedDisk(state, it)))];
@@ -115,16 +117,45 @@ internal sealed class StackAcceptors(
         }
 
         await StartAsync(starting, cancellationToken);
-        await AdmitAsync(leader, joining, cancellationToken);
+        await AdmitAsync(members.Acceptors, joining, cancellationToken);
         if (Surplus.Count > 0)
         {
+            await HandOverAsync(members, Surplus, cancellationToken);
             await change.RemoveAsync(Surplus, cancellationToken);
             Say($"Removed {string.Join(", ", Surplus.Select(service => service.Node))}. The volumes stay, and may be deleted.");
         }
     }
 
-    private async Task MoveAsync(AcceptorsConnection leader, ServicePlan acceptor, CancellationToken cancellationToken)
+    // Acceptors that have the other roles too may lead, and may have the only snapshots of what is trimmed.
+    private async Task HandOverAsync(StackMembers members, IReadOnlyList<StackService> leaving, CancellationToken cancellationToken)
     {
+        var staying = wanted.Select(acceptor => acceptor.Name).Except(leaving.Select(service => service.Node)).ToList();
+        if (staying.Count == 0 || !leaving.Any(service => service.Roles.Contains(NodeNames.Learner)))
+        {
+            return;
+        }
+
+        var clock = Stopwatch.StartNew();
+        IReadOnlyList<string> copies = [];
+        await WaitAsync(
+            async () =>
+            {
+                copies = await members.FindCopiesAsync(staying, clock.Elapsed, cancellationToken);
+                return copies.Count > staying.Count / 2 ? null : $"the whole store is not on {string.Join(", ", staying.Except(copies))}";
+            },
+            cancellationToken);
+        foreach (var service in leaving)
+        {
+            if ((await members.ReadStateAsync(service, cancellationToken)).IsLeader)
+            {
+                await members.TransferLeadershipAsync(service.Node, copies[0], progress, cancellationToken);
+            }
+        }
+    }
+
+    private async Task MoveAsync(StackMembers members, ServicePlan acceptor, CancellationToken cancellationToken)
+    {
+        var leader = members.Acceptors;
         await WaitAsync(
             async () =>
             {
@@ -134,6 +165,7 @@ internal sealed class StackAcceptors(
                     : null;
             },
             cancellationToken);
+        await HandOverAsync(members, [ServiceOf(acceptor)!], cancellationToken);
         Say($"{acceptor.Name} moves from {hosts.NameOf(ServiceOf(acceptor)!.Task.Host)} to another host.");
         await StartAsync([acceptor], cancellationToken);
         await AdmitAsync(leader, [acceptor], cancellationToken);

@@ -12,7 +12,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>Changes what a resource says about the store's content, through the stack's client ports.</summary>
 internal sealed class StackCalls(CommandContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
-    /// <summary>Repeats a change until the cluster serves. Every attempt must compare anew, because an answer may be lost.</summary>
+    /// <summary>Repeats a change until the cluster serves. Every attempt must compare again, because a response may be lost.</summary>
     /// <param name="what">Such as "users".</param>
     /// <param name="field">The field of the resource.</param>
     /// <param name="change">Gets a connection, and a function that prints a step.</param>

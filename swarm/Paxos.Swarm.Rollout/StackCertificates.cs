@@ -47,7 +47,7 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
     {
         var spec = cluster.Spec;
         var clients = Enumerable.Range(1, Math.Max(spec.Clients.Replicas, ClientNamesMin))
-            .Select(number => NodeNames.NameOf(NodeNames.Client, number));
+            .Select(number => NodeNames.NameOf(NodeNames.HolderOf(spec, NodeNames.Client), number));
         var published = hosts.Where(_ => stack.Services.Any(service => service.Ports.Count > 0))
             .SelectMany(host => new[] { host.Name.ToLowerInvariant(), host.Address })
             .Where(name => Ascii.IsValid(name) && Uri.CheckHostName(name) != UriHostNameType.Unknown);
@@ -55,9 +55,9 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
             .Select(name => IPAddress.TryParse(name, out var address) ? address.ToString() : name);
         var request = new TlsRequest(
             Name,
-            [.. stack.Services.Select(service => (service.Name, new[] { service.Role }))],
+            [.. stack.Services.Select(service => (service.Name, service.Roles.ToArray()))],
             [.. names],
-            [.. spec.Auth.Users.Where(user => user.Certificate && spec.Auth.Enabled).Select(user => user.Name)]);
+            [.. spec.Auth.PresentUsers.Where(user => user.Certificate && spec.Auth.Enabled).Select(user => user.Name)]);
         var isNew = !folder.Exists;
         folder.Ensure(request with { Lifetime = Lifetime });
         if (isNew)

@@ -36,10 +36,12 @@ internal sealed class StackDeployment(
         }
 
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
+        StackLayout.Check(cluster, services, hosts);
         await new PlacementLabels(context, docker, hosts, Name)
             .EnsureAsync([.. stack.Services.SelectMany(service => service.Constraints)], cancellationToken);
         var pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
         WarnOfOtherBuild(services, image, pinned);
+        await StackLayout.RecordAsync(docker, cluster, stack, hosts, cancellationToken);
 
         // The last quotas are removed first, because the deployment removes the label.
         var calls = new StackCalls(context, access, hosts, timeout);
@@ -289,7 +291,7 @@ internal sealed class StackDeployment(
             {
                 throw CommandFailure.Rejected(
                     $"{string.Join(", ", role.Select(service => service.Node))} must restart, and of {all} {role.Key}s {needed} must "
-                    + "answer: nothing can be written until it is back. If that may be: --allow-downtime.");
+                    + "run: nothing can be written until it is back. If that may be: --allow-downtime.");
             }
         }
     }

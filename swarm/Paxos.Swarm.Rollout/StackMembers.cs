@@ -43,7 +43,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     private StoreConnection Connection =>
         connection ?? throw CommandFailure.Unreachable("The stack has no published client port, and --endpoints names none.");
 
-    /// <exception cref="CommandFailure">No leader answers.</exception>
+    /// <exception cref="CommandFailure">No leader responds.</exception>
     public Task<AcceptorsState> ReadAcceptorsAsync(CancellationToken cancellationToken) =>
         Acceptors.ReadAsync(ConnectionTimeout, cancellationToken);
 
@@ -62,7 +62,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         return (!isPublished && service.Task.Runs, false);
     }
 
-    /// <exception cref="CommandFailure">No client node answers.</exception>
+    /// <exception cref="CommandFailure">No client node responds.</exception>
     public async Task<IReadOnlyDictionary<string, NodeRecord>> ReadAllAsync(CancellationToken cancellationToken)
     {
         var response = await Connection.CallAsync(
@@ -73,9 +73,10 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
     /// <summary>
     /// Asks a leader to transfer its leadership, and repeats it, because a transfer fails when the other proposer needs longer than a
     /// second. When all attempts fail the leader is stopped all the same: it tries once more while it shuts down, and otherwise its
-    /// successor is elected, which delays writes for a moment.
+    /// successor is elected, which briefly delays writes.
     /// </summary>
-    public async Task TransferLeadershipAsync(string leader, ProgressLine progress, CancellationToken cancellationToken)
+    /// <param name="target">The next leader; empty for any.</param>
+    public async Task TransferLeadershipAsync(string leader, string target, ProgressLine progress, CancellationToken cancellationToken)
     {
         progress.Show($"{leader} leads and transfers its leadership.");
         var clock = Stopwatch.StartNew();
@@ -85,7 +86,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
             {
                 await Connection.CallAsync(
                     Effect.Changes,
-                    (channel, options) => channel.Node.MoveLeaderAsync(new MoveLeaderRequest(), options),
+                    (channel, options) => channel.Node.MoveLeaderAsync(new MoveLeaderRequest { Target = target }, options),
                     cancellationToken);
             }
             catch (CommandFailure failure)
@@ -101,7 +102,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         while (clock.Elapsed < TransferTimeout);
     }
 
-    /// <summary>A node's status.json; null where it does not answer.</summary>
+    /// <summary>A node's status.json; null where it does not respond.</summary>
     public async Task<JsonNode?> ReadStatusAsync(string node, CancellationToken cancellationToken)
     {
         try
@@ -120,6 +121,26 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
         }
     }
 
+    /// <summary>Returns those of the nodes that are ready and have the whole store on their disks.</summary>
+    /// <param name="waited">How long the caller has waited for that.</param>
+    public async Task<IReadOnlyList<string>> FindCopiesAsync(
+        IEnumerable<string> nodes, TimeSpan waited, CancellationToken cancellationToken)
+    {
+        var trimmedTo = 0L;
+        var copies = new List<(string Node, StoreCopy Copy)>();
+        foreach (var node in nodes)
+        {
+            var status = await ReadStatusAsync(node, cancellationToken);
+            trimmedTo = Math.Max(trimmedTo, (long?)status?["acceptor"]?["trimmedTo"] ?? 0);
+            if (status?["learner"] is { } learner && (bool)status["ready"]!)
+            {
+                copies.Add((node, new StoreCopy((long)learner["snapshotSlot"]!, (long)learner["appliedTo"]!)));
+            }
+        }
+
+        return [.. copies.Where(one => one.Copy.Covers(trimmedTo, waited)).Select(one => one.Node)];
+    }
+
     public void Dispose() => connection?.Dispose();
 
     private static bool IsPublished(StackService service) =>
@@ -132,7 +153,7 @@ internal sealed class StackMembers(CommandContext context, IReadOnlyList<StackSe
             ? from client in services.Where(IsPublished)
               let endpoint = new Endpoint(hosts.AddressOf(client.Task.Host), client.Ports[NodeImage.ClientPort])
               select endpoint with { Settings = access.SettingsFor(client) }
-            : from client in services.Where(service => service.Role == NodeNames.Client).TakeLast(1)
+            : from client in services.Where(service => service.Roles.Contains(NodeNames.Client)).TakeLast(1)
               from endpoint in named
               select endpoint with { Settings = access.SettingsFor(client) };
         return endpoints.ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;

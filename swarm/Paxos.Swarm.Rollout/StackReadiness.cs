@@ -22,7 +22,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(4);
 
     /// <summary>
-    /// Hosts ask a registry again when it was unreachable for a moment; an image that is still missing then stays missing.
+    /// Hosts ask a registry again when it was briefly unreachable; an image that is still missing then stays missing.
     /// </summary>
     private static readonly TimeSpan ImageTimeout = TimeSpan.FromSeconds(30);
 

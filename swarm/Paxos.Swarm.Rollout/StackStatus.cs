@@ -31,7 +31,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
         Print(services, await ReadMembersAsync(services, hosts, cancellationToken), hosts);
     }
 
-    /// <summary>Prints a stack that has just become ready, once gossip has brought that to the client node that answers.</summary>
+    /// <summary>Prints a stack that has just become ready, once gossip has brought that to the client node that responds.</summary>
     public async Task PrintReadyAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
@@ -78,7 +78,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
         }
     }
 
-    // Swarm's view is printed even when no client node answers: it is needed most then.
+    // Swarm's view is printed even when no client node responds: it is needed most then.
     private async Task<IReadOnlyDictionary<string, NodeRecord>> ReadMembersAsync(
         IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {

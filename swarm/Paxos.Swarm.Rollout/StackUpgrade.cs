@@ -73,7 +73,7 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
             cancellationToken);
     }
 
-    // Going back must stay possible for a cluster that does not answer.
+    // Going back must stay possible for a cluster that does not respond.
     private async Task<uint?> ReadEpochAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         using var members = new StackMembers(context, services, hosts, access);

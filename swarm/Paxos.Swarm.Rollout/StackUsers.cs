@@ -28,9 +28,11 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         }
 
         Read(AuthSpec.Root, "root-password");
-        foreach (var user in auth.Users.Where(user => user.PasswordSecret is not null))
+        foreach (var user in auth.PresentUsers.Where(user => user.HasPassword))
         {
-            Read(user.Name, Path.Combine("passwords", $"{user.PasswordSecret!.Name}.{user.PasswordSecret.Key}"));
+            // No Secret's name has an underscore, so the two kinds of files cannot collide.
+            var file = user.PasswordSecret is { } given ? $"{given.Name}.{given.Key}" : $"user_{user.Name}";
+            Read(user.Name, Path.Combine("passwords", file));
         }
     }
 
@@ -50,7 +52,7 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
                 await client.ApplyAsync(change, cancellationToken);
             }
 
-            // A user who was added without a password ignores a new one. The second look finds that, and adds the user anew.
+            // A user who was added without a password ignores a new one. The second look finds that, and adds the user again.
             string[] set = [.. changes.OfType<SetPassword>().Select(change => change.User)];
             return justSet.Length > 0 || set.Length == 0 || await ChangeAsync(channel, say, set);
         }

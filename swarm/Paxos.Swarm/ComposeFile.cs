@@ -25,7 +25,7 @@ internal static class ComposeFile
 
     public static string ToYaml(StackPlan stack) =>
         $"# The PaxosCluster '{stack.Cluster}' as a stack: docker stack deploy --compose-file FILE {stack.Cluster}\n"
-        + "# Made by 'paxosctl swarm generate'. Change the resource and make it anew; changes made here are lost.\n"
+        + "# Made by 'paxosctl swarm generate'. Change the resource and regenerate it; changes made here are lost.\n"
         + YamlWriter.Write(ToJson(stack));
 
     public static JsonObject ToJson(StackPlan stack) => Fields(

@@ -1,3 +1,4 @@
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Swarm;
@@ -20,7 +21,8 @@ internal static class PagePorts
             return ports;
         }
 
-        HashSet<int> taken = spec.Publish.ClientFrom is { } from ? [.. Enumerable.Range(from, spec.Clients.Replicas)] : [];
+        var clients = NodeNames.CountOf(spec, NodeNames.Client);
+        HashSet<int> taken = spec.Publish.ClientFrom is { } from ? [.. Enumerable.Range(from, clients)] : [];
 
         // The first node always has the first port, which shows whether the range still begins where it did.
         if (running.GetValueOrDefault(nodes[0]) == first)

@@ -16,7 +16,7 @@ internal abstract record RollingUpdateStep
     /// <summary>Replaces a node's container; a leader transfers its leadership first.</summary>
     public sealed record Replace(RunningNode Node) : RollingUpdateStep;
 
-    /// <summary>No node may be taken down at the moment.</summary>
+    /// <summary>No node may be taken down now.</summary>
     public sealed record Wait(string Reason) : RollingUpdateStep;
 
     /// <summary>The update cannot go on, however long it waits.</summary>
@@ -61,7 +61,7 @@ internal static class RollingUpdatePlan
         if (!allowDowntime && acceptors - 1 < quorum && nodes.Any(node => node.Role == NodeNames.Acceptor && !node.IsCurrent))
         {
             return new RollingUpdateStep.Reject(
-                $"Of {acceptors} acceptors {quorum} must answer, so writes stop while one of them is replaced. If that may be: "
+                $"Of {acceptors} acceptors {quorum} must run, so writes stop while one of them is replaced. If that may be: "
                 + "--allow-downtime.");
         }
 
@@ -72,9 +72,9 @@ internal static class RollingUpdatePlan
     private static string ReasonToWait(IReadOnlyList<RunningNode> nodes, RunningNode next, string[] missing, int quorum)
     {
         var names = string.Join(", ", missing);
-        var answering = nodes.Count(node => node.Role == NodeNames.Acceptor && node != next && !missing.Contains(node.Name));
-        return next.Role == NodeNames.Acceptor && answering < quorum
-            ? $"without {next.Name} only {answering} acceptors would answer, and {quorum} must; not ready: {names}."
+        var running = nodes.Count(node => node.Role == NodeNames.Acceptor && node != next && !missing.Contains(node.Name));
+        return next.Role == NodeNames.Acceptor && running < quorum
+            ? $"without {next.Name} only {running} acceptors would run, and {quorum} must; not ready: {names}."
             : $"not ready: {names}.";
     }
 }

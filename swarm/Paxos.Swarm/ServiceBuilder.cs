@@ -14,20 +14,22 @@ internal static class ServiceBuilder
         var spec = cluster.Spec;
         var roleSpec = NodeNames.SpecOf(cluster.Spec, role);
         var name = NodeNames.NameOf(role, number);
+        var roles = NodeNames.RolesOf(spec.Layout, role);
         return new ServicePlan
         {
             Cluster = cluster.Metadata.Name,
             Role = role,
+            Roles = roles,
             Name = name,
             Image = NodeImage.Reference(spec),
             Environment = Environment(cluster, role, name, roleSpec.PodTemplate),
-            Secrets = role == NodeNames.Learner ? ArchiveSecrets(spec) : [],
+            Secrets = roles.Contains(NodeNames.Learner) ? ArchiveSecrets(spec) : [],
             Labels = Labels(cluster, role, name, roleSpec.PodTemplate),
             ServiceLabels = new (string Name, bool IsSet)[]
             {
                 (ServicePlan.AuthLabel, spec.Auth.Enabled), (ServicePlan.QuotasLabel, spec.Quotas.Count > 0),
             }.Where(label => label.IsSet).ToDictionary(label => label.Name, _ => "enabled"),
-            Ports = Ports(spec.Publish, webPort, role == NodeNames.Client ? spec.Publish.ClientFrom + number - 1 : null),
+            Ports = Ports(spec.Publish, webPort, roles.Contains(NodeNames.Client) ? spec.Publish.ClientFrom + number - 1 : null),
             EndpointMode = spec.Publish.EndpointMode == EndpointMode.DnsRoundRobin ? "dnsrr" : "vip",
             Constraints = Constraints(cluster, role, number, roleSpec.PodTemplate),
             Resources = roleSpec.Resources,
@@ -46,7 +48,8 @@ internal static class ServiceBuilder
             NodeSettings.Variables(cluster, role, "0.0.0.0", name, acceptors.Select(acceptor => (acceptor, Host: acceptor))));
 
         var paths = ArchiveSecrets(cluster.Spec).ToDictionary(secret => secret.Name, secret => secret.Path);
-        foreach (var (variable, value) in role == NodeNames.Learner ? NodeArchive.Variables(cluster.Spec, it => paths[it.Name]) : [])
+        var isLearner = role == NodeNames.HolderOf(cluster.Spec, NodeNames.Learner);
+        foreach (var (variable, value) in isLearner ? NodeArchive.Variables(cluster.Spec, it => paths[it.Name]) : [])
         {
             environment[variable] = value;
         }

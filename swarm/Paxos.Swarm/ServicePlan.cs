@@ -29,7 +29,7 @@ internal sealed record ServicePlan
     public static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Longer than any shutdown of a node: it transfers leadership and ends open calls within a second each, and writes out its queues. The
+    /// Longer than any shutdown of a node: it transfers leadership and exits open calls in a second each, and writes out its queues. The
     /// engine kills the container afterwards.
     /// </summary>
     public static readonly TimeSpan StopGracePeriod = TimeSpan.FromSeconds(20);
@@ -40,7 +40,10 @@ internal sealed record ServicePlan
 
     public required string Cluster { get; init; }
 
+    /// <summary>The role that the node is named for.</summary>
     public required string Role { get; init; }
+
+    public required IReadOnlyList<string> Roles { get; init; }
 
     /// <summary>The node's name, which is also the name of its service, and in DNS.</summary>
     public required string Name { get; init; }
@@ -110,7 +113,7 @@ internal sealed record LivenessCheck(TimeSpan Interval, TimeSpan? StartInterval)
 
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>A node replays its log before it answers anything; failures in this time do not count.</summary>
+    /// <summary>A node replays its log before it serves anything; failures in this time do not count.</summary>
     public static readonly TimeSpan StartPeriod = TimeSpan.FromSeconds(300);
 
     public static readonly IReadOnlyList<string> Test = ["CMD", NodeImage.Program, "--check-live"];

@@ -70,7 +70,8 @@ internal static partial class ServiceTls
 
     public static ServicePlan WithTls(this ServicePlan service, TlsStage stage, IReadOnlyList<ServiceSecret> secrets)
     {
-        var isClient = service.Role == NodeNames.Client;
+        var isClient = service.Roles.Contains(NodeNames.Client);
+        var plainPorts = stage == TlsStage.Optional && isClient ? ClientPort : null;
         (string Setting, string? Value)[] settings =
         [
             ("cluster-name", service.Cluster),
@@ -79,7 +80,7 @@ internal static partial class ServiceTls
             // A certificate names its user, and a client without one logs in by password.
             ("client-cert-auth", isClient ? "true" : null),
             ("client-cert-optional", isClient ? "true" : null),
-            (AllowPlain, stage == TlsStage.Moving ? EveryPort : stage == TlsStage.Optional && isClient ? ClientPort : null),
+            (AllowPlain, stage == TlsStage.Moving ? EveryPort : plainPorts),
         ];
         return settings.Where(one => one.Value is not null)
             .Aggregate(

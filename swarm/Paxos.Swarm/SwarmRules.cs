@@ -28,7 +28,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         var spec = cluster.Spec;
         CheckPlacement();
         CheckSelector("spec.placement.nodeSelector", spec.Placement.NodeSelector);
-        foreach (var role in NodeNames.AllRoles)
+        foreach (var (role, _) in NodeNames.Roles(cluster))
         {
             var template = NodeNames.SpecOf(spec, role).PodTemplate;
             CheckSelector($"spec.{role}s.podTemplate.nodeSelector", template.NodeSelector);
@@ -40,7 +40,11 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         CheckArchives(spec);
         CheckImage(spec.Image);
         CheckStorage("spec.acceptors.storage", spec.Acceptors.Storage, spec.Acceptors.Storage.Size);
-        CheckStorage("spec.learners.storage", spec.Learners.Storage, spec.Learners.Storage.Size);
+        if (!spec.IsCombined)
+        {
+            CheckStorage("spec.learners.storage", spec.Learners.Storage, spec.Learners.Storage.Size);
+        }
+
         CheckMetadata(cluster.Metadata);
         CheckTemplate("spec.podTemplate", spec.PodTemplate);
         CheckKubernetesOnly(spec);
@@ -64,7 +68,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
 
         void WarnWithoutHosts(string path, IReadOnlyList<string> hosts, string role, int replicas)
         {
-            if (hosts.Count == 0)
+            if (hosts.Count == 0 && NodeNames.HolderOf(cluster.Spec, role) == role)
             {
                 var first = PlacementLabel(cluster, NodeNames.NameOf(role, 1));
                 var all = replicas == 1 ? first : $"{first} to {PlacementLabel(cluster, NodeNames.NameOf(role, replicas))}";
@@ -160,6 +164,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
     private void CheckStorage(string path, StorageSpec storage, Quantity? size)
     {
         Ignore($"{path}.size", size, "a local volume takes what its host's disk has, and nothing keeps that much free");
+        Ignore($"{path}.maxSize", storage.MaxSize, "a local volume has no size that could grow");
         Ignore($"{path}.storageClassName", storage.StorageClassName, "every volume is a local one");
         Ignore($"{path}.reclaimPolicy", Unless(ReclaimPolicy.Retain, storage.ReclaimPolicy),
             "'docker stack rm' leaves volumes; 'docker volume rm' on their hosts deletes them");
@@ -199,7 +204,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         Ignore("spec.clients.service.loadBalancerSourceRanges", Joined(service.LoadBalancerSourceRanges), PublishText);
         Ignore("spec.clients.service.externalTrafficPolicy", service.ExternalTrafficPolicy, PublishText);
         Ignore("spec.clients.stopDelaySeconds", Unless(new ClientsSpec().StopDelaySeconds, spec.Clients.StopDelaySeconds),
-            "a client node ends as soon as it is asked to");
+            "a client node stops at once");
         Ignore("spec.clients.service.annotations", Keys(service.Annotations), "there is no Kubernetes service");
         Ignore("spec.clients.service.type", Unless(ServiceType.ClusterIP, service.Type), PublishText);
         Ignore("spec.networkPolicy.enabled", spec.NetworkPolicy.Enabled ? null : "false",

@@ -8,7 +8,7 @@ public sealed class GoldenStackTests
     // Each stands in place of a field that the case has.
     private static readonly string[] Excluded = [".volume.claimName", ".fromBackup.revision", ".fromBackup.name", ".serviceAccount.name"];
 
-    public static TheoryData<string> Names => StackCase.Names;
+    public static TheoryData<string> Names => [.. StackCase.Names.Append<string>("combined")];
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -46,9 +46,9 @@ public sealed class GoldenStackTests
     {
         var cluster = new StackCase("everything").Read();
 
-        // A stack with TLS has random keys, so TlsVerbTests has those fields.
+        // A stack with TLS has random keys, so TlsVerbTests has those fields. The other layout has a case of its own.
         var forgotten = PaxosCluster.Schema.Leaves().Where(leaf => leaf.Path.Contains('.', StringComparison.Ordinal))
-            .Where(leaf => leaf.Path.Split('.')[1] is not ("tls" or "auth"))
+            .Where(leaf => leaf.Path.Split('.')[1] is not ("tls" or "auth" or "layout"))
             .Where(leaf => !Excluded.Any(path => leaf.Path.EndsWith(path, StringComparison.Ordinal)))
             .Where(leaf => IsDefault(leaf.Field, ValueAt(cluster, leaf.Path)))
             .Select(leaf => leaf.Path);

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Prints the path of a released version's paxos-node, which it builds from this repository's history unless it has done so before.
-# Argument: the version.
+# Arguments: the version, and "operator" for its paxos-operator instead.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 source build/programs.sh
 
-readonly FOLDER=$PWD/artifacts/released/${1:?name the version}
+readonly PROGRAM=${2:-node}
+readonly FOLDER=$PWD/artifacts/released/${1:?name the version}${PROGRAM#node}
 readonly SOURCES=$FOLDER.sources
 readonly COMPILER=paxos-$$-released
 
@@ -22,8 +23,8 @@ if [[ ! -d $FOLDER ]]; then
     echo "This clone lacks commit $commit, which is version $1. Get it by: git fetch --unshallow" >&2
     exit 1
   fi
-  "$DOTNET" build "$SOURCES/node/Paxos.Node" --configuration Release --nologo -v quiet -p:RunAnalyzers=false \
+  "$DOTNET" build "$SOURCES/$PROGRAM/Paxos.${PROGRAM^}" --configuration Release --nologo -v quiet -p:RunAnalyzers=false \
     -p:UseSharedCompilation=true "-p:SharedCompilationId=$COMPILER" >&2 9>&-
-  mv "$SOURCES/node/Paxos.Node/bin/Release/net10.0" "$FOLDER"
+  mv "$SOURCES/$PROGRAM/Paxos.${PROGRAM^}/bin/Release/net10.0" "$FOLDER"
 fi
-echo "$FOLDER/paxos-node"
+echo "$FOLDER/paxos-$PROGRAM"

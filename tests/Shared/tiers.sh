@@ -177,6 +177,7 @@ test_node_and_swarm() {
   if has_tier swarm && is_long; then
     run swarm-acceptors tests/swarm/acceptors.sh
     run swarm-archive tests/swarm/archive.sh
+    run swarm-combined tests/swarm/combined.sh
     run swarm-hosts tests/swarm/hosts.sh
     run swarm-tls tests/swarm/tls.sh
   fi

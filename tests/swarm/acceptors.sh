@@ -5,12 +5,8 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
 source tests/swarm/tools.sh
 
-delete_volume() {
-  docker ps --all --quiet --filter "volume=$1" | xargs --no-run-if-empty docker rm && docker volume rm "$1"
-}
-
 # The blank container must outlive its health checks: it is the one that votes in the end.
-mends_itself() {
+is_replaced() {
   docker service scale --detach "${STACK}_acceptor2=0" && within 60 delete_volume "${STACK}_acceptor2" \
     && docker service scale --detach "${STACK}_acceptor2=1" && within 60 has_new_container acceptor2 "" \
     && without_restart within 90 has_acceptors 3 3 && within 10 is_ready 8005
@@ -38,7 +34,7 @@ prepare
 build_programs "$root" && build_writers || exit 1
 check "run.sh brings ten nodes up" ./run.sh swarm
 check_under_load "three acceptors become five and three again, and nobody restarts" without_restart grows_and_shrinks
-check_under_load "an emptied volume mends itself" mends_itself
+check_under_load "an emptied volume is replaced" is_replaced
 check_under_load "five acceptors again, over removed disks and after an interruption" without_restart grows_after_an_interruption
 check "a stack of five that was removed finds its newest volumes" finds_its_acceptors
 check "deployed anew with three, it takes the other two out" returns_with_three

@@ -84,6 +84,10 @@ container() {
   docker ps --quiet --filter "label=com.docker.swarm.service.name=${STACK}_$1"
 }
 
+delete_volume() {
+  docker ps --all --quiet --filter "volume=$1" | xargs --no-run-if-empty docker rm && docker volume rm "$1"
+}
+
 is_ready() {
   curl --silent --fail --max-time 2 "http://localhost:$1/readyz" > /dev/null
 }

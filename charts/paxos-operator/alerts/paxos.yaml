@@ -140,7 +140,7 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxosmemorynearlimit
       summary: "{{ $labels.pod }} in {{ $labels.namespace }} uses more than 90 % of its heap."
       description: >-
-        The node ends when the heap is full. Raise resources.limits.memory of its role in the spec.
+        The node exits when the heap is full. Raise resources.limits.memory of its role in the spec.
 - name: paxos-tls
   rules:
   - alert: PaxosCertificateEnding
@@ -246,7 +246,7 @@ groups:
       runbook_url: docs/operate/runbooks.md#paxosarchivedamaged
       summary: The newest state in the archive of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} needs a damaged object.
       description: >-
-        The uploader makes a backup that needs nothing older, and then this alert ends. "paxosctl backup verify" names the objects.
+        The uploader makes a backup that needs nothing older, and then this alert resolves. "paxosctl backup verify" names the objects.
   - alert: PaxosArchiveNotVerified
     # The second half is for learners before 0.6.0.
     expr: >-

@@ -79,7 +79,7 @@ capabilities:
 - apiGroups: [paxos.dev]
   resources: [paxosbackups/status]
   verbs: [patch]
-# The drill that verifies an archive.
+# The CronJob that verifies an archive.
 - apiGroups: [batch]
   resources: [cronjobs]
   verbs: [get, create, patch, delete]

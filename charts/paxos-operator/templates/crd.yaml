@@ -1,5 +1,5 @@
 {{- if and .Values.crds.enabled (not (include "paxos-operator.crdKeeper" .)) }}
-# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 makes it anew.
+# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -53,6 +53,10 @@ spec:
       type: date
       jsonPath: ".metadata.creationTimestamp"
       description: "How long it exists."
+    - name: Backup
+      type: date
+      jsonPath: ".status.backup.lastBackup"
+      description: "The age of the newest base backup."
     - name: Epoch
       type: integer
       jsonPath: ".status.epoch"
@@ -132,8 +136,14 @@ spec:
                     items:
                       type: string
                       pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
+              layout:
+                description: "Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, like the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined needs nodes from 0.5.0 on."
+                type: string
+                enum:
+                - Separate
+                - Combined
               acceptors:
-                description: "The nodes that vote and keep the votes on disk. A majority of them must live."
+                description: "The nodes that vote and keep the votes on disk. A majority of them must run. In the layout Combined they have all roles."
                 type: object
                 required:
                 - storage
@@ -150,7 +160,7 @@ spec:
                     type: boolean
                     default: false
                   storage:
-                    description: "The disk of each acceptor: its votes. A majority of these disks must never be lost at once."
+                    description: "The disk of each acceptor: its votes, and in the layout Combined the store. A majority must never be lost at once."
                     type: object
                     required:
                     - size
@@ -167,6 +177,14 @@ spec:
                         description: "The Kubernetes storage class; the cluster's default class where it is not given. It must be the name of a storage class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
+                      maxSize:
+                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size where it is not given. For nodes from 0.6.0 on. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                        x-kubernetes-int-or-string: true
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        minimum: 0
+                        pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       reclaimPolicy:
                         description: "What becomes of the disks when the resource is deleted. Re-creating the resource finds retained ones again."
                         type: string
@@ -2279,11 +2297,11 @@ spec:
                     default: {}
                 default: {}
               learners:
-                description: "The nodes that apply what is chosen and answer reads."
+                description: "The nodes that apply what is chosen and serve reads."
                 type: object
                 properties:
                   replicas:
-                    description: "How many there are. More answer more reads; the leader sends each of them everything."
+                    description: "How many there are. More learners serve more reads; the leader sends each of them everything."
                     type: integer
                     format: int32
                     minimum: 1
@@ -2306,6 +2324,14 @@ spec:
                         description: "The Kubernetes storage class; the cluster's default class where it is not given. It must be the name of a storage class."
                         type: string
                         pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
+                      maxSize:
+                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size where it is not given. For nodes from 0.6.0 on. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                        x-kubernetes-int-or-string: true
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        minimum: 0
+                        pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                       reclaimPolicy:
                         description: "What becomes of the disks when the resource is deleted. Re-creating the resource finds retained ones again."
                         type: string
@@ -3379,7 +3405,7 @@ spec:
                     maximum: 100
                     default: 2
                   stopDelaySeconds:
-                    description: "How long a client node in Kubernetes goes on when it is to end: load balancers hear of its end, too, and send to it until then. In seconds."
+                    description: "How long a client node in Kubernetes keeps serving after its pod is deleted, so that load balancers can stop sending to it. In seconds."
                     type: integer
                     format: int32
                     minimum: 0
@@ -4579,7 +4605,7 @@ spec:
                                 pattern: "^.+$"
                                 maxLength: 1024
                   users:
-                    description: "Users that are kept as they are listed here. Other users are left alone."
+                    description: "Users that are kept as they are listed here; other users are left alone. In Kubernetes the Secret CLUSTER-user-NAME has all that an application needs to connect as the user."
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: map
@@ -4603,7 +4629,7 @@ spec:
                             type: string
                             pattern: "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$"
                         passwordSecret:
-                          description: "Where the user's password is. A changed password is taken over."
+                          description: "Where the user's password is; a change is applied. Without this and without certificate, a password is generated."
                           type: object
                           required:
                           - name
@@ -4618,9 +4644,15 @@ spec:
                               pattern: "^[-._A-Za-z0-9]{1,253}$"
                               default: password
                         certificate:
-                          description: "Whether the user gets a client certificate, which needs no password. In Kubernetes it is in the Secret CLUSTER-user-NAME."
+                          description: "Whether the user gets a client certificate, which needs no password."
                           type: boolean
                           default: false
+                        ensure:
+                          description: "Absent deletes the user and its Secret; removing the entry alone would leave both. Present where it is not given."
+                          type: string
+                          enum:
+                          - Present
+                          - Absent
                 default: {}
               quotas:
                 description: "Limits for prefixes, so that one application cannot fill the store. Quotas that were set by hand are left alone. For nodes from 0.5.0 on."
@@ -4723,13 +4755,13 @@ spec:
                     type: string
                     pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                   verifySchedule:
-                    description: "When a Job verifies the archive, in Kubernetes. It must be a CronJob's schedule, such as @daily or 0 3 * * 0, or never."
+                    description: "When a Job verifies the archive, in Kubernetes. It must be never, or a CronJob's schedule such as @daily or 0 3 * * 0 (minute 0-59, hour 0-23, day, month, weekday 0-6)."
                     type: string
-                    pattern: "^(never|@(hourly|daily|weekly|monthly)|[-*/,0-9]+( [-*/,0-9A-Za-z]+){4})$"
+                    pattern: "^(never|@(hourly|daily|weekly|monthly)|(([*]|[0-5]?[0-9](-[0-5]?[0-9])?)(/[1-9][0-9]*)?,)*([*]|[0-5]?[0-9](-[0-5]?[0-9])?)(/[1-9][0-9]*)? (([*]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)?,)*([*]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]*)? (([*]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)?,)*([*]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]*)? (([*]|(0?[1-9]|1[0-2]|[A-Za-z]{3})(-(0?[1-9]|1[0-2]|[A-Za-z]{3}))?)(/[1-9][0-9]*)?,)*([*]|(0?[1-9]|1[0-2]|[A-Za-z]{3})(-(0?[1-9]|1[0-2]|[A-Za-z]{3}))?)(/[1-9][0-9]*)? (([*]|(0?[0-6]|[A-Za-z]{3})(-(0?[0-6]|[A-Za-z]{3}))?)(/[1-9][0-9]*)?,)*(([*]|(0?[0-6]|[A-Za-z]{3})(-(0?[0-6]|[A-Za-z]{3}))?)(/[1-9][0-9]*)?|7))$"
                     maxLength: 100
                     default: "@weekly"
               bootstrap:
-                description: "The state that a new cluster begins from. A store that has data ignores it. For nodes from 0.5.0 on."
+                description: "Restores a new cluster from an archive. A store that has data ignores it. For nodes from 0.5.0 on."
                 type: object
                 required:
                 - fromBackup
@@ -4795,7 +4827,7 @@ spec:
                         type: string
                         pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                       allowEmpty:
-                        description: "Whether the cluster begins with an empty store if the archive is empty and no state of it is named. So one manifest serves the first day and a disaster. For nodes from 0.6.0 on."
+                        description: "Whether the cluster starts with an empty store if the archive is empty and no state of it is named. So one manifest serves the first day and a disaster. For nodes from 0.6.0 on."
                         type: boolean
                       clusterId:
                         description: "Whose state, where the archive has several clusters. It must be 16 hexadecimal digits, in quotes."
@@ -4806,7 +4838,7 @@ spec:
                         type: string
                         pattern: "^[0-9a-f]{8}$"
                       at:
-                        description: "The moment. It must be a date and a time with a zone, such as 2026-12-18T14:05:00Z."
+                        description: "The point in time to restore. It must be a date and a time with a zone, such as 2026-12-18T14:05:00Z."
                         type: string
                         pattern: "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9][Tt ][0-2][0-9]:[0-5][0-9](:[0-5][0-9]([.][0-9]{1,9})?)? ?([Zz]|UTC|[-+][01][0-9](:?[0-5][0-9])?( [A-Z]{3,5})?)$"
                         maxLength: 42
@@ -4860,7 +4892,7 @@ spec:
                     maximum: 4096
                     default: 64
                   quotaMebibytes:
-                    description: "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. It ends sooner at about a third of a learner's memory. In MiB."
+                    description: "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. It is limited to about a third of a learner's memory. In MiB."
                     type: integer
                     format: int32
                     minimum: 0
@@ -4925,14 +4957,14 @@ spec:
                     maximum: 10000
                     default: 500
                   ackTimeoutMilliseconds:
-                    description: "How long a probed node may take to answer before others are asked to try; below the probe interval. In milliseconds."
+                    description: "How long a probed node may take to respond before others are asked to try; below the probe interval. In milliseconds."
                     type: integer
                     format: int32
                     minimum: 10
                     maximum: 5000
                     default: 200
                   indirectProbes:
-                    description: "How many other nodes are asked to try one that did not answer."
+                    description: "How many other nodes are asked to try one that did not respond."
                     type: integer
                     format: int32
                     minimum: 0
@@ -6089,13 +6121,69 @@ spec:
                 type: boolean
                 default: false
             x-kubernetes-validations:
+            - rule: "(has(self.layout) ? self.layout : 'Separate') == (has(oldSelf.layout) ? oldSelf.layout : 'Separate')"
+              message: "spec.layout cannot be changed. Create a cluster of another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore. (rule layout-fixed)"
+              messageExpression: "'spec.layout cannot be changed. Create a cluster of another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore. Given: %s before, now %s (rule layout-fixed).'.format([(has(oldSelf.layout) ? oldSelf.layout : 'Separate'), (has(self.layout) ? self.layout : 'Separate')])"
+              fieldPath: ".layout"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || self.acceptors.replicas in [1, 3, 5]"
+              message: "spec.acceptors.replicas must be 1, 3 or 5 where spec.layout is Combined. (rule layout-replicas)"
+              messageExpression: "'spec.acceptors.replicas must be 1, 3 or 5 where spec.layout is Combined. Given: %s (rule layout-replicas).'.format([self.acceptors.replicas])"
+              fieldPath: ".acceptors.replicas"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || !self.version.matches('^0+[.]0*[0-4][.]')"
+              message: "spec.version must be 0.5.0 or later where spec.layout is Combined. (rule layout-version)"
+              messageExpression: "'spec.version must be 0.5.0 or later where spec.layout is Combined. Given: %s (rule layout-version).'.format([self.version])"
+              fieldPath: ".version"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.proposers.replicas == 2)"
+              message: "spec.proposers.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
+              messageExpression: "'spec.proposers.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".proposers.replicas"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.proposers.resources.requests.cpu == '100m' && self.proposers.resources.requests.memory == '128Mi' && !has(self.proposers.resources.limits.cpu) && !has(self.proposers.resources.limits.memory))"
+              message: "spec.proposers.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
+              messageExpression: "'spec.proposers.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".proposers.resources"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.proposers.podTemplate.nodeSelector) || size(self.proposers.podTemplate.nodeSelector) == 0) && (!has(self.proposers.podTemplate.labels) || size(self.proposers.podTemplate.labels) == 0) && (!has(self.proposers.podTemplate.annotations) || size(self.proposers.podTemplate.annotations) == 0) && !has(self.proposers.podTemplate.tolerations) && !has(self.proposers.podTemplate.priorityClassName) && !has(self.proposers.podTemplate.affinity) && !has(self.proposers.podTemplate.securityContext) && !has(self.proposers.podTemplate.env) && !has(self.proposers.podTemplate.volumes) && !has(self.proposers.podTemplate.volumeMounts))"
+              message: "spec.proposers.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
+              messageExpression: "'spec.proposers.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".proposers.podTemplate"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.replicas == 2)"
+              message: "spec.learners.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
+              messageExpression: "'spec.learners.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".learners.replicas"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.resources.requests.cpu == '100m' && self.learners.resources.requests.memory == '128Mi' && !has(self.learners.resources.limits.cpu) && !has(self.learners.resources.limits.memory))"
+              message: "spec.learners.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
+              messageExpression: "'spec.learners.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".learners.resources"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.learners.podTemplate.nodeSelector) || size(self.learners.podTemplate.nodeSelector) == 0) && (!has(self.learners.podTemplate.labels) || size(self.learners.podTemplate.labels) == 0) && (!has(self.learners.podTemplate.annotations) || size(self.learners.podTemplate.annotations) == 0) && !has(self.learners.podTemplate.tolerations) && !has(self.learners.podTemplate.priorityClassName) && !has(self.learners.podTemplate.affinity) && !has(self.learners.podTemplate.securityContext) && !has(self.learners.podTemplate.env) && !has(self.learners.podTemplate.volumes) && !has(self.learners.podTemplate.volumeMounts))"
+              message: "spec.learners.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
+              messageExpression: "'spec.learners.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".learners.podTemplate"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.clients.replicas == 2)"
+              message: "spec.clients.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
+              messageExpression: "'spec.clients.replicas must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".clients.replicas"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.clients.resources.requests.cpu == '100m' && self.clients.resources.requests.memory == '128Mi' && !has(self.clients.resources.limits.cpu) && !has(self.clients.resources.limits.memory))"
+              message: "spec.clients.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
+              messageExpression: "'spec.clients.resources must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".clients.resources"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.clients.podTemplate.nodeSelector) || size(self.clients.podTemplate.nodeSelector) == 0) && (!has(self.clients.podTemplate.labels) || size(self.clients.podTemplate.labels) == 0) && (!has(self.clients.podTemplate.annotations) || size(self.clients.podTemplate.annotations) == 0) && !has(self.clients.podTemplate.tolerations) && !has(self.clients.podTemplate.priorityClassName) && !has(self.clients.podTemplate.affinity) && !has(self.clients.podTemplate.securityContext) && !has(self.clients.podTemplate.env) && !has(self.clients.podTemplate.volumes) && !has(self.clients.podTemplate.volumeMounts))"
+              message: "spec.clients.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
+              messageExpression: "'spec.clients.podTemplate must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".clients.podTemplate"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.storage.size == '10Gi' && !has(self.learners.storage.storageClassName) && !has(self.learners.storage.maxSize) && self.learners.storage.reclaimPolicy == 'Retain')"
+              message: "spec.learners.storage must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. (rule layout-fields)"
+              messageExpression: "'spec.learners.storage must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.storage. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".learners.storage"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.placement.learnerNodes) || size(self.placement.learnerNodes) == 0))"
+              message: "spec.placement.learnerNodes must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. (rule layout-fields)"
+              messageExpression: "'spec.placement.learnerNodes must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.placement.acceptorNodes. Given: %s (rule layout-fields).'.format([self.layout])"
+              fieldPath: ".placement.learnerNodes"
             - rule: "self.acceptors.allowEven || self.acceptors.replicas % 2 == 1"
               message: "spec.acceptors.replicas must be odd: an even number survives no more failures than one fewer; spec.acceptors.allowEven: true takes it. (rule acceptors-odd)"
               messageExpression: "'spec.acceptors.replicas must be odd: an even number survives no more failures than one fewer; spec.acceptors.allowEven: true takes it. Given: %s (rule acceptors-odd).'.format([self.acceptors.replicas])"
               fieldPath: ".acceptors.replicas"
-            - rule: "!has(self.consensus.trimCopies) || self.consensus.trimCopies <= self.learners.replicas"
-              message: "spec.consensus.trimCopies must be at most spec.learners.replicas, or acceptors never forget and their disks fill. (rule trim-copies)"
-              messageExpression: "'spec.consensus.trimCopies must be at most spec.learners.replicas, or acceptors never forget and their disks fill. Given: %s and %s (rule trim-copies).'.format([self.consensus.trimCopies, self.learners.replicas])"
+            - rule: "!has(self.consensus.trimCopies) || self.consensus.trimCopies <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.learners.replicas)"
+              message: "spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim and their disks fill. (rule trim-copies)"
+              messageExpression: "'spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim and their disks fill. Given: %s and %s (rule trim-copies).'.format([self.consensus.trimCopies, ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.learners.replicas)])"
               fieldPath: ".consensus.trimCopies"
             - rule: "self.consensus.electionMinimumMilliseconds >= 4 * self.consensus.heartbeatMilliseconds"
               message: "spec.consensus.electionMinimumMilliseconds must be at least four times spec.consensus.heartbeatMilliseconds. (rule election-heartbeats)"
@@ -6117,10 +6205,18 @@ spec:
               message: "spec.acceptors.storage.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal. (rule storage-size)"
               messageExpression: "'spec.acceptors.storage.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal. Given: %s and %s (rule storage-size).'.format([self.acceptors.storage.size, self.consensus.journalSegmentMebibytes])"
               fieldPath: ".acceptors.storage.size"
+            - rule: "!has(self.acceptors.storage.maxSize) || quantity(string(self.acceptors.storage.maxSize)).compareTo(quantity(string(self.acceptors.storage.size))) >= 0"
+              message: "spec.acceptors.storage.maxSize must be at least spec.acceptors.storage.size. (rule storage-max)"
+              messageExpression: "'spec.acceptors.storage.maxSize must be at least spec.acceptors.storage.size. Given: %s and %s (rule storage-max).'.format([self.acceptors.storage.maxSize, self.acceptors.storage.size])"
+              fieldPath: ".acceptors.storage.maxSize"
             - rule: "quantity(string(self.learners.storage.size)).asApproximateFloat() >= double(4 * 1048576 * self.consensus.journalSegmentMebibytes)"
               message: "spec.learners.storage.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal. (rule storage-size)"
               messageExpression: "'spec.learners.storage.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal. Given: %s and %s (rule storage-size).'.format([self.learners.storage.size, self.consensus.journalSegmentMebibytes])"
               fieldPath: ".learners.storage.size"
+            - rule: "!has(self.learners.storage.maxSize) || quantity(string(self.learners.storage.maxSize)).compareTo(quantity(string(self.learners.storage.size))) >= 0"
+              message: "spec.learners.storage.maxSize must be at least spec.learners.storage.size. (rule storage-max)"
+              messageExpression: "'spec.learners.storage.maxSize must be at least spec.learners.storage.size. Given: %s and %s (rule storage-max).'.format([self.learners.storage.maxSize, self.learners.storage.size])"
+              fieldPath: ".learners.storage.maxSize"
             - rule: "!has(self.acceptors.resources.limits.cpu) || quantity(string(self.acceptors.resources.limits.cpu)).compareTo(quantity(string(self.acceptors.resources.requests.cpu))) >= 0"
               message: "spec.acceptors.resources.limits.cpu must be at least spec.acceptors.resources.requests.cpu, which is reserved. (rule requests-limits)"
               messageExpression: "'spec.acceptors.resources.limits.cpu must be at least spec.acceptors.resources.requests.cpu, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.acceptors.resources.limits.cpu, self.acceptors.resources.requests.cpu])"
@@ -6153,23 +6249,23 @@ spec:
               message: "spec.clients.resources.limits.memory must be at least spec.clients.resources.requests.memory, which is reserved. (rule requests-limits)"
               messageExpression: "'spec.clients.resources.limits.memory must be at least spec.clients.resources.requests.memory, which is reserved. Given: %s and %s (rule requests-limits).'.format([self.clients.resources.limits.memory, self.clients.resources.requests.memory])"
               fieldPath: ".clients.resources.limits.memory"
-            - rule: "!has(self.publish.webFrom) || !has(self.publish.clientFrom) || self.publish.webFrom >= self.publish.clientFrom + self.clients.replicas || self.publish.clientFrom >= self.publish.webFrom + (self.proposers.replicas + self.acceptors.replicas + self.learners.replicas + self.clients.replicas)"
+            - rule: "!has(self.publish.webFrom) || !has(self.publish.clientFrom) || self.publish.webFrom >= self.publish.clientFrom + ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.clients.replicas) || self.publish.clientFrom >= self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas))"
               message: "spec.publish.clientFrom must leave alone the ports that are counted up from spec.publish.webFrom. (rule ports-collide)"
               messageExpression: "'spec.publish.clientFrom must leave alone the ports that are counted up from spec.publish.webFrom. Given: %s and %s (rule ports-collide).'.format([self.publish.webFrom, self.publish.clientFrom])"
               fieldPath: ".publish.clientFrom"
-            - rule: "!has(self.publish.webFrom) || self.publish.webFrom + (self.proposers.replicas + self.acceptors.replicas + self.learners.replicas + self.clients.replicas) <= 65536"
-              message: "spec.publish.webFrom must leave room for all ports up to 65535. (rule ports-end)"
-              messageExpression: "'spec.publish.webFrom must leave room for all ports up to 65535. Given: %s (rule ports-end).'.format([self.publish.webFrom])"
+            - rule: "!has(self.publish.webFrom) || self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas)) <= 65536"
+              message: "spec.publish.webFrom must be low enough that no port is above 65535. (rule ports-end)"
+              messageExpression: "'spec.publish.webFrom must be low enough that no port is above 65535. Given: %s (rule ports-end).'.format([self.publish.webFrom])"
               fieldPath: ".publish.webFrom"
-            - rule: "!has(self.publish.webFrom) || [2377, 7946].all(port, port < self.publish.webFrom || port >= self.publish.webFrom + (self.proposers.replicas + self.acceptors.replicas + self.learners.replicas + self.clients.replicas))"
+            - rule: "!has(self.publish.webFrom) || [2377, 7946].all(port, port < self.publish.webFrom || port >= self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas)))"
               message: "spec.publish.webFrom must not lead over the ports 2377 and 7946, which Swarm itself listens on. (rule ports-reserved)"
               messageExpression: "'spec.publish.webFrom must not lead over the ports 2377 and 7946, which Swarm itself listens on. Given: %s (rule ports-reserved).'.format([self.publish.webFrom])"
               fieldPath: ".publish.webFrom"
-            - rule: "!has(self.publish.clientFrom) || self.publish.clientFrom + self.clients.replicas <= 65536"
-              message: "spec.publish.clientFrom must leave room for all ports up to 65535. (rule ports-end)"
-              messageExpression: "'spec.publish.clientFrom must leave room for all ports up to 65535. Given: %s (rule ports-end).'.format([self.publish.clientFrom])"
+            - rule: "!has(self.publish.clientFrom) || self.publish.clientFrom + ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.clients.replicas) <= 65536"
+              message: "spec.publish.clientFrom must be low enough that no port is above 65535. (rule ports-end)"
+              messageExpression: "'spec.publish.clientFrom must be low enough that no port is above 65535. Given: %s (rule ports-end).'.format([self.publish.clientFrom])"
               fieldPath: ".publish.clientFrom"
-            - rule: "!has(self.publish.clientFrom) || [2377, 7946].all(port, port < self.publish.clientFrom || port >= self.publish.clientFrom + self.clients.replicas)"
+            - rule: "!has(self.publish.clientFrom) || [2377, 7946].all(port, port < self.publish.clientFrom || port >= self.publish.clientFrom + ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.clients.replicas))"
               message: "spec.publish.clientFrom must not lead over the ports 2377 and 7946, which Swarm itself listens on. (rule ports-reserved)"
               messageExpression: "'spec.publish.clientFrom must not lead over the ports 2377 and 7946, which Swarm itself listens on. Given: %s (rule ports-reserved).'.format([self.publish.clientFrom])"
               fieldPath: ".publish.clientFrom"
@@ -6313,6 +6409,59 @@ spec:
               timeline:
                 description: "The timeline that the cluster writes in its archive: 8 hexadecimal digits. For nodes from 0.6.0 on."
                 type: string
+              backup:
+                description: "What can be restored from the archive. Absent without spec.backup."
+                type: object
+                properties:
+                  restorableFrom:
+                    description: "The earliest point in time of the newest window without a gap that can be restored. For nodes from 0.6.0 on."
+                    type: string
+                    format: date-time
+                  restorableTo:
+                    description: "The latest point in time of that window. It follows the archive within a minute or two. For nodes from 0.6.0 on."
+                    type: string
+                    format: date-time
+                  lastBackup:
+                    description: "The time of the newest base backup."
+                    type: string
+                    format: date-time
+                  lastVerification:
+                    description: "When the archive was last verified. The condition BackupVerified has the result."
+                    type: string
+                    format: date-time
+                  suspendedSince:
+                    description: "Since when the learners run without the archive, because its volume kept them from starting."
+                    type: string
+                    format: date-time
+              restore:
+                description: "What this cluster was restored from, or that spec.bootstrap was ignored. Absent if it never had spec.bootstrap."
+                type: object
+                properties:
+                  phase:
+                    description: "Final are Restored; Empty, where allowEmpty found an empty archive; and Ignored, where the store had data already."
+                    type: string
+                    enum:
+                    - Pending
+                    - Restoring
+                    - Restored
+                    - Empty
+                    - Ignored
+                    default: Pending
+                  source:
+                    description: "The archive, and after a # the recovery target, as spec.bootstrap gave them."
+                    type: string
+                    default: ""
+                  clusterId:
+                    description: "The id of the cluster whose data was restored. For nodes from 0.6.0 on."
+                    type: string
+                  revision:
+                    description: "The last revision of that cluster that was restored. For nodes from 0.6.0 on."
+                    type: integer
+                    format: int64
+                  finishedAt:
+                    description: "When the operator saw the final phase."
+                    type: string
+                    format: date-time
               initialized:
                 description: "Whether the acceptors have formed the cluster. From then on an empty disk only joins it, and never forms another."
                 type: boolean
@@ -6357,7 +6506,7 @@ spec:
                     type: string
                     maxLength: 32
                   faultTolerance:
-                    description: "How many of those may fail before nothing can be written."
+                    description: "How many hosts may fail before those that vote are no majority."
                     type: integer
                     format: int32
                     default: 0
@@ -6448,6 +6597,12 @@ spec:
                     description: "The largest size that is claimed for a disk of theirs: spec.learners.storage.size can be taken back to it."
                     type: string
                     maxLength: 32
+                  retiredClaims:
+                    description: "Claims of former learners, which the cluster does not need and a person may delete; the first 32."
+                    type: array
+                    maxItems: 32
+                    items:
+                      type: string
                   selector:
                     description: "The labels of their pods, for the scale subresource."
                     type: string
@@ -6521,7 +6676,7 @@ spec:
                       description: "The node's name, such as acceptor1."
                       type: string
                     role:
-                      description: "The node's role."
+                      description: "The node's role. In the layout Combined it is acceptor, and the node has the other roles too."
                       type: string
                       default: ""
                     pod:
@@ -6567,7 +6722,7 @@ spec:
                       type: string
                       format: date-time
                     unreadySince:
-                      description: "Since when it is not ready or does not answer the operator, although its pod is ready."
+                      description: "Since when it is not ready or does not respond to the operator, although its pod is ready."
                       type: string
                       format: date-time
               rollout:
@@ -6594,7 +6749,7 @@ spec:
                     description: "What it waits for; absent when nothing hinders it."
                     type: string
               service:
-                description: "The nodes' health summary: whether the cluster serves, and what hinders it. Absent while no node answers."
+                description: "The nodes' health summary: whether the cluster serves, and what hinders it. Absent while no node responds."
                 type: string
               endpoints:
                 description: "Where applications reach the cluster."
@@ -6605,7 +6760,7 @@ spec:
                     type: string
                     default: ""
               conditions:
-                description: "Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; BackupNotRestored, Reconciling, Stalled, Paused and Advice only while they are true."
+                description: "Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice only while true."
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -6674,7 +6829,7 @@ spec:
           messageExpression: "'spec.tls.clients must be Optional when a running cluster gets TLS, and before it gives TLS up: applications need time to change. Given: %s before, now %s (rule tls-step).'.format([oldSelf.spec.tls.source, self.spec.tls.source])"
           fieldPath: ".spec.tls.clients"
 ---
-# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 makes it anew.
+# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -6707,7 +6862,7 @@ spec:
     - name: Phase
       type: string
       jsonPath: ".status.phase"
-      description: "Pending, Running, Completed or Expired."
+      description: "Pending, Running, Completed, Expired or Failed."
     - name: Backup
       type: string
       jsonPath: ".status.backup"
@@ -6754,7 +6909,7 @@ spec:
                 pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
                 maxLength: 40
               deletionPolicy:
-                description: "A backup outlives its resource, until the cluster's spec.backup.keep has passed: later moments need it."
+                description: "A backup outlives its resource, until the cluster's spec.backup.keep has passed: later restores need it."
                 type: string
                 enum:
                 - Retain
@@ -6767,15 +6922,16 @@ spec:
             type: object
             properties:
               phase:
-                description: "Expired once the archive has deleted it."
+                description: "Expired once the archive has deleted it. Failed is final."
                 type: string
                 enum:
                 - Pending
                 - Running
                 - Completed
                 - Expired
+                - Failed
               message:
-                description: "What it waits for."
+                description: "What it waits for, or why it failed."
                 type: string
               backup:
                 description: "Its name in the archive, for spec.bootstrap.fromBackup.name."
@@ -6803,6 +6959,46 @@ spec:
                 description: "When it was last verified with success."
                 type: string
                 format: date-time
+              conditions:
+                description: "Complete and Failed, as in a Job, and Progressing until one of them is true."
+                type: array
+                maxItems: 8
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - type
+                items:
+                  description: "One of them."
+                  type: object
+                  required:
+                  - type
+                  - status
+                  properties:
+                    type:
+                      description: "What it is about."
+                      type: string
+                    status:
+                      description: "Whether it is so."
+                      type: string
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                    reason:
+                      description: "Why, in one word for programs."
+                      type: string
+                      default: ""
+                    message:
+                      description: "Why, for people, with the next step where one is needed."
+                      type: string
+                      default: ""
+                    observedGeneration:
+                      description: "The generation of the spec that it was found for."
+                      type: integer
+                      format: int64
+                    lastTransitionTime:
+                      description: "When its status changed last."
+                      type: string
+                      format: date-time
             default:
               phase: Pending
               message: "Waits for a running PaxosCluster of the name in spec.cluster, which must have spec.backup."

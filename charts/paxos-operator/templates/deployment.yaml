@@ -6,7 +6,7 @@ metadata:
   labels: {{- include "paxos-operator.labels" . | nindent 4 }}
 spec:
   replicas: {{ .Values.replicas }}
-  # The old pod ends before the new one starts: two versions must not manage the same clusters.
+  # The old pod stops before the new one starts: two versions must not manage the same clusters.
   strategy:
     type: RollingUpdate
     rollingUpdate:

@@ -33,7 +33,8 @@ internal static class ClusterFinder
 
     private static async Task<string> DescribeMissingAsync(ClusterApi api, string name, CancellationToken cancellationToken)
     {
-        var (target, @namespace) = (api.Target, api.Target.Namespace);
+        var target = api.Target;
+        var @namespace = api.Target.Namespace;
         try
         {
             var others = await api.ListAsync(ClusterApi.Clusters, @namespace, null, null, cancellationToken);

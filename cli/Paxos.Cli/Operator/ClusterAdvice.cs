@@ -32,7 +32,8 @@ internal static class ClusterAdvice
         var (isBehind, what) = !findings.HasStatus
             ? (true, "No operator has looked at this cluster yet.")
             : (findings.IsOutdated, findings.IsOutdated ? "The operator has not seen the newest spec yet: this is of an older one." : "");
-        var (runs, deployments) = (findings.Operator.Runs, findings.Operator.Deployments);
+        var runs = findings.Operator.Runs;
+        var deployments = findings.Operator.Deployments;
         if (runs == false && deployments is [var stopped, ..])
         {
             steps.Add(new NextStep("OperatorNotReady", Join(

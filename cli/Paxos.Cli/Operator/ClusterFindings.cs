@@ -9,7 +9,7 @@ using Paxos.Operator.Planning.Reporting;
 
 namespace Paxos.Cli.Operator;
 
-/// <summary>Everything that is known about a cluster at one moment.</summary>
+/// <summary>Everything that is known about a cluster at one time.</summary>
 /// <param name="Resource">The resource as the server returned it.</param>
 /// <param name="Cluster">The resource with its status, as far as this version of paxosctl knows the fields.</param>
 /// <param name="Events">The newest events in the order of time; null where they could not be read.</param>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Kubernetes;
+using Paxos.Cli.Output;
 using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Operator;
@@ -18,11 +19,21 @@ internal static class ClusterStatusVerb
         {
             Description = "Shows the cluster again whenever it changes, until Ctrl-C.",
         };
+        var check = new Option<bool>("--check")
+        {
+            Description = "Exits with 1 unless the cluster is ready and no condition, such as a failing archive, reports a problem.",
+        };
         var command = arguments.CreateCommand(
             "status", "Shows a PaxosCluster: its nodes, leader, quorum, roll-out, events, and what to do next where something is wrong.",
             watch);
+        command.Options.Add(check);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
+            if (parsed.GetValue(watch) && parsed.GetValue(check))
+            {
+                throw CommandFailure.Usage("--check reads the status once, and cannot be combined with --watch. Leave one out.");
+            }
+
             using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
             var name = arguments.Name(parsed);
             if (parsed.GetValue(watch))
@@ -34,8 +45,25 @@ internal static class ClusterStatusVerb
                 var findings = await ClusterFindings.ReadAsync(api, name, context.Environment.Time, cancellationToken);
                 context.Printer.Print(
                     StatusDocument.FromFindings(findings), output => output.Write(StatusText.Format(findings, context.Printer.Wide)));
+                if (parsed.GetValue(check))
+                {
+                    Check(findings);
+                }
             }
         });
+    }
+
+    private static void Check(ClusterFindings findings)
+    {
+        if (!findings.HasStatus || findings.IsOutdated || findings.Operator.Runs == false)
+        {
+            throw CommandFailure.Rejected("The status is not current. Check that the operator runs.");
+        }
+
+        if (findings.Problems is [var first, ..])
+        {
+            throw CommandFailure.Rejected(PrintableText.FromText($"{first.Type} is {first.Status} ({first.Reason}): {first.Message}"));
+        }
     }
 
     private static async Task WatchAsync(CommandContext context, ClusterApi api, string name, CancellationToken cancellationToken)

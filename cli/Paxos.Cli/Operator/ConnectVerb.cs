@@ -33,7 +33,8 @@ internal static class ConnectVerb
             var saved = Open(context, arguments.Name(parsed));
             using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
             var resource = await ClusterFinder.FindAsync(api, saved.Name, cancellationToken);
-            var (cluster, name) = (ApiReader.Read(resource).Cluster, parsed.GetValue(user));
+            var cluster = ApiReader.Read(resource).Cluster;
+            var name = parsed.GetValue(user);
             var sources = FindSources(cluster, name);
             var service = (string?)resource["status"]?["endpoints"]?["client"] is { Length: > 0 } address
                 ? Endpoint.ParseList(address)[0]
@@ -45,7 +46,8 @@ internal static class ConnectVerb
             }
 
             // Without a context this runs in a pod, which reaches the Service.
-            var endpoints = context.Endpoints is [_, ..] named ? named : api.Target.Context is null ? [service] : null;
+            IReadOnlyList<Endpoint>? reachable = api.Target.Context is null ? [service] : null;
+            var endpoints = context.Endpoints is [_, ..] named ? named : reachable;
             if (endpoints is null)
             {
                 values[SavedConnection.ForwardKey] = $"{arguments.Kubectl(parsed, api.Target)} port-forward "
@@ -87,27 +89,28 @@ internal static class ConnectVerb
 
     private static List<Source> FindSources(PaxosCluster cluster, string? name)
     {
-        var (auth, secrets) = (cluster.Spec.Auth, new ClusterSecrets(cluster.Metadata.Name));
-        var user = auth.Users.FirstOrDefault(one => one.Name == name);
-        string[] known = [AuthSpec.Root, .. auth.Users.Select(one => one.Name)];
+        var auth = cluster.Spec.Auth;
+        var secrets = new ClusterSecrets(cluster.Metadata.Name);
+        var user = auth.PresentUsers.FirstOrDefault(one => one.Name == name);
+        string[] known = [AuthSpec.Root, .. auth.PresentUsers.Select(one => one.Name)];
         List<Source> sources = user switch
         {
-            // This Secret has the CA too, so the right to read it alone is enough.
-            { Certificate: true } =>
-            [
-                .. new[] { ClusterSecrets.CertificateKey, ClusterSecrets.PrivateKeyKey, ClusterSecrets.AuthorityKey }
-                    .Select(key => new Source(key, secrets.OfUser(user.Name), key)),
-            ],
+            { Certificate: true } => FromUserSecret(ClusterSecrets.CertificateKey, ClusterSecrets.PrivateKeyKey),
             { PasswordSecret: { } secret } => [new(ClusterSecrets.PasswordKey, secret.Name, secret.Key)],
+            not null => FromUserSecret(ClusterSecrets.PasswordKey),
             _ when !auth.Enabled => name is null ? [] : throw CommandFailure.Usage(
                 $"'{secrets.Cluster}' has no Secret for the user '{name}', and spec.auth.enabled is false. Leave out --user."),
             _ when name == AuthSpec.Root => [new(ClusterSecrets.PasswordKey, secrets.Root, ClusterSecrets.PasswordKey)],
             _ => throw CommandFailure.Usage($"--user must be one of the users of '{secrets.Cluster}': {string.Join(", ", known)}. "
                 + (name is null ? "It is missing." : $"It is '{name}'.{WordSuggestion.Suggest(name, known)}")),
         };
-        return cluster.Spec.Tls.IsEnabled && user is not { Certificate: true }
+        return cluster.Spec.Tls.IsEnabled && !sources.Exists(source => source.File == ClusterSecrets.AuthorityKey)
             ? [.. sources, new(ClusterSecrets.AuthorityKey, secrets.Trust, ClusterSecrets.AuthorityKey)]
             : sources;
+
+        // This Secret has the CA too, so the right to read it alone is enough.
+        List<Source> FromUserSecret(params string[] keys) =>
+            [.. keys.Append(ClusterSecrets.AuthorityKey).Select(key => new Source(key, secrets.OfUser(name!), key))];
     }
 
     // Each Secret is read once, so that a renewal cannot come between a certificate and its key.

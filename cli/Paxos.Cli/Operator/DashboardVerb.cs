@@ -39,7 +39,8 @@ internal static partial class DashboardVerb
     private static async Task KeepForwardingAsync(
         PaxosCluster cluster, string[] kubectl, int? port, CommandContext context, CancellationToken cancellationToken)
     {
-        var (hasForwarded, reported) = (false, (string?)null);
+        var hasForwarded = false;
+        var reported = (string?)null;
         while (true)
         {
             string[] words = [.. kubectl, "port-forward", $"service/{ObjectNames.PeerService(cluster)}", $"{port}:{NodeImage.WebPort}"];
@@ -61,13 +62,14 @@ internal static partial class DashboardVerb
         {
             if (!hasForwarded)
             {
-                (hasForwarded, port) = (true, local);
+                hasForwarded = true;
+                port = local;
                 Print(cluster, local, kubectl, context.Printer);
             }
         }
     }
 
-    /// <returns>What kubectl said last when it ended.</returns>
+    /// <returns>What kubectl said last before it exited.</returns>
     private static async Task<string> ForwardAsync(string[] words, Action<int> onForwarding, CancellationToken cancellationToken)
     {
         using var process = Start(words);
@@ -103,7 +105,8 @@ internal static partial class DashboardVerb
 
     private static void Print(PaxosCluster cluster, int port, string[] kubectl, Printer printer)
     {
-        var (hasTls, secrets) = (cluster.Spec.Tls.IsEnabled, new ClusterSecrets(cluster.Metadata.Name));
+        var hasTls = cluster.Spec.Tls.IsEnabled;
+        var secrets = new ClusterSecrets(cluster.Metadata.Name);
         var url = $"{(hasTls ? "https" : "http")}://localhost:{port}/";
         printer.PrintItem(new JsonObject { ["url"] = url }, url);
         if (hasTls)

@@ -30,7 +30,8 @@ internal sealed class ReportArchive : IAsyncDisposable
 
     public ReportArchive(string path, DateTimeOffset madeAt)
     {
-        (this.path, this.madeAt) = (path, madeAt);
+        this.path = path;
+        this.madeAt = madeAt;
         unfinished = $"{path}.unfinished";
         folder = Path.GetFileName(path)[..^ReportVerb.Extension.Length];
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };

@@ -7,6 +7,8 @@ using Paxos.Cli.Streams;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Cli.Operator;
 
@@ -61,14 +63,22 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         await archive.AddAsync("status.txt", StatusText.Format(findings, wide: true), isCut: false, cancellationToken);
         foreach (var kind in Kinds)
         {
-            await TryReadAsync($"objects/{kind.Plural}", () => AddKindAsync(kind, cancellationToken));
+            await TryReadAsync($"objects/{kind.Plural}", () => AddKindAsync(kind, ClusterLabels.Cluster, cancellationToken));
+        }
+
+        if (findings.Cluster.Spec.Backup is not null)
+        {
+            await AddBackupsAsync(cancellationToken);
         }
 
         await TryReadAsync("events.yaml", () => AddEventsAsync(cancellationToken));
         foreach (var pod in pods)
         {
             await AddPodAsync(pod, Namespace, "pods", cancellationToken);
-            await AddNodeStatusAsync(pod, cancellationToken);
+            if (pod["metadata"]?["labels"]?[ClusterLabels.Cluster] is not null)
+            {
+                await AddNodeStatusAsync(pod, cancellationToken);
+            }
         }
 
         foreach (var deployment in findings.Operator.Deployments ?? [])
@@ -91,7 +101,7 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
     {
         if (unanswered >= UnansweredMax)
         {
-            archive.AddMissing(part, "not asked for: the server had stopped answering");
+            archive.AddMissing(part, "not asked for: the server had stopped responding");
             return;
         }
 
@@ -108,9 +118,29 @@ internal sealed class ReportCollector(ClusterApi api, ReportArchive archive, Pro
         }
     }
 
-    private async Task AddKindAsync(EntityType kind, CancellationToken cancellationToken)
+    private async Task AddBackupsAsync(CancellationToken cancellationToken)
     {
-        foreach (var one in await api.ListAsync(kind, Namespace, $"{ClusterLabels.Cluster}={name}", null, cancellationToken))
+        await TryReadAsync("objects/cronjobs", () => AddKindAsync(EntityType.Of<V1CronJob>(), ClusterLabels.Cluster, cancellationToken));
+        foreach (var kind in new[] { EntityType.Of<V1Job>(), EntityType.Of<V1Pod>() })
+        {
+            await TryReadAsync($"objects/{kind.Plural}", () => AddKindAsync(kind, ObjectMetadata.VerifiesLabel, cancellationToken));
+        }
+
+        // Those that users create have no label.
+        await TryReadAsync($"objects/{PaxosBackup.Plural}", async () =>
+        {
+            var kind = ClusterApi.Clusters with { Kind = PaxosBackup.KindName, Plural = PaxosBackup.Plural };
+            var all = await api.ListAsync(kind, Namespace, null, null, cancellationToken);
+            foreach (var backup in all.Where(one => (string?)one["spec"]?["cluster"] == name))
+            {
+                await AddObjectAsync($"objects/{kind.Plural}/{NameOf(backup)}.yaml", backup, cancellationToken);
+            }
+        });
+    }
+
+    private async Task AddKindAsync(EntityType kind, string label, CancellationToken cancellationToken)
+    {
+        foreach (var one in await api.ListAsync(kind, Namespace, $"{label}={name}", null, cancellationToken))
         {
             await AddObjectAsync($"objects/{kind.Plural}/{NameOf(one)}.yaml", one, cancellationToken);
             involved.Add(NameOf(one));

@@ -81,8 +81,9 @@ internal static class RestartVerb
 
     private static void PrintRequest(CommandContext context, PaxosCluster cluster, string? role, DateTimeOffset time)
     {
-        var (name, @namespace) = (cluster.Metadata.Name, cluster.Metadata.Namespace);
-        var nodes = NodeNames.Roles(cluster).Where(one => role is null || one.Role == role).Sum(one => one.Replicas);
+        var name = cluster.Metadata.Name;
+        var @namespace = cluster.Metadata.Namespace;
+        var nodes = role is null ? NodeNames.Roles(cluster).Sum(one => one.Replicas) : NodeNames.CountOf(cluster.Spec, role);
         context.Printer.Print(
             new JsonObject
             {

@@ -13,8 +13,9 @@ internal static class StatusDocument
 {
     public static JsonObject FromFindings(ClusterFindings findings)
     {
-        var (cluster, status) = (findings.Cluster, StatusJson.Write(findings.Status));
-        return new JsonObject
+        var cluster = findings.Cluster;
+        var status = StatusJson.Write(findings.Status);
+        var document = new JsonObject
         {
             ["name"] = cluster.Metadata.Name,
             ["namespace"] = cluster.Metadata.Namespace,
@@ -52,6 +53,12 @@ internal static class StatusDocument
                 ["text"] = step.Text,
             })]),
         };
+        foreach (var (name, part) in status.Where(field => field.Key is "backup" or "restore"))
+        {
+            document[name] = part?.DeepClone();
+        }
+
+        return document;
     }
 
     private static JsonObject Operator(OperatorPresence presence) => new()

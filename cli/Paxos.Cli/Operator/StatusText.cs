@@ -31,7 +31,7 @@ internal static class StatusText
                 output,
                 "",
                 wide ? [.. MemberTitles, .. WideTitles] : MemberTitles,
-                findings.Status.Members.Select(member => wide ? [.. Row(member), .. WideRow(member)] : Row(member)));
+                findings.Status.Members.Select(member => Row(member, findings.Cluster.Spec, wide)));
         }
 
         if (findings.Status.Rollout is { } rollout)
@@ -40,7 +40,7 @@ internal static class StatusText
             output.WriteLine(ToPrintable(Progress(rollout)));
         }
 
-        WriteAcceptors(output, findings.Status.Acceptors);
+        WriteMembershipChanges(output, findings.Status);
         WriteTable(output, "NOT AS IT SHOULD BE", ConditionTitles, Conditions(findings));
         if (findings.Find(ConditionReport.Advice) is { Status: "True" } advice)
         {
@@ -56,22 +56,31 @@ internal static class StatusText
     {
         { HasStatus: false } => "Whether the cluster serves is not known: no operator has looked at it yet.",
         _ when findings.Find(ConditionReport.Ready)?.Reason == Reasons.SpecRefused =>
-            "Whether the cluster serves is not known: the operator looks at no node until the spec is put right.",
+            "Whether the cluster serves is not known: the operator looks at no node until the spec is corrected.",
         { Operator.Runs: false } => $"No operator runs. When one looked last: {DescribeService(findings)}",
         _ => DescribeService(findings),
     };
 
     // Older nodes do not report the state of the whole cluster.
-    private static string DescribeService(ClusterFindings findings) =>
-        findings.Status.Service is { } sentence ? $"The cluster {sentence.TrimEnd('.')}."
-        : findings.Status.Members.All(member => member.Version is null)
-            ? "No node answers the operator, so whether the cluster serves is not known."
-        : findings.Find(ConditionReport.QuorumAvailable) switch
+    private static string DescribeService(ClusterFindings findings)
+    {
+        if (findings.Status.Service is { } sentence)
+        {
+            return $"The cluster {sentence.TrimEnd('.')}.";
+        }
+
+        if (findings.Status.Members.All(member => member.Version is null))
+        {
+            return "No node responds to the operator, so whether the cluster serves is not known.";
+        }
+
+        return findings.Find(ConditionReport.QuorumAvailable) switch
         {
             { Status: "True" } => "The cluster takes writes.",
             { Status: "False" } => "The cluster takes no writes.",
-            _ => "Whether the cluster serves is not known: too few nodes answer the operator.",
+            _ => "Whether the cluster serves is not known: too few nodes respond to the operator.",
         };
+    }
 
     private static string Progress(RolloutStatus rollout)
     {
@@ -82,7 +91,8 @@ internal static class StatusText
 
     private static (string Name, string Value)[] Facts(ClusterFindings findings)
     {
-        var (metadata, status) = (findings.Cluster.Metadata, findings.Status);
+        var metadata = findings.Cluster.Metadata;
+        var status = findings.Status;
         return
         [
             ("NAME", metadata.Name),
@@ -94,6 +104,7 @@ internal static class StatusText
             ("QUORUM", Quorum(findings)),
             ("ENDPOINT", status.Endpoints?.Client ?? ""),
             .. Security(findings),
+            .. Backups(findings),
             ("OPERATOR", Operator(findings.Operator)),
             ("KEPT BY", status.KeptBy ?? ""),
             ("AGE", metadata.CreationTimestamp is { } created ? DurationText.FormatAge(findings.Now - created) : ""),
@@ -105,8 +116,27 @@ internal static class StatusText
         [
             ("TLS", $"source {tls.Source}, clients {tls.Clients}"),
             ("CERTIFICATES", findings.Certificates ?? ""),
-            ("USERS", auth.Enabled ? string.Join(", ", auth.Users.Select(user => user.Name).Prepend(AuthSpec.Root)) : "none in the spec"),
+            ("USERS", auth.Enabled
+                ? string.Join(", ", auth.PresentUsers.Select(user => user.Name).Prepend(AuthSpec.Root))
+                : "none in the spec"),
         ];
+
+    private static IEnumerable<(string Name, string Value)> Backups(ClusterFindings findings)
+    {
+        if (findings.Status.Backup is { } backup)
+        {
+            yield return ("ARCHIVE", findings.Find(ArchiveConditions.Healthy)?.Message ?? "");
+            yield return ("RESTORABLE", backup.RestorableFrom is { } from ? $"{from:u} to {backup.RestorableTo:u}" : "no window is known");
+            yield return ("LAST BACKUP", backup.LastBackup is { } last ? $"{last:u}" : "none");
+            yield return ("VERIFIED", backup.LastVerification is { } verified ? $"{verified:u}" : "never");
+        }
+
+        if (findings.Status.Restore is { } restore)
+        {
+            var state = restore.Revision is { } revision ? $", revision {revision} of cluster {restore.ClusterId}" : "";
+            yield return ("RESTORE", $"{restore.Phase}: {restore.Source}{state}");
+        }
+    }
 
     private static string Ready(ClusterFindings findings) => findings.Find(ConditionReport.Ready) switch
     {
@@ -122,9 +152,17 @@ internal static class StatusText
     private static string Version(ClusterFindings findings)
     {
         var wanted = findings.Status.Version?.Target ?? findings.Cluster.Spec.Version;
-        return findings.Status.Version?.Current is { } current && current == wanted ? current
-            : findings.Status.Version?.Current is { } other ? $"{other}, wanted is {wanted}"
-            : $"wanted is {wanted}";
+        if (findings.Status.Version?.Current is { } current && current == wanted)
+        {
+            return current;
+        }
+
+        if (findings.Status.Version?.Current is { } other)
+        {
+            return $"{other}, wanted is {wanted}";
+        }
+
+        return $"wanted is {wanted}";
     }
 
     private static string Quorum(ClusterFindings findings)
@@ -135,7 +173,7 @@ internal static class StatusText
         }
 
         var tolerated = condition.Status == "True" && findings.Status.Acceptors is { } acceptors
-            ? $" {acceptors.FaultTolerance} more may fail."
+            ? $" {acceptors.FaultTolerance} of their hosts may fail."
             : "";
         return $"{ToYesOrNo(condition)}: {condition.Message}{tolerated}";
     }
@@ -162,16 +200,17 @@ internal static class StatusText
             role.Name, Number(role.Status!.Ready), Number(role.Status.Desired), Number(role.Status.Current), Number(role.Status.Updated),
         });
 
-    private static string[] Row(MemberStatus member) =>
+    private static string[] Row(MemberStatus member, ClusterSpec spec, bool wide) =>
     [
         member.Id,
-        member.Role,
+        spec.IsCombined ? "all" : member.Role,
         member.Pod,
         member.Node ?? "",
         member.State,
         member.Lag is { } lag ? Number(lag) : "",
         member.Ready ? "yes" : "no",
         member.Updated ? "yes" : "no",
+        .. wide ? WideRow(member) : [],
     ];
 
     private static string[] WideRow(MemberStatus member) =>
@@ -191,14 +230,15 @@ internal static class StatusText
         });
     }
 
-    private static void WriteAcceptors(TextWriter output, AcceptorsStatus? acceptors)
+    private static void WriteMembershipChanges(TextWriter output, ClusterStatus status)
     {
-        if (acceptors?.Change is { } change)
+        if (status.Acceptors?.Change is { } change)
         {
             WriteSection(output, "CHANGE OF ACCEPTORS", [$"{change.Phase}: {string.Join(", ", change.Target ?? [])}. {change.Waiting}"]);
         }
 
-        WriteSection(output, "CLAIMS THAT MAY BE DELETED", [.. acceptors?.RetiredClaims ?? []]);
+        string[] retired = [.. status.Acceptors?.RetiredClaims ?? [], .. status.Learners?.RetiredClaims ?? []];
+        WriteSection(output, "CLAIMS THAT MAY BE DELETED", retired);
     }
 
     private static void WriteEvents(TextWriter output, ClusterFindings findings)

@@ -98,7 +98,7 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
             throw Failure($"gave nothing within {Timeout.TotalSeconds} s");
         }
 
-        return process.ExitCode == 0 ? output.GetAwaiter().GetResult() : throw Failure($"ended with exit code {process.ExitCode}");
+        return process.ExitCode == 0 ? output.GetAwaiter().GetResult() : throw Failure($"exited with code {process.ExitCode}");
     }
 
     private JsonObject ParseStatus(string output)
@@ -108,11 +108,11 @@ internal sealed class ExecCredentialProvider(ExternalExecution execution, Cluste
             var response = JsonNode.Parse(output) as JsonObject;
             return (string?)response?["apiVersion"] == execution.ApiVersion && response?["status"] is JsonObject status
                 ? status
-                : throw Failure($"must answer with an ExecCredential of {execution.ApiVersion} that has a status");
+                : throw Failure($"must print an ExecCredential of {execution.ApiVersion} that has a status");
         }
         catch (Exception failure) when (failure is JsonException or FormatException or InvalidOperationException)
         {
-            throw Failure($"did not answer with JSON: {failure.Message}");
+            throw Failure($"did not print JSON: {failure.Message}");
         }
     }
 

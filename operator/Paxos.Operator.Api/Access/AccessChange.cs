@@ -21,8 +21,9 @@ public abstract record AccessChange(string Text)
         [
             .. present.Roles.ContainsKey(AuthSpec.Root) ? [] : new[] { new AddRole(AuthSpec.Root) },
             .. wanted.Roles.SelectMany(role => ForRole(role, present.Roles.GetValueOrDefault(role.Name))),
-            .. wanted.Users.Prepend(new AuthUser { Name = AuthSpec.Root, Roles = [AuthSpec.Root] })
+            .. wanted.PresentUsers.Prepend(new AuthUser { Name = AuthSpec.Root, Roles = [AuthSpec.Root] })
                 .SelectMany(user => ForUser(user, present.Users.GetValueOrDefault(user.Name))),
+            .. wanted.AbsentUsers.Where(user => present.Users.ContainsKey(user.Name)).Select(user => new DeleteUser(user.Name)),
         ];
         changes = changes.OrderBy(change => change is RevokeKeys or RevokeRole);
         return present.IsEnabled ? [.. changes] : [.. changes, new SwitchUsers(IsOn: true)];
@@ -43,7 +44,7 @@ public abstract record AccessChange(string Text)
 
     private static IEnumerable<AccessChange> ForUser(AuthUser user, UserState? present)
     {
-        if (present?.Password == PasswordState.Forbidden && user.PasswordSecret is not null)
+        if (present?.Password == PasswordState.Forbidden && user is { HasPassword: true, Name: not AuthSpec.Root })
         {
             return [new DeleteUser(user.Name), .. ForUser(user, present: null)];
         }

@@ -46,9 +46,13 @@ public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string
         foreach (var name in spec.Users.Select(user => user.Name).Append(AuthSpec.Root).Intersect(allUsers.Users))
         {
             var user = await auth.UserGetAsync(new() { Name = name }, Options(cancellationToken));
-            users[name] = new UserState(user.Roles, !passwords.ContainsKey(name) ? PasswordState.Matches
-                : isEnabled ? await TryPasswordAsync(name, cancellationToken)
-                : PasswordState.Differs);
+            var password = PasswordState.Matches;
+            if (passwords.ContainsKey(name))
+            {
+                password = isEnabled ? await TryPasswordAsync(name, cancellationToken) : PasswordState.Differs;
+            }
+
+            users[name] = new UserState(user.Roles, password);
         }
 
         return new AccessState(isEnabled, roles, users);

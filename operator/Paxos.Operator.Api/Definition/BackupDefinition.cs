@@ -20,7 +20,7 @@ public static class BackupDefinition
         ["storage"] = true,
         ["additionalPrinterColumns"] = new JsonArray(
             Column("Cluster", ".spec.cluster", "string", "Whose backup it is."),
-            Column("Phase", ".status.phase", "string", "Pending, Running, Completed or Expired."),
+            Column("Phase", ".status.phase", "string", "Pending, Running, Completed, Expired or Failed."),
             Column("Backup", ".status.backup", "string", "Its name in the archive."),
             Column("Revision", ".status.revision", "integer", "The store's revision."),
             Column("Bytes", ".status.bytes", "integer", "Its size before compression."),

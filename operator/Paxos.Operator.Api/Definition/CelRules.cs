@@ -8,17 +8,13 @@ namespace Paxos.Operator.Api.Definition;
 /// All rules that the API server checks. They are attached to <c>spec</c>, which always exists, or to the whole resource. A server rejects
 /// a definition with rules on an object that has a default, because it evaluates them before it has completed the default. And on an
 /// optional field a rule about a change would not run while the field is missing, so users could evade it by removing the field for a
-/// moment.
+/// while.
 /// </summary>
 public static class CelRules
 {
     private const string Spec = "spec";
     private const string Acceptors = "spec.acceptors.replicas";
     private const string Change = " before, now ";
-
-    /// <summary>The number of nodes of all roles.</summary>
-    private const string Nodes =
-        "(self.proposers.replicas + self.acceptors.replicas + self.learners.replicas + self.clients.replicas)";
 
     public static IReadOnlyList<CelRule> All { get; } =
     [
@@ -27,6 +23,7 @@ public static class CelRules
             "self.metadata.name") { ValidatorRule = "pattern" },
         new("name-form", "", "metadata.name", $"self.metadata.name.matches('{TextPatterns.LabelPattern}')",
             $"metadata.name must be {TextPatterns.LabelText}.", "self.metadata.name") { ValidatorRule = "pattern" },
+        .. LayoutCelRules.All,
         .. Numbers(),
         .. Durations(),
         .. Disks(),
@@ -50,9 +47,9 @@ public static class CelRules
             $"{Acceptors} must be odd: an even number survives no more failures than one fewer; spec.acceptors.allowEven: true takes it.",
             "self.acceptors.replicas"),
         new("trim-copies", Spec, "spec.consensus.trimCopies",
-            "!has(self.consensus.trimCopies) || self.consensus.trimCopies <= self.learners.replicas",
-            "spec.consensus.trimCopies must be at most spec.learners.replicas, or acceptors never forget and their disks fill.",
-            "self.consensus.trimCopies", "self.learners.replicas"),
+            $"!has(self.consensus.trimCopies) || self.consensus.trimCopies <= {LayoutCelRules.CountOf(NodeNames.Learner)}",
+            "spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim and their disks fill.",
+            "self.consensus.trimCopies", LayoutCelRules.CountOf(NodeNames.Learner)),
     ];
 
     private static IEnumerable<CelRule> Durations() =>
@@ -86,6 +83,11 @@ public static class CelRules
                 $"quantity(string({size})).asApproximateFloat() >= double(4 * 1048576 * self.consensus.journalSegmentMebibytes)",
                 $"spec.{storage}.size must be at least four times spec.consensus.journalSegmentMebibytes: four files of the journal.",
                 size, "self.consensus.journalSegmentMebibytes");
+
+            var most = $"self.{storage}.maxSize";
+            yield return new("storage-max", Spec, $"spec.{storage}.maxSize",
+                $"!has({most}) || quantity(string({most})).compareTo(quantity(string({size}))) >= 0",
+                $"spec.{storage}.maxSize must be at least spec.{storage}.size.", most, size);
 
             // The server also checks the rules when the operator writes the status, so an unchanged size must always be valid.
             var now = $"self.spec.{storage}.size";
@@ -124,15 +126,17 @@ public static class CelRules
     {
         const string Web = "self.publish.webFrom";
         const string Client = "self.publish.clientFrom";
+        var nodes = LayoutCelRules.NodeCount;
+        var clients = LayoutCelRules.CountOf(NodeNames.Client);
         yield return new("ports-collide", Spec, "spec.publish.clientFrom",
-            $"!has({Web}) || !has({Client}) || {Web} >= {Client} + self.clients.replicas || {Client} >= {Web} + {Nodes}",
+            $"!has({Web}) || !has({Client}) || {Web} >= {Client} + {clients} || {Client} >= {Web} + {nodes}",
             "spec.publish.clientFrom must leave alone the ports that are counted up from spec.publish.webFrom.",
             Web, Client);
-        foreach (var (field, count) in new[] { ("webFrom", Nodes), ("clientFrom", "self.clients.replicas") })
+        foreach (var (field, count) in new[] { ("webFrom", nodes), ("clientFrom", clients) })
         {
             var first = $"self.publish.{field}";
             yield return new("ports-end", Spec, $"spec.publish.{field}", $"!has({first}) || {first} + {count} <= 65536",
-                $"spec.publish.{field} must leave room for all ports up to 65535.", first);
+                $"spec.publish.{field} must be low enough that no port is above 65535.", first);
             yield return new("ports-reserved", Spec, $"spec.publish.{field}",
                 $"!has({first}) || [2377, 7946].all(port, port < {first} || port >= {first} + {count})",
                 $"spec.publish.{field} must not lead over the ports 2377 and 7946, which Swarm itself listens on.", first);

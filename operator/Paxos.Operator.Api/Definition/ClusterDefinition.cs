@@ -16,7 +16,7 @@ public static class ClusterDefinition
 
     public const string Name = $"{Plural}.{PaxosCluster.Group}";
 
-    internal const string Header = "# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 makes it anew.\n";
+    internal const string Header = "# Made of operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.\n";
 
     private const string ReadyCondition = ".status.conditions[?(@.type==\"Ready\")]";
 
@@ -62,6 +62,7 @@ public static class ClusterDefinition
             Column("Version", ".status.version.current", "string", "The version that all nodes have."),
             Column("Phase", ".status.phase", "string", "For people; conditions are for programs."),
             Column("Age", ".metadata.creationTimestamp", "date", "How long it exists."),
+            Column("Backup", ".status.backup.lastBackup", "date", "The age of the newest base backup."),
             Column("Epoch", ".status.epoch", "integer", "The epoch of the configuration.", isWide: true),
             Column("Message", $"{ReadyCondition}.message", "string", "Why it is not ready.", isWide: true),
             Column("Service", ".status.service", "string", "Whether it serves, as its nodes say.", isWide: true)),

@@ -25,7 +25,7 @@ internal static class DefinitionSchema
         ("messageExpression", rule.MessageExpression),
 
         // The definition has no schema of the metadata, so a path into it would be invalid.
-        ("fieldPath", rule.Path == "metadata.name" ? null : rule.Scope.Length == 0 ? $".{rule.Path}" : rule.Path[rule.Scope.Length..]));
+        ("fieldPath", rule.Path == "metadata.name" ? null : $".{rule.Path[rule.Scope.Length..].TrimStart('.')}"));
 
     private static JsonObject Build(FieldSchema field, string path)
     {

@@ -55,12 +55,15 @@ public static partial class NodeArchive
             ("archive", backup is null ? null : UrlOf(backup.Destination)),
             ("archive-interval", backup is null ? null : $"{backup.IntervalSeconds}s"),
             ("archive-keep", backup?.Keep),
-            ("begin-from", from is null ? null : $"{UrlOf(from.Destination)}#{StateOf(from)}".TrimEnd('#')),
+            ("begin-from", from is null ? null : SourceOf(from)),
             ("begin-allow-empty", from?.AllowEmpty == true ? "true" : null),
             .. SecretsOf(spec).Select(secret => (secret.Setting, pathOf(secret))),
         ];
         return settings.Where(it => it.Value is not null).Select(it => KeyValuePair.Create(NodeImage.VariableOf(it.Setting), it.Value!));
     }
+
+    /// <summary>Returns the archive and the recovery target of a restore, as the node takes them.</summary>
+    public static string SourceOf(FromBackupSpec from) => $"{UrlOf(from.Destination)}#{StateOf(from)}".TrimEnd('#');
 
     private static string UrlOf(DestinationSpec destination) => destination.S3 is { } s3
         ? $"s3://{s3.Bucket}/{s3.Prefix}?{OptionsOf(s3)}".TrimEnd('?')
@@ -78,8 +81,8 @@ public static partial class NodeArchive
         ("backup", from.Name));
 
     // Nodes of 0.5.0 take an offset only with its minutes, and without a zone's name behind it.
-    private static string WithWholeOffset(string moment) =>
-        Offset().Replace(moment, offset => $"{offset.Groups[1]}:{offset.Groups[2].Value.PadLeft(2, '0')}");
+    private static string WithWholeOffset(string time) =>
+        Offset().Replace(time, offset => $"{offset.Groups[1]}:{offset.Groups[2].Value.PadLeft(2, '0')}");
 
     private static string Join(char separator, params (string Name, string? Value)[] pairs) =>
         string.Join(separator, pairs.Where(pair => !string.IsNullOrEmpty(pair.Value)).Select(pair => $"{pair.Name}={pair.Value}"));

@@ -1,3 +1,5 @@
+using Paxos.Operator.Api.Resource;
+
 namespace Paxos.Operator.Api.Nodes;
 
 /// <summary>What a node makes of its memory limit. A test compares this with the node's own rule.</summary>
@@ -9,20 +11,24 @@ public static class NodeMemory
     private const long Mebibyte = 1 << 20;
 
     /// <summary>How large a store a learner holds within a limit, without large values, in MiB; beyond it, writes are refused.</summary>
-    public static long StoreMebibytesWithin(long limitBytes)
+    /// <param name="spec">Further roles and an archive take memory too; null for a learner without either.</param>
+    public static long StoreMebibytesWithin(long limitBytes, ClusterSpec? spec = null)
     {
         var heap = Math.Max(limitBytes / 2, limitBytes - (48 * Mebibyte) - (limitBytes / 16));
         var share = Math.Clamp(heap / 48, 8 * Mebibyte, 256 * Mebibyte);
         var log = Math.Clamp(heap / 48, 4 * Mebibyte, 32 * Mebibyte);
-        var working = (16 * Mebibyte) + (4 * Math.Min(share, 64 * Mebibyte)) + (3 * share) + log;
+        var queue = Math.Min(share, 64 * Mebibyte);
+        var otherRoles = spec?.IsCombined == true ? share + queue + log : 0;
+        var archive = spec?.Backup is null ? 0 : 32 * Mebibyte;
+        var working = (16 * Mebibyte) + (4 * queue) + (3 * share) + log + otherRoles + archive;
         return Math.Max(1, (heap - working) / 2 / Mebibyte);
     }
 
     /// <summary>The least limit that holds a store, in MiB and in steps of 64.</summary>
-    public static long LimitMebibytesFor(long storeMebibytes)
+    public static long LimitMebibytesFor(long storeMebibytes, ClusterSpec? spec = null)
     {
         var limit = Math.Max(256, storeMebibytes / 32 * 64);
-        while (StoreMebibytesWithin(limit * Mebibyte) < storeMebibytes)
+        while (StoreMebibytesWithin(limit * Mebibyte, spec) < storeMebibytes)
         {
             limit += 64;
         }
@@ -34,9 +40,16 @@ public static class NodeMemory
     public static string FieldOf(string role) => $"spec.{role}s.resources.limits.memory";
 
     /// <summary>What follows from a learners' limit that does not hold the quota, and what to do; null if it does.</summary>
-    public static string? FindShortfall(long limitBytes, long quotaMebibytes) =>
-        StoreMebibytesWithin(limitBytes) is var room && room < quotaMebibytes
-            ? $"writes are refused at a store of {room} MiB. Set {FieldOf(NodeNames.Learner)} to {LimitMebibytesFor(quotaMebibytes)}Mi, or "
-                + $"spec.consensus.quotaMebibytes to {room}. Values of more than 256 bytes do not count: they lie on the disk."
-            : null;
+    public static string? FindShortfall(long limitBytes, long quotaMebibytes, ClusterSpec? spec = null)
+    {
+        var capacity = StoreMebibytesWithin(limitBytes, spec);
+        if (capacity >= quotaMebibytes)
+        {
+            return null;
+        }
+
+        var field = FieldOf(NodeNames.HolderOf(spec ?? new(), NodeNames.Learner));
+        return $"writes are refused at a store of {capacity} MiB. Set {field} to {LimitMebibytesFor(quotaMebibytes, spec)}Mi, or "
+            + $"spec.consensus.quotaMebibytes to {capacity}. Values of more than 256 bytes do not count: they are kept on disk.";
+    }
 }

@@ -21,16 +21,30 @@ public static class NodeNames
     /// <summary>Returns a node's name, such as <c>acceptor1</c>. Numbers begin at 1.</summary>
     public static string NameOf(string role, int number) => role + number.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Returns the roles with the number of their nodes. Published ports are numbered in this order.</summary>
+    /// <summary>
+    /// Returns the roles that nodes are named for, with the number of those nodes. Published ports are numbered in this order.
+    /// </summary>
     public static IReadOnlyList<(string Role, int Replicas)> Roles(PaxosCluster cluster) =>
-    [
-        (Proposer, cluster.Spec.Proposers.Replicas),
-        (Acceptor, cluster.Spec.Acceptors.Replicas),
-        (Learner, cluster.Spec.Learners.Replicas),
-        (Client, cluster.Spec.Clients.Replicas),
-    ];
+        [.. AllRoles.Where(role => HolderOf(cluster.Spec, role) == role).Select(role => (role, CountOf(cluster.Spec, role)))];
 
-    public static RoleSpec SpecOf(ClusterSpec spec, string role) => role switch
+    /// <summary>Returns what the nodes that have a role are named for. It selects their labels and their section of the spec.</summary>
+    public static string HolderOf(ClusterSpec spec, string role) => spec.IsCombined ? Acceptor : role;
+
+    /// <summary>Returns all roles of the nodes that are named for one.</summary>
+    public static IReadOnlyList<string> RolesOf(NodeLayout? layout, string role) => layout == NodeLayout.Combined ? AllRoles : [role];
+
+    /// <summary>Returns how many nodes have a role.</summary>
+    public static int CountOf(ClusterSpec spec, string role) => HolderOf(spec, role) switch
+    {
+        Proposer => spec.Proposers.Replicas,
+        Acceptor => spec.Acceptors.Replicas,
+        Learner => spec.Learners.Replicas,
+        Client => spec.Clients.Replicas,
+        _ => throw new UnreachableException($"A role '{role}'."),
+    };
+
+    /// <summary>Returns the section of the spec for the nodes that have a role.</summary>
+    public static RoleSpec SpecOf(ClusterSpec spec, string role) => HolderOf(spec, role) switch
     {
         Proposer => spec.Proposers,
         Acceptor => spec.Acceptors,

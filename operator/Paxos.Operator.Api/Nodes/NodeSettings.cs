@@ -34,11 +34,12 @@ public static class NodeSettings
     public static IEnumerable<KeyValuePair<string, string>> Variables(
         PaxosCluster cluster, string role, string listenAddress, string host, IEnumerable<(string Name, string Host)> acceptors)
     {
-        var listsToAnybody = role == NodeNames.Client && cluster.Spec.Auth.AnonymousMemberList == true
+        var roles = NodeNames.RolesOf(cluster.Spec.Layout, role);
+        var listsToAnybody = roles.Contains(NodeNames.Client) && cluster.Spec.Auth.AnonymousMemberList == true
             && NodeVersion.IsAtLeast(cluster, NodeVersion.AnonymousMemberList);
         (string Setting, string? Value)[] settings =
         [
-            ("role", role),
+            ("role", string.Join(',', roles)),
             ("listen-address", listenAddress),
             ("advertise-address", host),
             ("data", NodeNames.HasDisk(role) ? NodeImage.DataFolder : null),
@@ -50,18 +51,18 @@ public static class NodeSettings
             .Select(one => KeyValuePair.Create(NodeImage.VariableOf(one.Setting), one.Value!));
     }
 
-    private static string TextOf(object value)
+    /// <summary>Returns how many learners must have a snapshot of what the acceptors trim.</summary>
+    public static int TrimCopiesOf(ClusterSpec spec) =>
+        spec.Consensus.TrimCopies ?? Math.Min(TrimCopiesDefault, NodeNames.CountOf(spec, NodeNames.Learner));
+
+    private static string TextOf(object value) => value switch
     {
-        if (value is bool truth)
-        {
-            return truth ? "true" : "false";
-        }
+        true => "true",
+        false => "false",
+        _ => string.Format(CultureInfo.InvariantCulture, "{0}", value),
+    };
 
-        return string.Format(CultureInfo.InvariantCulture, "{0}", value);
-    }
-
-    private static int? ValueOfAbsent(string setting, PaxosCluster cluster) =>
-        setting == TrimCopies ? Math.Min(TrimCopiesDefault, cluster.Spec.Learners.Replicas) : null;
+    private static int? ValueOfAbsent(string setting, PaxosCluster cluster) => setting == TrimCopies ? TrimCopiesOf(cluster.Spec) : null;
 }
 
 /// <summary>Compares versions of the nodes. A node does not start with a setting that it does not know.</summary>
@@ -81,13 +82,19 @@ public static class NodeVersion
 
     public const string AnonymousMemberList = "0.5.0";
 
-    /// <summary>The first version whose learners have an archive, and can begin from one.</summary>
+    /// <summary>The first version whose learners have an archive, and can restore from one.</summary>
     public const string Archive = "0.5.0";
 
-    /// <summary>The first version with timelines, an empty beginning, and a private CA and virtual addressing for S3.</summary>
+    /// <summary>The first version with timelines, allowEmpty, and a private CA and virtual addressing for S3.</summary>
     public const string Timelines = "0.6.0";
 
     public const string Quotas = "0.5.0";
+
+    /// <summary>The first version that is supported in the layout Combined.</summary>
+    public const string CombinedLayout = "0.5.0";
+
+    /// <summary>The first version that reports the free space of its volume.</summary>
+    public const string DiskUsage = "0.6.0";
 
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
     public static bool CanReconfigure(string version) => IsAtLeast(version, Reconfiguration);

@@ -9,7 +9,7 @@ public sealed record QuotaChange(string Prefix, long LimitBytes)
     /// <summary>What it does, for events and messages.</summary>
     public string Text => LimitBytes == 0 ? $"remove the quota of {Prefix}" : $"set the quota of {Prefix} to {LimitBytes} bytes";
 
-    /// <summary>A listed quota is taken over if it was set by hand. Removals come first, because they make room in the table.</summary>
+    /// <summary>A listed quota is taken over if it was set by hand. Removals come first, because they free entries of the table.</summary>
     public static IReadOnlyList<QuotaChange> Between(IReadOnlyList<PresentQuota> present, IReadOnlyList<QuotaSpec> wanted) =>
     [
         .. present.Where(one => one.IsManaged && wanted.All(other => other.Prefix != one.Prefix))

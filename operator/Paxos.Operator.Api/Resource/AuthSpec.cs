@@ -19,8 +19,17 @@ public sealed record AuthSpec
     [Field("Roles that are kept as they are listed here. Other roles are left alone.", Key = "name", ItemsMax = 64)]
     public IReadOnlyList<AuthRole> Roles { get; init; } = [];
 
-    [Field("Users that are kept as they are listed here. Other users are left alone.", Key = "name", ItemsMax = 64)]
+    [Field(
+        "Users that are kept as they are listed here; other users are left alone. In Kubernetes the Secret CLUSTER-user-NAME has all "
+            + "that an application needs to connect as the user.",
+        Key = "name",
+        ItemsMax = 64)]
     public IReadOnlyList<AuthUser> Users { get; init; } = [];
+
+    /// <summary>The listed users that are not declared absent.</summary>
+    public IEnumerable<AuthUser> PresentUsers => Users.Where(user => user.Ensure != UserPresence.Absent);
+
+    public IEnumerable<AuthUser> AbsentUsers => Users.Where(user => user.Ensure == UserPresence.Absent);
 }
 
 public sealed record AuthRole
@@ -67,11 +76,23 @@ public sealed record AuthUser
     [Field("All roles of the user: listed ones, or root.", Pattern = AuthSpec.NamePattern, PatternText = AuthSpec.NameText, ItemsMax = 32)]
     public IReadOnlyList<string> Roles { get; init; } = [];
 
-    [Field("Where the user's password is. A changed password is taken over.")]
+    [Field("Where the user's password is; a change is applied. Without this and without certificate, a password is generated.")]
     public SecretKeyReference? PasswordSecret { get; init; }
 
-    [Field("Whether the user gets a client certificate, which needs no password. In Kubernetes it is in the Secret CLUSTER-user-NAME.")]
+    [Field("Whether the user gets a client certificate, which needs no password.")]
     public bool Certificate { get; init; }
+
+    [Field("Absent deletes the user and its Secret; removing the entry alone would leave both. Present where it is not given.")]
+    public UserPresence? Ensure { get; init; }
+
+    /// <summary>Whether the user logs in with a given or a generated password.</summary>
+    public bool HasPassword => PasswordSecret is not null || !Certificate;
+}
+
+public enum UserPresence
+{
+    Present,
+    Absent,
 }
 
 public sealed record SecretKeyReference

@@ -6,6 +6,19 @@ public sealed record BackupSpec
 {
     public const string Never = "never";
 
+    // The five fields of a schedule, each with its range: a list of values and ranges, with or without a step.
+    private const string Step = "(/[1-9][0-9]*)?";
+    private const string Minute = "[0-5]?[0-9]";
+    private const string Hour = "([01]?[0-9]|2[0-3])";
+    private const string Day = "(0?[1-9]|[12][0-9]|3[01])";
+    private const string Month = "(0?[1-9]|1[0-2]|[A-Za-z]{3})";
+    private const string Weekday = "(0?[0-6]|[A-Za-z]{3})";
+    private const string Schedule = $"(([*]|{Minute}(-{Minute})?){Step},)*([*]|{Minute}(-{Minute})?){Step} "
+        + $"(([*]|{Hour}(-{Hour})?){Step},)*([*]|{Hour}(-{Hour})?){Step} "
+        + $"(([*]|{Day}(-{Day})?){Step},)*([*]|{Day}(-{Day})?){Step} "
+        + $"(([*]|{Month}(-{Month})?){Step},)*([*]|{Month}(-{Month})?){Step} "
+        + $"(([*]|{Weekday}(-{Weekday})?){Step},)*(([*]|{Weekday}(-{Weekday})?){Step}|7)";
+
     [Field("Where the archive is. Several clusters may share one.")]
     [Required]
     public DestinationSpec Destination { get; init; } = new();
@@ -28,8 +41,8 @@ public sealed record BackupSpec
 
     [Field(
         "When a Job verifies the archive, in Kubernetes.",
-        Pattern = "^(never|@(hourly|daily|weekly|monthly)|[-*/,0-9]+( [-*/,0-9A-Za-z]+){4})$",
-        PatternText = "a CronJob's schedule, such as @daily or 0 3 * * 0, or never",
+        Pattern = $"^(never|@(hourly|daily|weekly|monthly)|{Schedule})$",
+        PatternText = "never, or a CronJob's schedule such as @daily or 0 3 * * 0 (minute 0-59, hour 0-23, day, month, weekday 0-6)",
         LengthMax = 100)]
     public string VerifySchedule { get; init; } = "@weekly";
 }
@@ -106,7 +119,7 @@ public sealed record FromBackupSpec
     [Field("The Secret with its keys.", Pattern = TextPatterns.ObjectPattern, PatternText = TextPatterns.ObjectText)]
     public string? EncryptionSecret { get; init; }
 
-    [Field("Whether the cluster begins with an empty store if the archive is empty and no state of it is named. So one manifest serves "
+    [Field("Whether the cluster starts with an empty store if the archive is empty and no state of it is named. So one manifest serves "
         + "the first day and a disaster. For nodes from 0.6.0 on.")]
     public bool? AllowEmpty { get; init; }
 
@@ -123,7 +136,7 @@ public sealed record FromBackupSpec
     public string? Timeline { get; init; }
 
     [Field(
-        "The moment.",
+        "The point in time to restore.",
         Pattern = "^20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9][Tt ][0-2][0-9]:[0-5][0-9](:[0-5][0-9]([.][0-9]{1,9})?)?"
             + " ?([Zz]|UTC|[-+][01][0-9](:?[0-5][0-9])?( [A-Z]{3,5})?)$",
         PatternText = "a date and a time with a zone, such as 2026-12-18T14:05:00Z",

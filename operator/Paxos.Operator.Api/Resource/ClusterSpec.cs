@@ -16,13 +16,17 @@ public sealed record ClusterSpec
     [Field("The image of all nodes.")]
     public ImageSpec Image { get; init; } = new();
 
-    [Field("The nodes that vote and keep the votes on disk. A majority of them must live.")]
+    [Field("Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, "
+        + "like the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined needs nodes from 0.5.0 on.")]
+    public NodeLayout? Layout { get; init; }
+
+    [Field("The nodes that vote and keep the votes on disk. A majority of them must run. In the layout Combined they have all roles.")]
     public AcceptorsSpec Acceptors { get; init; } = new();
 
     [Field("The nodes that order the commands; one of them leads, the others stand by.")]
     public ProposersSpec Proposers { get; init; } = new();
 
-    [Field("The nodes that apply what is chosen and answer reads.")]
+    [Field("The nodes that apply what is chosen and serve reads.")]
     public LearnersSpec Learners { get; init; } = new();
 
     [Field("The nodes that applications connect to.")]
@@ -44,7 +48,7 @@ public sealed record ClusterSpec
     [Field("The archive, to which the learners upload backups and the log all the time. For nodes from 0.5.0 on.")]
     public BackupSpec? Backup { get; init; }
 
-    [Field("The state that a new cluster begins from. A store that has data ignores it. For nodes from 0.5.0 on.")]
+    [Field("Restores a new cluster from an archive. A store that has data ignores it. For nodes from 0.5.0 on.")]
     public BootstrapSpec? Bootstrap { get; init; }
 
     [Field("Timings and sizes of agreement: the node's own settings.")]
@@ -83,6 +87,18 @@ public sealed record ClusterSpec
 
     [Field("Whether the operator only watches and changes nothing. Swarm has nothing that would have to be paused.")]
     public bool Paused { get; init; }
+
+    public bool IsCombined => Layout == NodeLayout.Combined;
+}
+
+/// <summary>How the four roles are assigned to nodes.</summary>
+public enum NodeLayout
+{
+    /// <summary>Each node has one role.</summary>
+    Separate,
+
+    /// <summary>There are only acceptors, and each of them has the other three roles too.</summary>
+    Combined,
 }
 
 /// <summary>The image of all nodes. Its tag is the spec's version.</summary>

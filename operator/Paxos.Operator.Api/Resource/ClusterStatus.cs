@@ -4,9 +4,9 @@ using Paxos.Operator.Api.Schema;
 namespace Paxos.Operator.Api.Resource;
 
 /// <summary>
-/// The status of a cluster. Each reconciliation reads it anew from the nodes and from Kubernetes, except for what is written once
-/// (<see cref="ClusterId"/>, <see cref="Initialized"/>), the transition times of the conditions,
-/// <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
+/// The status of a cluster. Each reconciliation reads it again from the nodes and from Kubernetes, except for what is written once
+/// (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Restore"/>), what <see cref="Backup"/> last knew, the transition
+/// times of the conditions, <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
 /// </summary>
 public sealed record ClusterStatus
 {
@@ -24,6 +24,12 @@ public sealed record ClusterStatus
 
     [Field("The timeline that the cluster writes in its archive: 8 hexadecimal digits. For nodes from 0.6.0 on.")]
     public string? Timeline { get; init; }
+
+    [Field("What can be restored from the archive. Absent without spec.backup.")]
+    public BackupStatus? Backup { get; init; }
+
+    [Field("What this cluster was restored from, or that spec.bootstrap was ignored. Absent if it never had spec.bootstrap.")]
+    public RestoreStatus? Restore { get; init; }
 
     [Field("Whether the acceptors have formed the cluster. From then on an empty disk only joins it, and never forms another.")]
     public bool? Initialized { get; init; }
@@ -55,14 +61,14 @@ public sealed record ClusterStatus
     [Field("How many nodes have the wanted template, and why others are replaced. Absent when all have it.")]
     public RolloutStatus? Rollout { get; init; }
 
-    [Field("The nodes' health summary: whether the cluster serves, and what hinders it. Absent while no node answers.")]
+    [Field("The nodes' health summary: whether the cluster serves, and what hinders it. Absent while no node responds.")]
     public string? Service { get; init; }
 
     [Field("Where applications reach the cluster.")]
     public EndpointsStatus? Endpoints { get; init; }
 
     [Field("Ready, QuorumAvailable and Degraded always; CertificatesValid with TLS; BackupHealthy and BackupVerified with an archive; "
-        + "BackupNotRestored, Reconciling, Stalled, Paused and Advice only while they are true.", Key = "type", ItemsMax = 16)]
+        + "BackupNotRestored, BootstrapIgnored, Reconciling, Stalled, Paused and Advice only while true.", Key = "type", ItemsMax = 16)]
     public IReadOnlyList<StatusCondition> Conditions { get; init; } = [];
 }
 
@@ -110,7 +116,7 @@ public sealed record AcceptorsStatus : RoleStatus
     [Field("The largest size that is claimed for a disk of theirs: spec.acceptors.storage.size can be taken back to it.", LengthMax = 32)]
     public string? Claimed { get; init; }
 
-    [Field("How many of those may fail before nothing can be written.")]
+    [Field("How many hosts may fail before those that vote are no majority.")]
     public int FaultTolerance { get; init; }
 
     [Field("The change of the acceptors that is under way or waits; absent when there is none.")]
@@ -141,6 +147,9 @@ public sealed record LearnersStatus : RoleStatus
     [Field("The largest size that is claimed for a disk of theirs: spec.learners.storage.size can be taken back to it.", LengthMax = 32)]
     public string? Claimed { get; init; }
 
+    [Field("Claims of former learners, which the cluster does not need and a person may delete; the first 32.", ItemsMax = 32)]
+    public IReadOnlyList<string>? RetiredClaims { get; init; }
+
     [Field("The labels of their pods, for the scale subresource.")]
     public string Selector { get; init; } = "";
 }
@@ -152,7 +161,7 @@ public sealed record MemberStatus
     [Required]
     public string Id { get; init; } = "";
 
-    [Field("The node's role.")]
+    [Field("The node's role. In the layout Combined it is acceptor, and the node has the other roles too.")]
     public string Role { get; init; } = "";
 
     [Field("The pod's name.")]
@@ -191,7 +200,7 @@ public sealed record MemberStatus
     [Field("Since when an acceptor's host seems lost; spec.acceptors.onDataLoss.nodeLossDelay counts from then.")]
     public DateTimeOffset? SilentSince { get; init; }
 
-    [Field("Since when it is not ready or does not answer the operator, although its pod is ready.")]
+    [Field("Since when it is not ready or does not respond to the operator, although its pod is ready.")]
     public DateTimeOffset? UnreadySince { get; init; }
 }
 

@@ -26,7 +26,7 @@ public sealed record PaxosBackupSpec
     [Required]
     public string Cluster { get; init; } = "";
 
-    [Field("A backup outlives its resource, until the cluster's spec.backup.keep has passed: later moments need it.", Values = ["Retain"])]
+    [Field("A backup outlives its resource, until the cluster's spec.backup.keep has passed: later restores need it.", Values = ["Retain"])]
     public string DeletionPolicy { get; init; } = "Retain";
 }
 
@@ -36,11 +36,12 @@ public sealed record PaxosBackupStatus
     public const string Running = "Running";
     public const string Completed = "Completed";
     public const string Expired = "Expired";
+    public const string Failed = "Failed";
 
-    [Field("Expired once the archive has deleted it.", Values = [Pending, Running, Completed, Expired])]
+    [Field("Expired once the archive has deleted it. Failed is final.", Values = [Pending, Running, Completed, Expired, Failed])]
     public string? Phase { get; init; }
 
-    [Field("What it waits for.")]
+    [Field("What it waits for, or why it failed.")]
     public string? Message { get; init; }
 
     [Field("Its name in the archive, for spec.bootstrap.fromBackup.name.")]
@@ -63,4 +64,7 @@ public sealed record PaxosBackupStatus
 
     [Field("When it was last verified with success.")]
     public DateTimeOffset? Verified { get; init; }
+
+    [Field("Complete and Failed, as in a Job, and Progressing until one of them is true.", Key = "type", ItemsMax = 8)]
+    public IReadOnlyList<StatusCondition>? Conditions { get; init; }
 }

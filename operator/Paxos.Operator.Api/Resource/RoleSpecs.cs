@@ -31,7 +31,7 @@ public sealed record AcceptorsSpec : RoleSpec
     [Field("Takes an even number of acceptors, which survives no more failures than one fewer.")]
     public bool AllowEven { get; init; }
 
-    [Field("The disk of each acceptor: its votes. A majority of these disks must never be lost at once.")]
+    [Field("The disk of each acceptor: its votes, and in the layout Combined the store. A majority must never be lost at once.")]
     public AcceptorStorageSpec Storage { get; init; } = new();
 
     [Field("What the operator does when an acceptor's disk or host is lost. For nodes from 0.3.0 on. Not used by Swarm.")]
@@ -63,7 +63,7 @@ public enum DataLossPolicy
 
 public sealed record LearnersSpec : RoleSpec
 {
-    [Field("How many there are. More answer more reads; the leader sends each of them everything.", Minimum = 1, Maximum = 32)]
+    [Field("How many there are. More learners serve more reads; the leader sends each of them everything.", Minimum = 1, Maximum = 32)]
     public int Replicas { get; init; } = 2;
 
     [Field("The disk of each learner: its log and its snapshots. A lost one is filled again by the other learners.")]
@@ -92,7 +92,7 @@ public sealed record ClientsSpec : RoleSpec
     public int Replicas { get; init; } = 2;
 
     [Field(
-        "How long a client node in Kubernetes goes on when it is to end: load balancers hear of its end, too, and send to it until then.",
+        "How long a client node in Kubernetes keeps serving after its pod is deleted, so that load balancers can stop sending to it.",
         Unit = "seconds",
         Minimum = 0,
         Maximum = 300)]
@@ -152,6 +152,12 @@ public abstract record StorageSpec
         Pattern = TextPatterns.HostPattern,
         PatternText = "the name of a storage class")]
     public string? StorageClassName { get; init; }
+
+    [Field(
+        "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep "
+            + "their size where it is not given. For nodes from 0.6.0 on.",
+        Unit = "bytes")]
+    public Quantity? MaxSize { get; init; }
 
     [Field("What becomes of the disks when the resource is deleted. Re-creating the resource finds retained ones again.")]
     public ReclaimPolicy ReclaimPolicy { get; init; } = ReclaimPolicy.Retain;

@@ -46,7 +46,7 @@ public sealed record ConsensusSpec
     public int SnapshotMebibytes { get; init; } = 64;
 
     [Field(
-        "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. It ends sooner at about a third of a "
+        "How large the store may grow before an alarm stops what makes it larger; 0 for no bound. It is limited to about a third of a "
             + "learner's memory.",
         Unit = "MiB",
         Minimum = 0,
@@ -119,14 +119,14 @@ public sealed record GossipSpec
     public int ProbeIntervalMilliseconds { get; init; } = 500;
 
     [Field(
-        "How long a probed node may take to answer before others are asked to try; below the probe interval.",
+        "How long a probed node may take to respond before others are asked to try; below the probe interval.",
         Unit = "milliseconds",
         Minimum = 10,
         Maximum = 5_000)]
     [NodeSetting("gossip-ack-timeout-milliseconds")]
     public int AckTimeoutMilliseconds { get; init; } = 200;
 
-    [Field("How many other nodes are asked to try one that did not answer.", Minimum = 0, Maximum = 16)]
+    [Field("How many other nodes are asked to try one that did not respond.", Minimum = 0, Maximum = 16)]
     [NodeSetting("gossip-indirect-probes")]
     public int IndirectProbes { get; init; } = 2;
 

@@ -28,8 +28,17 @@ public sealed class FieldSchema
         IsOptionalSection = type == FieldType.Section && fallback is null;
         Default = IsOwnRequired || Fields is not null ? null : fallback;
         Values = valueType.IsEnum ? Enum.GetNames(valueType) : field.Values;
-        Pattern = field.Pattern.Length > 0 ? field.Pattern : type == FieldType.Quantity ? Quantity.Pattern : null;
-        PatternText = field.Pattern.Length > 0 ? field.PatternText : type == FieldType.Quantity ? Quantity.PatternText : null;
+        if (field.Pattern.Length > 0)
+        {
+            Pattern = field.Pattern;
+            PatternText = field.PatternText;
+        }
+        else if (type == FieldType.Quantity)
+        {
+            Pattern = Quantity.Pattern;
+            PatternText = Quantity.PatternText;
+        }
+
         pattern = Pattern is null ? null : TextPatterns.ToRegex(Pattern);
     }
 

@@ -19,6 +19,7 @@ public static class ClusterRules
     public static IReadOnlyList<Finding> Check(PaxosCluster cluster)
     {
         var findings = new FindingList();
+        LayoutRules.Check(cluster, findings);
         CheckNumbers(cluster.Spec, findings);
         CheckDurations(cluster.Spec, findings);
         CheckDisks(cluster.Spec, findings);
@@ -77,11 +78,15 @@ public static class ClusterRules
                 "spec.learners.replicas is 1: acceptors forget what it alone holds, and the loss of its disk loses that.");
         }
 
-        if (spec.Consensus.TrimCopies is { } copies && copies > spec.Learners.Replicas)
+        var learners = NodeNames.CountOf(spec, NodeNames.Learner);
+        if (spec.Consensus.TrimCopies is { } copies && copies > learners)
         {
-            findings.AddError("trim-copies", "spec.consensus.trimCopies",
-                $"spec.consensus.trimCopies must be at most spec.learners.replicas, or acceptors never forget and their disks fill. "
-                    + $"They are {copies} and {spec.Learners.Replicas}.", "spec.learners.replicas");
+            findings.AddError(
+                "trim-copies",
+                ("spec.consensus.trimCopies", copies),
+                ($"spec.{NodeNames.HolderOf(spec, NodeNames.Learner)}s.replicas", learners),
+                "must be at most",
+                "or acceptors never forget and their disks fill");
         }
     }
 
@@ -123,6 +128,22 @@ public static class ClusterRules
     {
         CheckDisk("spec.acceptors.storage.size", spec.Acceptors.Storage.Size);
         CheckDisk("spec.learners.storage.size", spec.Learners.Storage.Size);
+        CheckMaximum("spec.acceptors.storage", spec.Acceptors.Storage.Size, spec.Acceptors.Storage.MaxSize);
+        CheckMaximum("spec.learners.storage", spec.Learners.Storage.Size, spec.Learners.Storage.MaxSize);
+
+        void CheckMaximum(string path, Quantity? size, Quantity? most)
+        {
+            if (most?.Value < size?.Value)
+            {
+                findings.AddError("storage-max", ($"{path}.maxSize", most), ($"{path}.size", size), "must be at least", "the first size");
+            }
+            else if (most is not null && !NodeVersion.IsAtLeast(spec.Version, NodeVersion.DiskUsage))
+            {
+                findings.AddWarning("setting-version", $"{path}.maxSize",
+                    $"{path}.maxSize ({most}) has no effect: nodes report their free space from version {NodeVersion.DiskUsage} on, and "
+                        + $"spec.version is {spec.Version}.");
+            }
+        }
 
         void CheckDisk(string path, Quantity? size)
         {
@@ -178,23 +199,24 @@ public static class ClusterRules
     private static void CheckQuota(PaxosCluster cluster, FindingList findings)
     {
         var quota = cluster.Spec.Consensus.QuotaMebibytes;
-        if (cluster.Spec.Learners.Resources.Limits.Memory is not { } limit)
+        var field = NodeMemory.FieldOf(NodeNames.HolderOf(cluster.Spec, NodeNames.Learner));
+        if (NodeNames.SpecOf(cluster.Spec, NodeNames.Learner).Resources.Limits.Memory is not { } limit)
         {
             return;
         }
 
         if (NodeVersion.IsAtLeast(cluster, NodeVersion.MemoryBudget))
         {
-            if (NodeMemory.FindShortfall((long)Math.Min(limit.Value, long.MaxValue), quota) is { } shortfall)
+            if (NodeMemory.FindShortfall((long)Math.Min(limit.Value, long.MaxValue), quota, cluster.Spec) is { } shortfall)
             {
                 findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
-                    $"spec.consensus.quotaMebibytes is {quota} and spec.learners.resources.limits.memory {limit}: {shortfall}");
+                    $"spec.consensus.quotaMebibytes is {quota} and {field} {limit}: {shortfall}");
             }
         }
         else if (quota == 0 || limit.Value < (decimal)MemoryPerStoreMax * quota * (1 << 20))
         {
             findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
-                $"spec.consensus.quotaMebibytes is {quota} and spec.learners.resources.limits.memory {limit}: a learner takes up to "
+                $"spec.consensus.quotaMebibytes is {quota} and {field} {limit}: a learner takes up to "
                     + $"{MemoryPerStoreMax} times its store, so it would be killed before the alarm for space is raised.");
         }
     }

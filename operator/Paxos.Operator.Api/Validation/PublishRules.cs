@@ -18,13 +18,14 @@ internal static class PublishRules
     {
         var publish = cluster.Spec.Publish;
         var nodes = NodeNames.Roles(cluster).Sum(role => role.Replicas);
+        var clients = NodeNames.CountOf(cluster.Spec, NodeNames.Client);
         CheckRange(Web, publish.WebFrom, nodes, findings);
-        CheckRange(Client, publish.ClientFrom, cluster.Spec.Clients.Replicas, findings);
+        CheckRange(Client, publish.ClientFrom, clients, findings);
         if (publish.WebFrom is { } web && publish.ClientFrom is { } client
-            && web < client + cluster.Spec.Clients.Replicas && client < web + nodes)
+            && web < client + clients && client < web + nodes)
         {
             findings.AddError("ports-collide", Client,
-                $"{Client} must leave the pages' ports alone. They are {RangeOf(client, cluster.Spec.Clients.Replicas)} for the "
+                $"{Client} must leave the pages' ports alone. They are {RangeOf(client, clients)} for the "
                     + $"client nodes and {RangeOf(web, nodes)} for the pages ({Web}).",
                 Web);
         }
@@ -50,7 +51,7 @@ internal static class PublishRules
         if (first + count - 1 > PortMax)
         {
             findings.AddError("ports-end", path,
-                $"{path} must leave room for {count} ports up to {PortMax}. It is {first}.");
+                $"{path} must be low enough that none of {count} ports is above {PortMax}. It is {first}.");
         }
 
         foreach (var port in SwarmPorts.Where(port => port >= first && port < first + count))

@@ -37,7 +37,7 @@ internal static class SecurityRules
             CheckRole(role, findings);
         }
 
-        foreach (var user in auth.Users)
+        foreach (var user in auth.PresentUsers)
         {
             CheckUser(user, auth, findings);
         }
@@ -103,12 +103,6 @@ internal static class SecurityRules
         {
             findings.AddError(
                 "auth-lists", Users, $"A role in {Users} must be root or be listed in {Roles}. '{user.Name}' has '{role}'.", Roles);
-        }
-
-        if (user is { PasswordSecret: null, Certificate: false })
-        {
-            findings.AddError(
-                "auth-lists", Users, $"A user in {Users} must have passwordSecret or certificate: true. '{user.Name}' has neither.");
         }
 
         if (user.Certificate && !ObjectName.IsMatch(user.Name))

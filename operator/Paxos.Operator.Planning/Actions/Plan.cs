@@ -19,9 +19,10 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
 
     /// <summary>
     /// Whether there is nothing to do or to wait for. Contested repairs do not count, because they go on for ever. Neither do
-    /// Secrets: a cluster stays ready while its certificates are renewed.
+    /// Secrets and automatic expansions: a cluster stays ready during both.
     /// </summary>
-    public bool IsSettled => Waits.Count == 0 && Actions.All(action => action is WriteSecret || IsContestedRepair(action));
+    public bool IsSettled => Waits.Count == 0
+        && Actions.All(action => action is WriteSecret or { Reason: Reasons.StorageExpanded } || IsContestedRepair(action));
 
     /// <summary>Whether an action repeats a repair that somebody else reverts each time.</summary>
     public static bool IsContestedRepair(PlannedAction action) => action is ApplyObject { Reason: Reasons.FieldHeld };

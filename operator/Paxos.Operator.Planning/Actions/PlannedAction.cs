@@ -25,7 +25,13 @@ public sealed record ApplyObject(IKubernetesObject<V1ObjectMeta> Target, bool Is
 /// <summary>Makes a disk larger by applying its claim with the new size. The storage class may reject that.</summary>
 /// <param name="Target">The claim with its new size.</param>
 public sealed record GrowClaim(V1PersistentVolumeClaim Target, string Reason)
-    : PlannedAction(Reason, Repair.SubjectOf(Target));
+    : PlannedAction(Reason, Repair.SubjectOf(Target))
+{
+    /// <summary>Returns the message for a request that the API server has refused.</summary>
+    public string DescribeRefusal(string cause) =>
+        $"The claim {Target.Metadata.Name} of the storage class '{Target.Spec.StorageClassName}' cannot grow to "
+            + $"{Target.Spec.Resources.Requests["storage"]}: {cause.TrimEnd('.')}. The class needs allowVolumeExpansion: true.";
+}
 
 /// <summary>Deletes an object that the spec does not need any more, if it has not changed.</summary>
 /// <param name="Target">The object as it was read.</param>

@@ -9,6 +9,21 @@ public static class Reasons
     /// <summary>Disks of different clusters are mixed up.</summary>
     public const string ClusterIdMismatch = "ClusterIdMismatch";
 
+    /// <summary>The retained claims are of a cluster with another layout.</summary>
+    public const string LayoutMismatch = "LayoutMismatch";
+
+    /// <summary>Nodes share a host, so that fewer hosts may fail than nodes.</summary>
+    public const string HostShared = "HostShared";
+
+    /// <summary>Nothing has reached the archive for minutes.</summary>
+    public const string ArchiveFailing = "ArchiveFailing";
+
+    /// <summary>The learners run without the archive, whose volume kept them from starting.</summary>
+    public const string ArchiveSuspended = "ArchiveSuspended";
+
+    /// <summary>The store had data before it got this <c>spec.bootstrap</c>.</summary>
+    public const string StoreNotEmpty = "StoreNotEmpty";
+
     /// <summary>The cluster has another number of acceptors than the spec, and cannot change it: it is too old, or not formed.</summary>
     public const string AcceptorsMismatch = "AcceptorsMismatch";
 
@@ -48,6 +63,15 @@ public static class Reasons
     /// <summary>A disk grows or waits for it.</summary>
     public const string StorageGrows = "StorageGrows";
 
+    /// <summary>A volume that is filling up is expanded.</summary>
+    public const string StorageExpanded = "StorageExpanded";
+
+    /// <summary>A volume is filling up, and its storage class does not expand it.</summary>
+    public const string StorageNotExpandable = "StorageNotExpandable";
+
+    /// <summary>A volume is filling up, and has its maximum size.</summary>
+    public const string StorageAtMaximum = "StorageAtMaximum";
+
     public const string PodMissing = "PodMissing";
 
     public const string PodTerminating = "PodTerminating";
@@ -56,7 +80,7 @@ public static class Reasons
 
     public const string PodCrashes = "PodCrashes";
 
-    /// <summary>A node has ended for lack of memory.</summary>
+    /// <summary>A node has exited for lack of memory.</summary>
     public const string OutOfMemory = "OutOfMemory";
 
     /// <summary>Trimming is blocked, and an acceptor's disk is full within a day.</summary>
@@ -188,13 +212,13 @@ public static class Reasons
 
     public const string QuorumLost = "QuorumLost";
 
-    /// <summary>The alarm NOSPACE stands.</summary>
+    /// <summary>The alarm NOSPACE is raised.</summary>
     public const string StoreFull = "StoreFull";
 
-    /// <summary>The alarm CORRUPT stands.</summary>
+    /// <summary>The alarm CORRUPT is raised.</summary>
     public const string StoreCorrupt = "StoreCorrupt";
 
-    /// <summary>A proposer leads, and the store takes no writes for want of another role or of disk space.</summary>
+    /// <summary>A proposer leads, and the store accepts no writes because another role or disk space is missing.</summary>
     public const string NotServing = "NotServing";
 
     public const string NotFormed = "NotFormed";

@@ -127,7 +127,7 @@ internal sealed class Authority
 
     private CertificateState? DescribeGrace()
     {
-        const string Hint = $"{RenewalRequest.Annotation}=drop ends the wait";
+        const string Hint = $"{RenewalRequest.Annotation}=drop skips the wait";
         if ((Next ?? (Previous.Any() ? Current : null)) is { } newest && NoticeUntil(newest) is { } notice)
         {
             return Step($"applications must load ca.crt of Secret/{view.Observed.Secrets.Names.Trust} again before "

@@ -10,12 +10,12 @@ namespace Paxos.Operator.Planning.Issuing;
 internal static class CertificateHealth
 {
     /// <param name="steps">The steps of renewals that are under way.</param>
-    public static CertificateState Judge(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, IEnumerable<CertificateState?> steps)
+    public static CertificateState Evaluate(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, IEnumerable<CertificateState?> steps)
     {
         var changes = steps.Append(FindUnloaded(view, workloads)).OfType<CertificateState>().OrderBy(step => !step.WaitsForNodes).ToList();
         if (FindProblems(view, workloads).FirstOrDefault() is { } problem)
         {
-            // A renewal that is behind may be what ends the problem.
+            // A renewal that is behind may be what solves the problem.
             return problem with { WaitsForNodes = problem.Reason == Reasons.CertificateEnding && changes.Any(step => step.WaitsForNodes) };
         }
 

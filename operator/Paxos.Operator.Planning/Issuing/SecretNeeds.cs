@@ -20,8 +20,8 @@ public static class SecretNeeds
         [
             .. workloads.SelectMany(workload => workload.Wanted.Select(wanted => wanted.Source).Append(workload.Name)),
             .. view.Observed.Objects.OfType<V1StatefulSet>().Select(workload => ClusterSecrets.OfWorkload(workload.Name())),
-            .. auth.Users.Select(user => user.PasswordSecret?.Name),
-            .. auth.Users.Where(user => user.Certificate).Select(user => view.Observed.Secrets.Names.OfUser(user.Name)),
+            .. auth.PresentUsers.Select(user => user.PasswordSecret?.Name),
+            .. auth.Users.Select(user => view.Observed.Secrets.Names.OfUser(user.Name)),
         ];
         return names.OfType<string>().Distinct();
     }

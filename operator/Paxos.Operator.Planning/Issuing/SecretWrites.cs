@@ -25,12 +25,11 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
         }
     }
 
+    public void EnsurePassword(string name, string user) =>
+        Ensure(name, Reasons.PasswordCreated, [new KnownText(ClusterSecrets.UserNameKey, user), KeepOrCreatePassword(name)]);
+
     /// <summary>Keeps the password that the Secret has, whoever has set it.</summary>
-    public void EnsurePassword(string name, string user) => Ensure(name, Reasons.PasswordCreated,
-    [
-        new KnownText(ClusterSecrets.UserNameKey, user),
-        view.Observed.Secrets.Own(name) is { } present && present.Password() is not null
-            ? new KnownText(ClusterSecrets.PasswordKey, present.Text(ClusterSecrets.PasswordKey)!)
-            : new NewPassword(ClusterSecrets.PasswordKey),
-    ]);
+    public SecretPart KeepOrCreatePassword(string name) => view.Observed.Secrets.Own(name) is { } present && present.Password() is not null
+        ? new KnownText(ClusterSecrets.PasswordKey, present.Text(ClusterSecrets.PasswordKey)!)
+        : new NewPassword(ClusterSecrets.PasswordKey);
 }

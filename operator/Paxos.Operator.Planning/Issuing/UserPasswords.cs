@@ -22,15 +22,20 @@ public sealed class UserPasswords
         }
 
         Add(AuthSpec.Root, new SecretKeyReference { Name = secrets.Names.Root }, secrets.Own(secrets.Names.Root));
-        foreach (var user in auth.Users)
+        foreach (var user in auth.PresentUsers)
         {
             if (user.PasswordSecret is { } reference)
             {
                 Add(user.Name, reference, secrets.Given(reference.Name));
             }
+            else if (user.HasPassword)
+            {
+                var generated = secrets.Names.OfUser(user.Name);
+                Add(user.Name, new SecretKeyReference { Name = generated }, secrets.Own(generated));
+            }
             else if (byUser.TryGetValue(AuthSpec.Root, out var root))
             {
-                // The API cannot take a password away. One that only root could work out ends a former one just as well.
+                // The API cannot remove a password, so a former one is replaced by one that only root could compute.
                 byUser[user.Name] = Convert.ToBase64String(
                     HMACSHA256.HashData(Encoding.UTF8.GetBytes(root), Encoding.UTF8.GetBytes(user.Name)));
             }
@@ -42,11 +47,13 @@ public sealed class UserPasswords
 
     public IReadOnlyList<string> Faults => faults;
 
+    internal static bool IsValid(string password) => Encoding.UTF8.GetByteCount(password) is > 0 and <= BytesMax;
+
     private void Add(string user, SecretKeyReference reference, StoredSecret? secret)
     {
         var password = secret?.Password(reference.Key) ?? "";
         var bytes = Encoding.UTF8.GetByteCount(password);
-        if (bytes is > 0 and <= BytesMax)
+        if (IsValid(password))
         {
             byUser[user] = password;
             return;

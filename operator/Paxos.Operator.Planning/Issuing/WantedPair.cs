@@ -20,7 +20,7 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
 
     /// <summary>Returns the pairs for the nodes of one workload.</summary>
     public static IReadOnlyList<WantedPair> For(PaxosCluster cluster, IReadOnlyList<PodIdentity> nodes) =>
-        [.. nodes.Select(node => ForNode(cluster, node)), ForServer(cluster, nodes[0].Role == NodeNames.Client)];
+        [.. nodes.Select(node => ForNode(cluster, node)), ForServer(cluster, nodes[0].Has(NodeNames.Client))];
 
     /// <summary>Returns the pair in <see cref="Source"/>, or else why no node may get it.</summary>
     public (StoredPair? Pair, string? Fault) FindGiven(ObservedSecrets secrets, DateTimeOffset now)
@@ -42,8 +42,8 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
                 + $"{CertificateTimes.Format(validity.NotBefore)} until {CertificateTimes.Format(validity.NotAfter)}.",
             { Profile.Usages: var usages } when !usages.HasFlag(Profile.Usages) =>
                 $"{file} must have the usage {(IsForPeers ? "server and client" : "server")}. It has {usages}.",
-            { Profile.Uris: var uris } when IsForPeers && !uris.Any(Names) =>
-                $"{file} must have the URI {Profile.Uris[0]}. It has {string.Join(", ", uris.Take(3).DefaultIfEmpty("none"))}.",
+            { Profile.Uris: var uris } when IsForPeers && Profile.Uris.FirstOrDefault(needed => !Covers(uris, needed)) is { } missing =>
+                $"{file} must have the URI {missing}. It has {string.Join(", ", uris.Take(3).DefaultIfEmpty("none"))}.",
             _ when IsForPeers && !pair.IsChained => $"{file} must lead to a root CA in ca.crt there. Its issuer is {pair.Facts.Issuer}.",
             _ => null,
         };
@@ -51,11 +51,11 @@ internal sealed record WantedPair(string Name, CertificateProfile Profile, strin
     }
 
     // A star stands for every node of a role.
-    private bool Names(string uri) => uri == Profile.Uris[0] || uri == $"{Profile.Uris[0][..^Name.Length]}*";
+    private bool Covers(IReadOnlyList<string> uris, string needed) => uris.Contains(needed) || uris.Contains($"{needed[..^Name.Length]}*");
 
     private static WantedPair ForNode(PaxosCluster cluster, PodIdentity node)
     {
-        var profile = CertificateProfile.Node(cluster.Metadata.Name, node.Name, node.Role);
+        var profile = CertificateProfile.Node(cluster.Metadata.Name, node.Name, node.Roles);
         return cluster.Spec.Tls.Source == TlsSource.CertManager
             ? new(node.Name, profile, $"{cluster.Metadata.Name}-{node.Name}-issued") { IsRequested = true }
             : new(node.Name, profile, cluster.Spec.Tls.NodesSecret, node.Name);

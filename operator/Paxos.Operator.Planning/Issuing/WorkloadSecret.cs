@@ -62,10 +62,7 @@ internal sealed class WorkloadSecret
         {
             var authority = wanted.IsForPeers ? nodes : clients;
             var isUrgent = IsUrgent(wanted);
-            var next = !isUrgent && !hasTurn ? null
-                : wanted.Source is not null ? Copy(wanted, authority)
-                : isUrgent || NeedsIssue(wanted, authority) ? authority.Issue(wanted.Name, wanted.Profile)
-                : null;
+            var next = isUrgent || hasTurn ? FindReplacement(wanted, authority, isUrgent) : null;
             parts.AddRange(next ?? KnownText.Of(wanted.Name, Present(wanted)));
             isChanged |= next is not null;
             if (!wanted.IsForPeers)
@@ -83,6 +80,16 @@ internal sealed class WorkloadSecret
 
         writes.Ensure(Name, Reasons.CertificateIssued, parts);
         return isChanged;
+    }
+
+    private IReadOnlyList<SecretPart>? FindReplacement(WantedPair wanted, Authority authority, bool isUrgent)
+    {
+        if (wanted.Source is not null)
+        {
+            return Copy(wanted, authority);
+        }
+
+        return isUrgent || NeedsIssue(wanted, authority) ? authority.Issue(wanted.Name, wanted.Profile) : null;
     }
 
     private bool IsUrgent(WantedPair wanted) => Present(wanted) is not { } pair

@@ -48,7 +48,7 @@ public sealed record AcceptorLayout
         : Members.Where(member => AcceptorNumbers.PlaceOf(member) == AcceptorNumbers.PlaceOf(number)).Cast<int?>().FirstOrDefault();
 
     /// <summary>
-    /// Returns the acceptors through which a new pod finds the cluster. Only those that join are told of each other: a node without a disk
+    /// Returns the acceptors through which a new pod finds the cluster. Only those that join list each other: a node without a disk
     /// waits for a majority of its seeds to vote.
     /// </summary>
     public IReadOnlyList<int> SeedsOf(PodIdentity identity) =>

@@ -6,6 +6,9 @@ namespace Paxos.Operator.Planning.Objects;
 /// <summary>The CronJob that verifies a cluster's archive. It notes its result there, and the learners report that.</summary>
 public static class ArchiveDrill
 {
+    /// <summary>Runs do not overlap, so one that hangs, or whose sidecar never exits, would block all later ones.</summary>
+    private const int DeadlineSeconds = 6 * 3_600;
+
     public static string NameOf(PaxosCluster cluster) => $"{cluster.Metadata.Name}-verify";
 
     /// <returns>Null if there is to be none.</returns>
@@ -17,12 +20,22 @@ public static class ArchiveDrill
             Metadata = ObjectMetadata.Owned(cluster, NameOf(cluster)),
             Spec = new V1CronJobSpec
             {
-                Schedule = schedule,
+                Schedule = WithSundayAsZero(schedule),
                 ConcurrencyPolicy = "Forbid",
                 SuccessfulJobsHistoryLimit = 1,
-
-                // The pods lack the cluster's labels, or they would count as its nodes.
-                JobTemplate = new() { Spec = new() { BackoffLimit = 1, Template = new() { Spec = NodePod.Drill(cluster, clusterId) } } },
+                JobTemplate = new()
+                {
+                    Metadata = new() { Labels = new Dictionary<string, string> { [ObjectMetadata.VerifiesLabel] = cluster.Metadata.Name } },
+                    Spec = new()
+                    {
+                        BackoffLimit = 1,
+                        ActiveDeadlineSeconds = DeadlineSeconds,
+                        Template = NodePod.Verification(cluster, clusterId),
+                    },
+                },
             },
         });
+
+    // crontab also takes 7 for Sunday, and Kubernetes does not.
+    private static string WithSundayAsZero(string schedule) => schedule is [.., ' ' or ',', '7'] ? $"{schedule[..^1]}0" : schedule;
 }

@@ -15,7 +15,7 @@ internal static class Claims
     /// <param name="clusterId">The cluster's id; null before the cluster is formed.</param>
     public static V1PersistentVolumeClaim Build(PaxosCluster cluster, PodIdentity identity, string? clusterId, AcceptorLayout layout)
     {
-        StorageSpec storage = identity.IsAcceptor ? cluster.Spec.Acceptors.Storage : cluster.Spec.Learners.Storage;
+        var storage = StorageOf(cluster, identity);
         var metadata = ObjectMetadata.Retained(cluster, identity.Claim!, identity.Role, identity.Name);
         metadata.OwnerReferences = storage.ReclaimPolicy == ReclaimPolicy.Delete ? ObjectMetadata.OwnersOf(cluster) : null;
         if (clusterId is not null)
@@ -26,6 +26,11 @@ internal static class Claims
         if (identity.IsAcceptor)
         {
             metadata.Annotations[ObjectMetadata.AcceptorsAnnotation] = layout.Founders.ToString(CultureInfo.InvariantCulture);
+        }
+
+        if (cluster.Spec.IsCombined)
+        {
+            metadata.Annotations[ObjectMetadata.LayoutAnnotation] = nameof(NodeLayout.Combined);
         }
 
         if (identity.IsAcceptor && layout.Epoch > 0)
@@ -48,15 +53,20 @@ internal static class Claims
         };
     }
 
-    /// <summary>Returns an acceptor's claim with the label that it is not needed. It keeps its size and follows no further epoch.</summary>
+    /// <summary>Returns a claim with the label that it is not needed. It keeps its size and follows no further epoch.</summary>
     public static V1PersistentVolumeClaim BuildRetired(
         PaxosCluster cluster, PodIdentity identity, string? clusterId, AcceptorLayout layout, V1PersistentVolumeClaim present)
     {
         var claim = Build(cluster, identity, clusterId, layout with { Epoch = 0 });
         claim.Metadata.Labels[ObjectMetadata.RetiredLabel] = "true";
-        claim.Spec = BuildSpec(present.Spec.Resources.Requests["storage"].ToString(), present.Spec.StorageClassName);
+        claim.Spec = BuildSpec(RequestOf(present).ToString(), present.Spec.StorageClassName);
         return ObjectJson.WithHash(claim);
     }
+
+    public static StorageSpec StorageOf(PaxosCluster cluster, PodIdentity identity) =>
+        identity.IsAcceptor ? cluster.Spec.Acceptors.Storage : cluster.Spec.Learners.Storage;
+
+    public static ResourceQuantity RequestOf(V1PersistentVolumeClaim claim) => claim.Spec.Resources.Requests["storage"];
 
     public static Quantity SizeOf(PaxosCluster cluster, PodIdentity identity) => identity.IsAcceptor
         ? cluster.Spec.Acceptors.Storage.Size ?? throw new ArgumentException("spec.acceptors.storage.size is missing.", nameof(cluster))

@@ -13,8 +13,6 @@ namespace Paxos.Operator.Planning.Objects;
 /// </summary>
 public static class DesiredObjects
 {
-    private static readonly string[] SharedRoles = [NodeNames.Proposer, NodeNames.Learner, NodeNames.Client];
-
     /// <summary>Returns the objects in the order in which they are applied. An object comes after those that it refers to.</summary>
     /// <param name="cluster">A valid resource.</param>
     /// <param name="clusterId">The cluster's id; null before the cluster is formed.</param>
@@ -27,8 +25,10 @@ public static class DesiredObjects
         layout ??= AcceptorLayout.ForNew(cluster);
         var stage = tls ?? (cluster.Spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None);
         var objects = new List<IKubernetesObject<V1ObjectMeta>>(ServiceAccounts.Build(cluster));
+        var shared = NodeNames.Roles(cluster).Where(nodes => nodes.Role != NodeNames.Acceptor).ToList();
         objects.AddRange(layout.All
-            .Concat(PodIdentity.ForRole(cluster, NodeNames.Learner, cluster.Spec.Learners.Replicas))
+            .Concat(shared.SelectMany(nodes => PodIdentity.ForRole(cluster, nodes.Role, nodes.Replicas)))
+            .Where(identity => identity.HasDisk)
             .Select(identity => Claims.Build(cluster, identity, clusterId, layout)));
         objects.Add(Services.Peers(cluster));
         objects.Add(Services.Client(cluster));
@@ -43,11 +43,13 @@ public static class DesiredObjects
             objects.Add(budget);
         }
 
-        objects.AddRange(SharedRoles.Select(role => DisruptionBudgets.Shared(cluster, role, layout)));
+        objects.AddRange(shared.Select(nodes => DisruptionBudgets.Shared(cluster, nodes.Role, layout)));
         objects.AddRange(layout.All.Select(identity => Workloads.Acceptor(cluster, identity, layout, stage)));
-        objects.Add(Workloads.Shared(cluster, NodeNames.Proposer, cluster.Spec.Proposers.Replicas, layout, stage));
-        objects.Add(Workloads.Shared(cluster, NodeNames.Learner, learners ?? cluster.Spec.Learners.Replicas, layout, stage));
-        objects.Add(Workloads.Shared(cluster, NodeNames.Client, cluster.Spec.Clients.Replicas, layout, stage));
+        foreach (var (role, replicas) in shared)
+        {
+            objects.Add(Workloads.Shared(cluster, role, role == NodeNames.Learner ? learners ?? replicas : replicas, layout, stage));
+        }
+
         return objects.ConvertAll(ObjectJson.WithHash);
     }
 

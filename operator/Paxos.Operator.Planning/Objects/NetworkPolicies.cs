@@ -33,7 +33,7 @@ internal static class NetworkPolicies
     public static V1NetworkPolicy Clients(PaxosCluster cluster) => Build(
         cluster,
         ObjectNames.ForRole(cluster, NodeNames.Client),
-        ObjectMetadata.Selector(cluster, NodeNames.Client),
+        ObjectMetadata.Selector(cluster, NodeNames.HolderOf(cluster.Spec, NodeNames.Client)),
         new V1NetworkPolicyIngressRule { Ports = [Port(NodeImage.ClientPort)] });
 
     private static V1NetworkPolicyPeer Operator => new()

@@ -33,7 +33,7 @@ internal static class NodeEnvironment
         // The names are relative, because the cluster's domain need not be cluster.local.
         var domain = ObjectNames.PeerService(cluster);
         var host = $"$({PodName}).{domain}";
-        if (identity.Role == NodeNames.Client && !isForHash)
+        if (identity.Has(NodeNames.Client) && !isForHash)
         {
             // Applications in any namespace get this name from etcd's member list, and the server's certificate covers it.
             variables.Add(Field(PodNamespace, "metadata.namespace"));

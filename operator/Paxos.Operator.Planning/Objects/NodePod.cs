@@ -15,7 +15,7 @@ internal static class NodePod
 
     /// <summary>
     /// After this time the kubelet kills a stopping node. The node needs less: up to two seconds each for open requests and for the
-    /// transfer of its leadership, and a moment for its disk.
+    /// transfer of its leadership, and a little for its disk.
     /// </summary>
     private const int StopSeconds = 20;
 
@@ -34,7 +34,63 @@ internal static class NodePod
     /// <param name="identity">An acceptor, or any node of another role, because all of its nodes share a template.</param>
     public static V1PodTemplateSpec Template(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls)
     {
-        var extras = new PodExtras(cluster.Spec.PodTemplate, NodeNames.SpecOf(cluster.Spec, identity.Role).PodTemplate);
+        // The hash leaves out what only matters to new pods, so that a change of that restarts none.
+        var hash = ObjectJson.Hash(ObjectJson.Serialize(BuildTemplate(cluster, identity, layout, tls, isForHash: true)));
+        var template = BuildTemplate(cluster, identity, layout, tls, isForHash: false);
+        template.Metadata.Annotations[ObjectMetadata.TemplateHash] = hash;
+
+        // A node reads its memory limit only when it starts.
+        template.Spec.Containers[0].ResizePolicy = [new() { ResourceName = "memory", RestartPolicy = "RestartContainer" }];
+        var seeds = layout.SeedsOf(identity);
+        if (!seeds.SequenceEqual(AcceptorNumbers.First(layout.Founders)))
+        {
+            template.Metadata.Annotations[ObjectMetadata.SeedsAnnotation] = AcceptorNumbers.Format(seeds);
+        }
+
+        if (identity.ClaimGeneration > 1)
+        {
+            template.Metadata.Annotations[ObjectMetadata.ClaimAnnotation] = identity.Claim;
+        }
+
+        if (identity is { IsAcceptor: true, Host: null } && layout.PredecessorOf(identity.Number) is not null)
+        {
+            PodPlacement.RequireOwnHost(cluster, template.Spec.Affinity.PodAntiAffinity);
+        }
+
+        return template;
+    }
+
+    /// <summary>A pod that verifies the archive. It is a learner's without disk and ports, because it holds the same store.</summary>
+    public static V1PodTemplateSpec Verification(PaxosCluster cluster, string clusterId)
+    {
+        var extras = ExtrasOf(cluster, NodeNames.Learner);
+        var pod = Pod(cluster, new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, 1), extras);
+        pod.RestartPolicy = "Never";
+        pod.TopologySpreadConstraints = null;
+        var container = pod.Containers[0];
+        container.Ports = null;
+        container.StartupProbe = null;
+        container.LivenessProbe = null;
+        container.ReadinessProbe = null;
+        container.Args = ["--verify-archive", "--cluster-id", clusterId];
+        container.VolumeMounts = [.. container.VolumeMounts.Where(mount => mount.Name != DataVolume)];
+        container.Env = [.. PodArchive.AddTo(pod, cluster.Spec with { Bootstrap = null }, areSecretsOptional: true), .. extras.Env];
+
+        // The store's large values wait in temporary files while it is replayed.
+        pod.Volumes.Single(volume => volume.Name == TemporaryVolume).EmptyDir.SizeLimit = null;
+
+        // Without the cluster's own labels, or it would count as a node.
+        var labels = ClusterLabels.Merge(extras.Labels, [new(ObjectMetadata.VerifiesLabel, cluster.Metadata.Name)]);
+        return new() { Metadata = new() { Labels = labels, Annotations = extras.Annotations.ToDictionary() }, Spec = pod };
+    }
+
+    private static PodExtras ExtrasOf(PaxosCluster cluster, string role) =>
+        new(cluster.Spec.PodTemplate, NodeNames.SpecOf(cluster.Spec, role).PodTemplate);
+
+    private static V1PodTemplateSpec BuildTemplate(
+        PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls, bool isForHash)
+    {
+        var extras = ExtrasOf(cluster, identity.Role);
         var labels = ObjectMetadata.Labels(cluster, identity.Role, identity.IsAcceptor ? identity.Name : null);
         labels[ClusterLabels.Version] = cluster.Spec.Version;
         var pod = Pod(cluster, identity, extras);
@@ -50,55 +106,23 @@ internal static class NodePod
         template.Metadata.Annotations.TryAdd(
             SafeToEvictAnnotation,
             string.Join(',', pod.Volumes.Where(volume => volume.EmptyDir is not null).Select(volume => volume.Name)));
-
         ServiceAccounts.AddTo(template, cluster, identity.Role);
         PodTls.AddTo(template, identity, tls);
-        var archive = identity.Role == NodeNames.Learner ? PodArchive.AddTo(pod, cluster.Spec) : [];
-        List<V1EnvVar> further = [.. PodTls.Variables(cluster, identity, tls), .. archive, .. extras.Env];
-        // The hash is that of the template with which the cluster was formed. What follows it only matters to new pods, and restarts none.
-        var founders = AcceptorNumbers.First(layout.Founders);
-        var seeds = layout.SeedsOf(identity);
-        pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, layout, isForHash: true), .. further];
-        template.Metadata.Annotations[ObjectMetadata.TemplateHash] = ObjectJson.Hash(ObjectJson.Serialize(template));
-        pod.Containers[0].Env = [.. NodeEnvironment.Build(cluster, identity, layout, isForHash: false), .. further];
-        if (!seeds.SequenceEqual(founders))
-        {
-            template.Metadata.Annotations[ObjectMetadata.SeedsAnnotation] = AcceptorNumbers.Format(seeds);
-        }
 
-        if (identity.ClaimGeneration > 1)
+        // The source of a finished restore may be deleted, so new pods must not depend on it.
+        var archives = cluster.Spec with
         {
-            template.Metadata.Annotations[ObjectMetadata.ClaimAnnotation] = identity.Claim;
-        }
-
-        if (identity is { IsAcceptor: true, Host: null } && layout.PredecessorOf(identity.Number) is not null)
-        {
-            PodPlacement.RequireOwnHost(cluster, pod.Affinity.PodAntiAffinity);
-        }
-
+            Bootstrap = isForHash || cluster.Status.Restore?.FinishedAt is null ? cluster.Spec.Bootstrap : null,
+            Backup = cluster.Status.Backup?.SuspendedSince is null ? cluster.Spec.Backup : null,
+        };
+        pod.Containers[0].Env =
+        [
+            .. NodeEnvironment.Build(cluster, identity, layout, isForHash),
+            .. PodTls.Variables(cluster, identity, tls),
+            .. identity.Has(NodeNames.Learner) ? PodArchive.AddTo(pod, archives, areSecretsOptional: !isForHash) : [],
+            .. extras.Env,
+        ];
         return template;
-    }
-
-    /// <summary>A pod that verifies the archive. It is a learner's without disk and ports, because it holds the same store.</summary>
-    public static V1PodSpec Drill(PaxosCluster cluster, string clusterId)
-    {
-        var extras = new PodExtras(cluster.Spec.PodTemplate, cluster.Spec.Learners.PodTemplate);
-        var pod = Pod(cluster, new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, 1), extras);
-        var container = pod.Containers[0];
-        pod.RestartPolicy = "Never";
-        pod.Affinity = null;
-        pod.TopologySpreadConstraints = null;
-        container.Ports = null;
-        container.StartupProbe = null;
-        container.LivenessProbe = null;
-        container.ReadinessProbe = null;
-        container.Args = ["--verify-archive", "--cluster-id", clusterId];
-        container.VolumeMounts = [.. container.VolumeMounts.Where(mount => mount.Name != DataVolume)];
-        container.Env = [.. PodArchive.AddTo(pod, cluster.Spec with { Bootstrap = null }), .. extras.Env];
-
-        // The store's large values wait in temporary files while it is replayed.
-        pod.Volumes.Single(volume => volume.Name == TemporaryVolume).EmptyDir.SizeLimit = null;
-        return pod;
     }
 
     private static V1PodSpec Pod(PaxosCluster cluster, PodIdentity identity, PodExtras extras) => new()
@@ -136,7 +160,7 @@ internal static class NodePod
     }
 
     private static int StopDelayOf(PaxosCluster cluster, PodIdentity identity) =>
-        identity.Role == NodeNames.Client ? cluster.Spec.Clients.StopDelaySeconds : 0;
+        identity.Has(NodeNames.Client) ? cluster.Spec.Clients.StopDelaySeconds : 0;
 
     private static V1Container BuildContainer(PaxosCluster cluster, PodIdentity identity, PodExtras extras) => new()
     {
@@ -171,7 +195,7 @@ internal static class NodePod
     private static List<V1ContainerPort> Ports(PodIdentity identity)
     {
         List<V1ContainerPort> ports = [Port(WebPort, NodeImage.WebPort), Port("peer", NodeImage.PeerPort)];
-        return identity.Role == NodeNames.Client ? [.. ports, Port("client", NodeImage.ClientPort)] : ports;
+        return identity.Has(NodeNames.Client) ? [.. ports, Port("client", NodeImage.ClientPort)] : ports;
 
         static V1ContainerPort Port(string name, int number) => new() { Name = name, ContainerPort = number, Protocol = "TCP" };
     }

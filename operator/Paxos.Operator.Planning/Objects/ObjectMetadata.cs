@@ -29,6 +29,12 @@ public static class ObjectMetadata
     /// <summary>The annotation that a user sets to <c>true</c> on a claim to move its acceptor to another host.</summary>
     public const string MoveAnnotation = $"{ClusterLabels.Prefix}move";
 
+    /// <summary>The annotation of claims with the layout of their cluster; absent for the layout Separate.</summary>
+    public const string LayoutAnnotation = $"{ClusterLabels.Prefix}layout";
+
+    /// <summary>The label with the cluster's name on the Jobs and pods that verify its archive.</summary>
+    public const string VerifiesLabel = $"{ClusterLabels.Prefix}verifies";
+
     /// <summary>The label of claims that the cluster does not need any more.</summary>
     public const string RetiredLabel = $"{ClusterLabels.Prefix}retired";
 
@@ -136,6 +142,7 @@ public static class ObjectNames
     public static string ForRole(PaxosCluster cluster, string role) => $"{cluster.Metadata.Name}-{role}";
 
     /// <summary>Returns the address for applications in Kubernetes.</summary>
-    public static string ClientEndpoint(PaxosCluster cluster) =>
-        $"{ClientService(cluster)}.{cluster.Metadata.Namespace ?? "default"}.svc:{NodeImage.ClientPort}";
+    public static string ClientEndpoint(PaxosCluster cluster) => $"{ClientHost(cluster)}:{NodeImage.ClientPort}";
+
+    public static string ClientHost(PaxosCluster cluster) => $"{ClientService(cluster)}.{cluster.Metadata.Namespace ?? "default"}.svc";
 }

@@ -12,7 +12,8 @@ internal static class PodArchive
     private const int FileMode = 0b100_100_000;
 
     /// <summary>Adds volumes and mounts, and returns the variables that name them.</summary>
-    public static IEnumerable<V1EnvVar> AddTo(V1PodSpec pod, ClusterSpec spec)
+    /// <param name="areSecretsOptional">Whether the pod starts without them. A learner then serves, and reports the missing file.</param>
+    public static IEnumerable<V1EnvVar> AddTo(V1PodSpec pod, ClusterSpec spec, bool areSecretsOptional)
     {
         foreach (var secret in NodeArchive.SecretsOf(spec))
         {
@@ -20,6 +21,7 @@ internal static class PodArchive
             var source = new V1SecretProjection
             {
                 Name = secret.Name,
+                Optional = areSecretsOptional ? true : null,
                 Items = secret.Entry == ClusterSecrets.AuthorityKey ? [new() { Key = secret.Entry, Path = secret.Entry }] : null,
             };
             var files = new V1ProjectedVolumeSource { DefaultMode = FileMode, Sources = [new() { Secret = source }] };

@@ -8,9 +8,14 @@ namespace Paxos.Operator.Planning.Objects;
 /// and changed by itself. The nodes of another role share one. Its pods are numbered from 1, like nodes.
 /// </summary>
 /// <param name="Cluster">The name of the resource.</param>
+/// <param name="Role">The role that the node is named for. <see cref="Roles"/> has all of its roles.</param>
 /// <param name="Number">The node's number in its role, from 1.</param>
 public sealed record PodIdentity(string Cluster, string Role, int Number)
 {
+    public NodeLayout? Layout { get; init; }
+
+    public IReadOnlyList<string> Roles => NodeNames.RolesOf(Layout, Role);
+
     /// <summary>Counts the disks of an acceptor. Each has a claim with a name of its own, so that an old disk is not used again.</summary>
     public int ClaimGeneration { get; init; } = 1;
 
@@ -40,7 +45,12 @@ public sealed record PodIdentity(string Cluster, string Role, int Number)
         _ => null,
     };
 
+    public bool Has(string role) => Roles.Contains(role);
+
+    public static PodIdentity Of(PaxosCluster cluster, string role, int number) =>
+        new(cluster.Metadata.Name, role, number) { Layout = cluster.Spec.Layout };
+
     /// <summary>Returns the first nodes of a role.</summary>
     public static IEnumerable<PodIdentity> ForRole(PaxosCluster cluster, string role, int replicas) =>
-        Enumerable.Range(1, replicas).Select(number => new PodIdentity(cluster.Metadata.Name, role, number));
+        Enumerable.Range(1, replicas).Select(number => Of(cluster, role, number));
 }

@@ -61,7 +61,8 @@ public static class PodTls
     {
         const string Folder = NodeImage.TlsFolder;
         var node = NodeEnvironment.NameOf(identity);
-        var isClient = identity.Role == NodeNames.Client;
+        var isClient = identity.Has(NodeNames.Client);
+        var plainPorts = isClient && cluster.Spec.Tls.Clients == ClientTls.Optional ? "client" : null;
         (string Name, string? Value)[] settings =
         [
             ("cluster-name", cluster.Metadata.Name),
@@ -74,9 +75,7 @@ public static class PodTls
             ("web-password-file", $"{Folder}/{ClusterSecrets.PasswordKey}"),
             ("client-cert-auth", isClient ? "true" : null),
             ("client-cert-optional", isClient ? "true" : null),
-            ("allow-plain", stage == TlsStage.Moving ? "client,peer,web"
-                : isClient && cluster.Spec.Tls.Clients == ClientTls.Optional ? "client"
-                : null),
+            ("allow-plain", stage == TlsStage.Moving ? "client,peer,web" : plainPorts),
         ];
         return settings.Where(setting => stage != TlsStage.None && setting.Value is not null)
             .Select(setting => new V1EnvVar { Name = NodeImage.VariableOf(setting.Name), Value = setting.Value });

@@ -11,8 +11,8 @@ internal static class ServiceAccounts
     private const string HashAnnotation = $"{ClusterLabels.Prefix}account-hash";
 
     public static string NameOf(PaxosCluster cluster, string role) =>
-        role == NodeNames.Learner && cluster.Spec.Learners.ServiceAccount is { } own
-            ? own.Name ?? $"{cluster.Metadata.Name}-{role}"
+        IsLearner(cluster, role) && cluster.Spec.Learners.ServiceAccount is { } own
+            ? own.Name ?? $"{cluster.Metadata.Name}-{NodeNames.Learner}"
             : ObjectNames.ServiceAccount(cluster);
 
     public static IEnumerable<V1ServiceAccount> Build(PaxosCluster cluster)
@@ -29,12 +29,15 @@ internal static class ServiceAccounts
     /// <summary>A cloud reads the account's annotations only when a pod is created, so a change of them must replace the pods.</summary>
     public static void AddTo(V1PodTemplateSpec template, PaxosCluster cluster, string role)
     {
-        if (role == NodeNames.Learner && cluster.Spec.Learners.ServiceAccount is { Annotations.Count: > 0 } own)
+        if (IsLearner(cluster, role) && cluster.Spec.Learners.ServiceAccount is { Annotations.Count: > 0 } own)
         {
             var annotated = new V1ServiceAccount { Metadata = new() { Annotations = Sorted(own) } };
             template.Metadata.Annotations[HashAnnotation] = ObjectJson.Hash(ObjectJson.Serialize(annotated));
         }
     }
+
+    private static bool IsLearner(PaxosCluster cluster, string role) =>
+        NodeNames.RolesOf(cluster.Spec.Layout, role).Contains(NodeNames.Learner);
 
     private static Dictionary<string, string> Sorted(ServiceAccountSpec account) =>
         account.Annotations.OrderBy(pair => pair.Key, StringComparer.Ordinal).ToDictionary();

@@ -48,7 +48,7 @@ internal static class Services
                 ExternalTrafficPolicy = service.ExternalTrafficPolicy?.ToString(),
                 IpFamilyPolicy = cluster.Spec.Network.IpFamilyPolicy?.ToString(),
                 IpFamilies = FamiliesOf(cluster),
-                Selector = ObjectMetadata.Selector(cluster, NodeNames.Client),
+                Selector = ObjectMetadata.Selector(cluster, NodeNames.HolderOf(cluster.Spec, NodeNames.Client)),
                 Ports = [Port("client", NodeImage.ClientPort)],
             },
         };
@@ -57,5 +57,7 @@ internal static class Services
     private static List<string>? FamiliesOf(PaxosCluster cluster) =>
         cluster.Spec.Network.IpFamilies.Count == 0 ? null : [.. cluster.Spec.Network.IpFamilies];
 
-    private static V1ServicePort Port(string name, int port) => new() { Name = name, Port = port, TargetPort = name, Protocol = "TCP" };
+    // Each port may speak TLS, and is called by pod address. A mesh such as Istio would route HTTP by host name, and find no route.
+    private static V1ServicePort Port(string name, int port) =>
+        new() { Name = name, Port = port, TargetPort = name, Protocol = "TCP", AppProtocol = "tcp" };
 }

@@ -6,7 +6,7 @@ using Paxos.Operator.Planning.Objects;
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>
-/// Who the acceptors are, and who they should be. The first comes from the leader, or from the claims while none answers. The second
+/// Who the acceptors are, and who they should be. The first comes from the leader, or from the claims while none responds. The second
 /// follows from the spec, from requests to move and from lost hosts.
 /// </summary>
 internal sealed class AcceptorMembership
@@ -23,7 +23,7 @@ internal sealed class AcceptorMembership
         this.observed = observed;
         this.now = now;
         Hosts = new LostHosts(cluster, observed, now);
-        Objects = new AcceptorObjects(cluster.Metadata.Name, observed);
+        Objects = new AcceptorObjects(cluster, observed);
         var recorded = Objects.Claims.MaxBy(claim => claim.Epoch);
         var newest = observed.Reports.Where(report => report.KnownCluster == clusterId).Max(report => (long?)report.Epoch) ?? 0;
         Report = observed.Acceptors is { } said && said.ClusterId == clusterId && said.Epoch >= Math.Max(newest, recorded?.Epoch ?? 0)
@@ -34,7 +34,7 @@ internal sealed class AcceptorMembership
         OlderNodes = [.. observed.Reports.Where(report => !NodeVersion.CanReconfigure(report.Version)).Select(it => it.Name).Order()];
         CanChange = isJoinOnly && OlderNodes.Count == 0;
 
-        // Pods that exist may form the cluster at any moment, so from then on another number is a change like any other.
+        // Pods that exist may form the cluster at any time, so from then on another number is a change like any other.
         var founders = Objects.Claims.Where(claim => claim.HasClusterId || Objects.Deployed.Contains(claim.Identity.Number))
             .Select(claim => claim.Founders).FirstOrDefault(count => count is not null) ?? cluster.Spec.Acceptors.Replicas;
         (var epoch, members) = Report is { HasStarted: true }
@@ -62,7 +62,7 @@ internal sealed class AcceptorMembership
 
     public AcceptorLayout Layout { get; }
 
-    /// <summary>What the leader says; null if none answers, or a newer epoch is known than the one that it reports.</summary>
+    /// <summary>What the leader says; null if none responds, or a newer epoch is known than the one that it reports.</summary>
     public AcceptorsReport? Report { get; }
 
     /// <summary>The running nodes whose version knows no changes.</summary>

@@ -1,6 +1,7 @@
 using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
@@ -8,10 +9,10 @@ namespace Paxos.Operator.Planning.Observing;
 /// <summary>The existing objects of present and former acceptors, by their numbers.</summary>
 internal sealed class AcceptorObjects
 {
-    private readonly string cluster;
+    private readonly PaxosCluster cluster;
     private readonly ObservedState observed;
 
-    public AcceptorObjects(string cluster, ObservedState observed)
+    public AcceptorObjects(PaxosCluster cluster, ObservedState observed)
     {
         this.cluster = cluster;
         this.observed = observed;
@@ -57,7 +58,7 @@ internal sealed class AcceptorObjects
             : newest.Identity with { ReplacedDisk = newest.Claim.GetAnnotation(ObjectMetadata.ReplacesAnnotation) };
     }
 
-    public PodIdentity IdentityOf(int number) => new(cluster, NodeNames.Acceptor, number);
+    public PodIdentity IdentityOf(int number) => PodIdentity.Of(cluster, NodeNames.Acceptor, number);
 
     private int? GenerationOf(int number, string? claim) => AcceptorNumbers.ParseAfter($"{IdentityOf(number).Workload}-g", claim);
 }

@@ -4,7 +4,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// <param name="Epoch">The newest epoch that is decided.</param>
 /// <param name="Names">Its acceptors.</param>
 /// <param name="WaitsFor">What the next step waits for, for people; empty if there is none to take.</param>
-/// <param name="Disks">Every disk that is needed, and every other one that answers. A name may have two.</param>
+/// <param name="Disks">Every disk that is needed, and every other one that responds. A name may have two.</param>
 public sealed record AcceptorsReport(
     string ClusterId, long Epoch, IReadOnlyList<string> Names, ChangePhase Phase, string WaitsFor, IReadOnlyList<ReportedDisk> Disks)
 {

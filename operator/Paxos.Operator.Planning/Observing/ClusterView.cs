@@ -19,9 +19,12 @@ public sealed class ClusterView
         Now = now;
         ClusterIds = IdsOf(cluster, observed);
         Membership = new AcceptorMembership(cluster, observed, ClusterId, now);
-        Learners = LearnerScaling.Decide(cluster, observed, Membership);
+        Learners = LearnerScaling.Decide(cluster, observed, Membership, now);
         TlsStage = TlsMove.Decide(cluster, observed);
-        Desired = DesiredObjects.Build(cluster, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);
+        Restore = RestoreProgress.Follow(cluster, observed, isFormed: cluster.Status.Initialized == true || ClusterIds.Count > 0, now);
+        ArchiveSuspendedSince = ArchiveSuspension.Decide(cluster, observed, now);
+        var status = cluster.Status with { Restore = Restore, Backup = new() { SuspendedSince = ArchiveSuspendedSince } };
+        Desired = DesiredObjects.Build(cluster with { Status = status }, ClusterId, Learners.Replicas, Membership.Layout, TlsStage);
         Nodes = Join();
         Leader = FindLeader();
     }
@@ -43,6 +46,10 @@ public sealed class ClusterView
     public string? ClusterId => ClusterIds is [var id] ? id : null;
 
     internal AcceptorMembership Membership { get; }
+
+    internal RestoreStatus? Restore { get; }
+
+    internal DateTimeOffset? ArchiveSuspendedSince { get; }
 
     /// <summary>The number of learners for now.</summary>
     public LearnerScaling Learners { get; }
@@ -88,7 +95,8 @@ public sealed class ClusterView
     /// <summary>Whether there may be votes: the cluster is formed, or an acceptor runs that does not respond.</summary>
     public bool MayBeFormed => IsFormed || Acceptors.Any(node => node is { IsRunning: true, IsResponding: false });
 
-    public IEnumerable<NodeView> OfRole(string role) => Nodes.Where(node => node.Identity.Role == role);
+    /// <summary>Returns the nodes that have a role, alone or among others.</summary>
+    public IEnumerable<NodeView> OfRole(string role) => Nodes.Where(node => node.Identity.Has(role));
 
     /// <summary>Returns the existing StatefulSet of a node; null if there is none.</summary>
     public V1StatefulSet? WorkloadOf(NodeView node) => Observed.Find<V1StatefulSet>(node.Identity.Workload);
@@ -96,8 +104,7 @@ public sealed class ClusterView
     /// <summary>
     /// When the cluster stopped being ready, according to its status. It is the start of every problem without a time of its own.
     /// </summary>
-    public DateTimeOffset UnreadySince => Cluster.Status.Conditions
-        .FirstOrDefault(condition => condition is { Type: "Ready", Status: not "True" })?.LastTransitionTime ?? Now;
+    public DateTimeOffset UnreadySince => Cluster.Status.FindUnreadySince() ?? Now;
 
     /// <summary>
     /// Returns when a node stopped being ready. The last transition of a ready pod may be days ago, and the cluster's may be the start of a
@@ -161,8 +168,9 @@ public sealed class ClusterView
         };
     }
 
+    // A pod that is being deleted still leads during its stop delay.
     private NodeView? FindLeader() =>
-        NodeReport.FindLeader(OfRole(NodeNames.Proposer).Where(node => node.IsRunning).Select(node => node.Report)) is { } leader
+        NodeReport.FindLeader(OfRole(NodeNames.Proposer).Where(node => node.Pod is not null).Select(node => node.Report)) is { } leader
             ? Nodes.First(node => node.Identity.Name == leader.Name)
             : null;
 }

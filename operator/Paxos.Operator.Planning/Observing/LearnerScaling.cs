@@ -16,9 +16,10 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
     /// <summary>The learners that have no host, and for each of which there is one more than in the spec.</summary>
     public IReadOnlyList<string> Stranded { get; private init; } = [];
 
-    internal static LearnerScaling Decide(PaxosCluster cluster, ObservedState observed, AcceptorMembership acceptors)
+    internal static LearnerScaling Decide(PaxosCluster cluster, ObservedState observed, AcceptorMembership acceptors, DateTimeOffset now)
     {
-        var listed = cluster.Spec.Learners.Replicas;
+        // Learners that are acceptors too join and leave with those, so none is listed here.
+        var listed = NodeNames.Roles(cluster).FirstOrDefault(nodes => nodes.Role == NodeNames.Learner).Replicas;
         var workload = new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, 1).Workload;
         var current = observed.Find<V1StatefulSet>(workload)?.Spec?.Replicas ?? 0;
 
@@ -34,11 +35,12 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
         }
 
         var desired = listed + stranded.Count;
-        var obstacle = current <= desired ? "" : ObstacleTo(cluster, observed, acceptors.Layout, current);
+        var obstacle = current <= desired ? "" : ObstacleTo(cluster, observed, acceptors.Layout, current, now);
         return new LearnerScaling(Math.Max(desired, obstacle.Length == 0 ? current - 1 : current), obstacle) { Stranded = stranded };
     }
 
-    private static string ObstacleTo(PaxosCluster cluster, ObservedState observed, AcceptorLayout acceptors, int current)
+    private static string ObstacleTo(
+        PaxosCluster cluster, ObservedState observed, AcceptorLayout acceptors, int current, DateTimeOffset now)
     {
         var leaving = new PodIdentity(cluster.Metadata.Name, NodeNames.Learner, current + 1);
         if (observed.Pods.Any(pod => pod.Metadata.Name == leaving.Pod))
@@ -46,31 +48,13 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
             return $"{leaving.Name} is still stopping.";
         }
 
-        var trimmedTo = 0L;
-        foreach (var acceptor in acceptors.All.Where(identity => acceptors.Members.Contains(identity.Number)))
+        var members = acceptors.Members.Select(AcceptorNumbers.NameOf);
+        if (members.FirstOrDefault(name => observed.ReportOf(name)?.Acceptor is null) is { } silent)
         {
-            if (observed.ReportOf(acceptor.Name)?.Acceptor is not { } report)
-            {
-                return $"{acceptor.Name} does not report what it has trimmed.";
-            }
-
-            trimmedTo = Math.Max(trimmedTo, report.TrimmedTo);
+            return $"{silent} does not report what it has trimmed.";
         }
 
-        foreach (var staying in PodIdentity.ForRole(cluster, NodeNames.Learner, current - 1))
-        {
-            if (observed.ReportOf(staying.Name) is not { Ready: true, Learner: { } learner })
-            {
-                return $"{staying.Name}, which stays, is not ready.";
-            }
-
-            if (learner.SnapshotSlot < trimmedTo)
-            {
-                return $"{staying.Name}, which stays, has a snapshot to slot {learner.SnapshotSlot}, and acceptors trimmed to slot "
-                        + $"{trimmedTo}.";
-            }
-        }
-
-        return "";
+        var copies = new StoreCopies(observed, cluster.Status.FindUnreadySince() ?? now, now);
+        return PodIdentity.ForRole(cluster, NodeNames.Learner, current - 1).Select(copies.FindLack).OfType<string>().FirstOrDefault("");
     }
 }

@@ -13,6 +13,13 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     /// <summary>How long a cordoned host is waited for.</summary>
     private static readonly TimeSpan Maintenance = TimeSpan.FromMinutes(10);
 
+    /// <summary>
+    /// How the scheduler names a host that is being drained: kubectl cordons it, and Karpenter and the Cluster Autoscaler taint it. A
+    /// scheduler that does not name taints may mean theirs.
+    /// </summary>
+    private static readonly string[] DrainMarks =
+        ["were unschedulable", "karpenter.sh/", "ToBeDeletedByClusterAutoscaler", "untolerated taint(s)"];
+
     /// <summary>Whether the operator may act on a loss, and not only report it.</summary>
     public bool AreReplaced => cluster.Spec.Acceptors.OnDataLoss.Policy == DataLossPolicy.Replace && observed.Reports.Count > 0;
 
@@ -20,10 +27,10 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
 
     /// <summary>
     /// Whether a pod still waits for the end of its host's maintenance. If the scheduler counts a cordoned host among its obstacles, that
-    /// is most likely the pod's own. Silence counts only afterwards, because an uncordoned host keeps a taint for a moment.
+    /// is most likely the pod's own. Silence counts only afterwards, because an uncordoned host briefly keeps a taint.
     /// </summary>
     public bool AwaitsCordonedHost(V1Pod pod) =>
-        SchedulingFailureOf(pod)?.Message?.Contains("were unschedulable", StringComparison.Ordinal) == true
+        SchedulingFailureOf(pod)?.Message is { } message && DrainMarks.Any(mark => message.Contains(mark, StringComparison.Ordinal))
         && now < NodeView.ToUtc(pod.Metadata.CreationTimestamp) + Maintenance;
 
     /// <summary>

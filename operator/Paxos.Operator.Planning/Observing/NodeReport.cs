@@ -56,6 +56,9 @@ public sealed partial record NodeReport
     /// <summary>Null for a node that is no learner with an archive.</summary>
     public ArchiveReport? Archive { get; init; }
 
+    /// <summary>The file system of its data folder; null without one, and before version 0.6.0.</summary>
+    public DiskReport? Disk { get; init; }
+
     /// <summary>The cluster's id; null before the node knows it.</summary>
     [JsonIgnore]
     public string? KnownCluster => ClusterId.Length == 0 || ClusterId == UnknownCluster ? null : ClusterId;
@@ -92,7 +95,19 @@ public sealed partial record NodeReport
     /// <param name="AppliedTo">The last slot that it applied.</param>
     /// <param name="SnapshotSlot">The last slot in its newest durable snapshot.</param>
     /// <param name="Quotas">Null before version 0.5.0.</param>
-    public sealed record LearnerReport(string DiskId, long AppliedTo, long SnapshotSlot, QuotaCounts? Quotas = null);
+    public sealed record LearnerReport(string DiskId, long AppliedTo, long SnapshotSlot, QuotaCounts? Quotas = null)
+    {
+        public long Revision { get; init; }
+
+        public long SnapshotBytes { get; init; }
+
+        /// <summary>The state that this process has restored; null after its restart, and before version 0.6.0.</summary>
+        public RestoreReport? RestoredFrom { get; init; }
+    }
+
+    public sealed record RestoreReport(string ClusterId, long Revision);
+
+    public sealed record DiskReport(long TotalBytes, long FreeBytes);
 
     /// <param name="Managed">How many quotas come from the resource.</param>
     public sealed record QuotaCounts(int Managed);
@@ -101,10 +116,17 @@ public sealed partial record NodeReport
     /// <param name="Damaged">Whether the verification at <paramref name="VerifiedAt"/> found damage.</param>
     public sealed record ArchiveReport(bool Uploads, bool Healthy, string Sentence, DateTimeOffset? VerifiedAt, bool Damaged)
     {
-        /// <summary>A sentence if the cluster began blank beside another's data. Nodes of 0.5.0 lack this and what follows.</summary>
+        public DateTimeOffset? BackupAt { get; init; }
+
+        /// <summary>A sentence if the cluster started blank beside another's data. Nodes of 0.5.0 lack this and what follows.</summary>
         public string? OtherClusters { get; init; }
 
         public string? Timeline { get; init; }
+
+        /// <summary>The start of the newest window that can be restored; only the uploader knows it.</summary>
+        public DateTimeOffset? RestorableFrom { get; init; }
+
+        public DateTimeOffset? RestorableTo { get; init; }
 
         /// <summary>None, Good, Damaged, Failed or Overdue.</summary>
         public string? Verification { get; init; }

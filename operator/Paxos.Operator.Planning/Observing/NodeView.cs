@@ -116,7 +116,7 @@ public sealed class NodeView(
             ? limit
             : null;
 
-    /// <summary>When its program last ended, if that was for lack of memory: by itself, or killed by the kernel.</summary>
+    /// <summary>When its program last exited, if that was for lack of memory: by itself, or killed by the kernel.</summary>
     public DateTimeOffset? RanOutOfMemoryAt => (Container?.State?.Terminated ?? Container?.LastState?.Terminated) is { } end
         && (end.Reason == "OOMKilled" || end.Message?.Contains(NodeMemory.LastWords, StringComparison.Ordinal) == true)
             ? ToUtc(end.FinishedAt) ?? CreatedAt
@@ -128,7 +128,7 @@ public sealed class NodeView(
     private V1PodCondition? ReadyStatus =>
         Pod?.Status?.Conditions?.FirstOrDefault(condition => condition.Type == ReadyCondition);
 
-    internal static DateTimeOffset? ToUtc(DateTime? time) => time is { } moment
-        ? new DateTimeOffset(DateTime.SpecifyKind(moment, DateTimeKind.Utc))
+    internal static DateTimeOffset? ToUtc(DateTime? time) => time is { } value
+        ? new DateTimeOffset(DateTime.SpecifyKind(value, DateTimeKind.Utc))
         : null;
 }

@@ -1,5 +1,7 @@
 using k8s;
 using k8s.Models;
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
@@ -18,7 +20,7 @@ public sealed record ObservedState
     /// <summary>The status of the nodes that respond. They are joined to pods by the node's name.</summary>
     public required IReadOnlyList<NodeReport> Reports { get; init; }
 
-    /// <summary>What the leader says about the acceptors; null if none answers, or its version cannot change them.</summary>
+    /// <summary>What the leader says about the acceptors; null if none responds, or its version cannot change them.</summary>
     public AcceptorsReport? Acceptors { get; init; }
 
     public ObservedSecrets Secrets { get; init; } = ObservedSecrets.None;
@@ -42,6 +44,10 @@ public sealed record ObservedState
 
     /// <summary>Returns the status of a node; null if it does not respond.</summary>
     public NodeReport? ReportOf(string node) => Reports.FirstOrDefault(report => report.Name == node);
+
+    /// <summary>Returns the active pods whose nodes have a role.</summary>
+    public IEnumerable<V1Pod> PodsOf(PaxosCluster cluster, string role) =>
+        ActivePods.Where(pod => pod.GetLabel(ClusterLabels.Role) == NodeNames.HolderOf(cluster.Spec, role));
 
     public V1Pod? FindPod(string name) => Pods.FirstOrDefault(pod => pod.Metadata.Name == name);
 

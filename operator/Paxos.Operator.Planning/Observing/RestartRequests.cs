@@ -33,13 +33,16 @@ public static class RestartRequests
 
     internal static bool IsRequested(PaxosCluster cluster, PodIdentity identity, V1StatefulSet? workload, V1Pod pod, DateTimeOffset now)
     {
-        var requests = new[] { Annotation, AnnotationOf(identity.Role) }
-            .Select(name => Parse(cluster.Metadata.Annotations.GetValueOrDefault(name)));
+        var requests = TimesOf(cluster, identity.Roles);
 
         // A request with a time in the future would restart pods again and again until then.
         return requests.Any(time => time <= now && NodeView.ToUtc(pod.Metadata.CreationTimestamp) < time)
             || IsRolloutRequested(workload?.Spec?.Template?.Metadata?.Annotations, pod.Metadata.Annotations, now);
     }
+
+    /// <summary>Returns when restarts were requested of the nodes with these roles.</summary>
+    internal static IEnumerable<DateTimeOffset?> TimesOf(PaxosCluster cluster, IEnumerable<string> roles) =>
+        roles.Select(AnnotationOf).Append(Annotation).Select(name => Parse(cluster.Metadata.Annotations.GetValueOrDefault(name)));
 
     private static bool IsRolloutRequested(IDictionary<string, string>? template, IDictionary<string, string>? pod, DateTimeOffset now) =>
         template?.TryGetValue(Rollout, out var requested) == true

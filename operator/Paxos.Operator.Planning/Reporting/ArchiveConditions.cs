@@ -1,4 +1,6 @@
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 
@@ -13,10 +15,60 @@ public static class ArchiveConditions
     /// <summary>The last verification found no damage. Unknown before the first.</summary>
     public const string Verified = "BackupVerified";
 
-    /// <summary>The cluster began empty although its archive has another's data. Present only while it is true.</summary>
+    /// <summary>The cluster started empty although its archive has another's data. Present only while it is true.</summary>
     public const string NotRestored = "BackupNotRestored";
 
+    /// <summary>The store was not restored as <c>spec.bootstrap</c> says. Present only while it is true.</summary>
+    public const string BootstrapIgnored = "BootstrapIgnored";
+
     private static readonly TimeSpan WeeklyAgeMax = TimeSpan.FromDays(8);
+
+    /// <summary>Longer than an uploader needs to start, or to take over from another.</summary>
+    private static readonly TimeSpan FailureGrace = TimeSpan.FromMinutes(2);
+
+    /// <summary>The end of the window moves with every upload, and each change of it is a write of the status.</summary>
+    private static readonly TimeSpan WindowStep = TimeSpan.FromMinutes(1);
+
+    internal static BackupStatus? BuildStatus(ClusterView view)
+    {
+        if (view.Cluster.Spec.Backup is null)
+        {
+            return null;
+        }
+
+        var known = (view.Cluster.Status.Backup ?? new()) with { SuspendedSince = view.ArchiveSuspendedSince };
+        if (ReportsOf(view).Find(report => report.Uploads) is not { } uploader)
+        {
+            return known;
+        }
+
+        // The status has whole seconds, and both ends must lie inside the window.
+        var from = uploader.Damaged ? null : uploader.RestorableFrom?.AddMilliseconds(999);
+        var isFresh = known.RestorableTo >= uploader.RestorableFrom && view.Now < known.RestorableTo + WindowStep;
+        var to = isFresh ? known.RestorableTo : new[] { from, uploader.RestorableTo }.Max();
+        return known with
+        {
+            RestorableFrom = from,
+            RestorableTo = from is null ? null : to,
+            LastBackup = uploader.BackupAt,
+            LastVerification = uploader.VerifiedAt,
+        };
+    }
+
+    /// <summary>Returns why new writes are not backed up; null if they are, or the archive has only just stopped.</summary>
+    internal static PlannedAdvice? FindFailure(ClusterView view)
+    {
+        if (view.ArchiveSuspendedSince is not null)
+        {
+            return new(Reasons.ArchiveSuspended, "Nothing is archived: no learner started with the claim "
+                + $"{view.Cluster.Spec.Backup!.Destination.Volume!.ClaimName}, so they run without it.");
+        }
+
+        return view.Cluster.Status.Find(Healthy) is { Status: "False" } known && view.Now >= known.LastTransitionTime + FailureGrace
+            && ReportsOf(view) is [{ Healthy: false } best, ..]
+                ? new(Reasons.ArchiveFailing, best.Sentence)
+                : null;
+    }
 
     /// <summary>Only the uploader changes it, because the others may lag.</summary>
     internal static string? FindTimeline(ClusterView view) => view.Cluster.Spec.Backup is null ? null
@@ -24,6 +76,7 @@ public static class ArchiveConditions
 
     internal static void AddTo(ConditionList found, ClusterView view)
     {
+        AddIgnored(found, view);
         if (view.Cluster.Spec.Backup is not { } spec)
         {
             return;
@@ -31,7 +84,11 @@ public static class ArchiveConditions
 
         var reports = ReportsOf(view);
         var best = reports.FirstOrDefault();
-        if (best is null)
+        if (FindFailure(view) is { Reason: Reasons.ArchiveSuspended } suspended)
+        {
+            found.Add(Healthy, false, suspended.Reason, suspended.Message);
+        }
+        else if (best is null)
         {
             found.Add(Healthy, "Unknown", "ArchiveNotReported", "No learner with the archive's settings responds yet.");
         }
@@ -47,7 +104,19 @@ public static class ArchiveConditions
         if (best?.OtherClusters is { Length: > 0 } others)
         {
             found.Add(NotRestored, true, "ArchiveHasOtherClusters", $"{others} In Kubernetes a restore needs spec.bootstrap.fromBackup "
-                + "and new claims.");
+                + "in a PaxosCluster of another name.");
+        }
+    }
+
+    // With allowEmpty and no recovery target, spec.bootstrap is meant to stay in the manifest of a cluster that has data.
+    private static void AddIgnored(ConditionList found, ClusterView view)
+    {
+        if (view.Cluster.Spec.Bootstrap?.FromBackup is { } from and not { AllowEmpty: true, At: null, Revision: null, Name: null }
+            && view.Restore is { FinishedAt: not null } restore
+            && (restore.Phase != RestoreStatus.Restored || restore.Source != NodeArchive.SourceOf(from)))
+        {
+            found.Add(BootstrapIgnored, true, Reasons.StoreNotEmpty,
+                $"spec.bootstrap is ignored, because the store was in use already: {NodeArchive.SourceOf(from)} is not restored.");
         }
     }
 
@@ -60,22 +129,22 @@ public static class ArchiveConditions
 
     private static void AddVerified(ConditionList found, NodeReport.ArchiveReport? report, BackupSpec spec, ClusterView view)
     {
-        var drill = ArchiveDrill.NameOf(view.Cluster);
-        var told = report?.VerificationSentence + (spec.VerifySchedule == BackupSpec.Never ? "" : $" See the Jobs of the CronJob {drill}.");
+        var job = ArchiveDrill.NameOf(view.Cluster);
+        var detail = report?.VerificationSentence + (spec.VerifySchedule == BackupSpec.Never ? "" : $" See the Jobs of the CronJob {job}.");
         var (status, reason, message) = report switch
         {
-            { Verification: "Damaged" } => ("False", "ArchiveDamaged", told),
-            { Verification: "Failed" } => ("False", "VerificationFailed", told),
-            { Verification: "Overdue" } => ("False", "VerificationOverdue", told),
+            { Verification: "Damaged" } => ("False", "ArchiveDamaged", detail),
+            { Verification: "Failed" } => ("False", "VerificationFailed", detail),
+            { Verification: "Overdue" } => ("False", "VerificationOverdue", detail),
             { Verification: null, VerifiedAt: { } at, Damaged: true } => ("False", "ArchiveDamaged", $"The verification of {at:u} found "
-                + $"damage, which the log of the last Job of {drill} names. Create a PaxosBackup, which needs nothing older."),
+                + $"damage, which the log of the last Job of {job} names. Create a PaxosBackup, which needs nothing older."),
 
             // Only the operator knows the schedule.
             { Verification: null or "Good", VerifiedAt: { } at } when spec.VerifySchedule == "@weekly" && view.Now - at > WeeklyAgeMax =>
-                ("False", "VerificationOverdue", $"The last verification was at {at:u}. Look at the Jobs of the CronJob {drill}."),
+                ("False", "VerificationOverdue", $"The last verification was at {at:u}. Look at the Jobs of the CronJob {job}."),
             { Verification: null or "Good", VerifiedAt: { } at } =>
                 ("True", "ArchiveGood", report.VerificationSentence ?? $"The archive was verified at {at:u}."),
-            _ => ("Unknown", "NotVerifiedYet", $"To verify the archive now: kubectl create job verify-now --from=cronjob/{drill}"),
+            _ => ("Unknown", "NotVerifiedYet", $"To verify the archive now: kubectl create job verify-now --from=cronjob/{job}"),
         };
         found.Add(Verified, status, reason, message);
     }

@@ -39,33 +39,39 @@ public static class ConditionReport
 
     private const string Unknown = "Unknown";
 
-    private const string NetworkAdvice =
-        "Let the operator's pods connect to port 8000 of the cluster's pods: check network policies, the service mesh's "
-        + "strict mTLS and firewalls. No running pod is replaced until then.";
+    private const string RescueAdvice = " If a majority of their disks is lost for good, paxosctl rescue plan shows what can be saved; the "
+        + "operator never runs it.";
 
-    /// <summary>The message of a condition has room for a few sentences.</summary>
+    /// <summary>Keeps the message of a condition to a few sentences.</summary>
     private const int WaitsShownMax = 3;
 
     /// <summary>Whether a condition reports neither a problem nor a change. Advice is neither.</summary>
-    public static bool IsAsExpected(StatusCondition condition) =>
-        condition.Type is ArchiveConditions.Healthy or ArchiveConditions.Verified ? condition.Status != "False"
-        : condition.Type == Advice
-            || condition.Status == (condition.Type is Ready or QuorumAvailable or CertificatesValid ? "True" : "False");
+    public static bool IsAsExpected(StatusCondition condition) => condition.Type switch
+    {
+        Advice => true,
+        ArchiveConditions.Healthy or ArchiveConditions.Verified => condition.Status != "False",
+        Ready or QuorumAvailable or CertificatesValid => condition.Status == "True",
+        _ => condition.Status == "False",
+    };
 
     /// <summary>Whether a condition needs a person. A change in progress does not.</summary>
     public static bool NeedsAction(StatusCondition condition) =>
         !IsAsExpected(condition) && condition is not { Type: CertificatesValid, Reason: Reasons.CertificatesPending }
         && condition.Type is Stalled or Degraded or QuorumAvailable or Paused or CertificatesValid
-            or ArchiveConditions.Healthy or ArchiveConditions.Verified;
+            or ArchiveConditions.Healthy or ArchiveConditions.Verified or ArchiveConditions.BootstrapIgnored;
 
     internal static IReadOnlyList<StatusCondition> Build(ClusterView view, Plan plan)
     {
-        var found = new ConditionList(view.Cluster, view.Now);
+        var found = new ConditionList(view.Cluster.Status.Conditions, view.Cluster.Metadata.Generation, view.Now);
         var overdue = plan.Waits.Where(wait => wait.IsOverdue(view.Now)).ToList();
-        var degraded = plan.Waits.Where(wait => wait.IsDegraded || wait.IsOverdue(view.Now)).ToList();
-        AddReady(found, view, plan);
-        AddQuorum(found, view);
-        AddDegraded(found, view, degraded);
+        var availability = Availability.Of(view);
+        AddReady(found, view, plan, availability);
+        found.Add(
+            QuorumAvailable,
+            availability.AcceptsWrites?.ToString() ?? Unknown,
+            availability.Reason,
+            availability.AcceptsWrites is null ? availability.Message : ServiceSummary.PrependTo(view, availability.Message));
+        AddDegraded(found, view, plan, availability);
         if (plan.Certificates is { } certificates)
         {
             found.Add(CertificatesValid, certificates.IsValid, certificates.Reason, certificates.Message);
@@ -95,33 +101,33 @@ public static class ConditionReport
                 $"spec.paused is true, so nothing is changed. {plan.Withheld.Count} changes are pending.");
         }
 
-        AddAdvice(found, view.Cluster, plan);
+        AddAdvice(found, view, plan);
         return found.All;
     }
 
     internal static IReadOnlyList<StatusCondition> BuildRejected(PaxosCluster cluster, IReadOnlyList<Finding> errors, DateTimeOffset now)
     {
-        var found = new ConditionList(cluster, now);
+        var found = new ConditionList(cluster.Status.Conditions, cluster.Metadata.Generation, now);
         var text = string.Join(" ", errors.Take(WaitsShownMax).Select(error => error.Text));
         found.Add(Ready, false, Reasons.SpecRefused, text);
-        string[] types = [QuorumAvailable, Degraded, ArchiveConditions.Healthy, ArchiveConditions.Verified, ArchiveConditions.NotRestored];
-        foreach (var kept in types)
+
+        // The nodes are not queried meanwhile, so what was last seen may have become wrong.
+        foreach (var known in cluster.Status.Conditions.Where(condition =>
+            condition.Type is QuorumAvailable or Degraded or ArchiveConditions.Healthy or ArchiveConditions.Verified))
         {
-            if (cluster.Status.Conditions.FirstOrDefault(condition => condition.Type == kept) is { } known)
-            {
-                found.Add(kept, known.Status, known.Reason, known.Message);
-            }
+            var reason = known.Reason == Reasons.NotFormed ? known.Reason : Reasons.SpecRefused;
+            found.Add(known.Type, Unknown, reason, "The operator does not query the nodes until the spec is corrected.");
         }
 
         found.Add(Stalled, true, Reasons.SpecRefused, $"Nothing is changed until the spec is corrected: {text}");
         return found.All;
     }
 
-    private static void AddReady(ConditionList found, ClusterView view, Plan plan)
+    private static void AddReady(ConditionList found, ClusterView view, Plan plan, Availability availability)
     {
         var missing = view.Nodes.Count(node => !node.IsReady);
         var unresponsive = view.Nodes.Count(node => !node.IsResponding);
-        var isReady = missing + unresponsive == 0 && view.Leader is not null && plan.IsSettled && plan.Withheld.Count == 0
+        var isReady = missing + unresponsive == 0 && availability.AcceptsWrites == true && plan.IsSettled && plan.Withheld.Count == 0
             && !view.Nodes.Any(node => node.IsOutdated);
         if (isReady)
         {
@@ -137,7 +143,7 @@ public static class ConditionReport
         {
             found.Add(Ready, Unknown, Reasons.NodeNotHeard, ServiceSummary.PrependTo(view,
                 $"Kubernetes calls all nodes ready, but {unresponsive} of {view.Nodes.Count} do not respond to the operator. "
-                    + NetworkAdvice));
+                    + Availability.NetworkAdvice));
         }
         else if (ServiceRule.FindReason(view) is { } reason)
         {
@@ -149,80 +155,70 @@ public static class ConditionReport
         }
     }
 
-    private static void AddQuorum(ConditionList found, ClusterView view)
+    private static void AddDegraded(ConditionList found, ClusterView view, Plan plan, Availability availability)
     {
-        var voting = view.Acceptors.Count(node => node.IsVoting);
-        var counts = $"{voting} of {view.Acceptors.Count()} acceptors vote; {view.Majority} are needed";
-        if (voting >= view.Majority && view.Leader is not null)
+        var degraded = plan.Waits.Where(wait => wait.IsDegraded || wait.IsOverdue(view.Now)).ToList();
+        if (availability is { AcceptsWrites: false, Reason: not Reasons.NotFormed })
         {
-            var refusal = ServiceRule.FindReason(view);
-            var reason = refusal is null ? Reasons.QuorumHealthy
-                : refusal == Reasons.NotServing && !HadQuorum(view) ? Reasons.NotFormed
-                : refusal;
-            found.Add(QuorumAvailable, refusal is null, reason, ServiceSummary.PrependTo(view, $"{counts}."));
+            AddOutage(found, view, plan, availability);
         }
-        else if (voting + CountUnresponsive(view, NodeNames.Acceptor) >= view.Majority
-            && (voting < view.Majority || CountUnresponsive(view, NodeNames.Proposer) > 0))
+        else if (degraded is [var worst, ..])
         {
-            found.Add(QuorumAvailable, Unknown, Reasons.NodeNotHeard,
-                $"{voting} of {view.Acceptors.Count()} acceptors report to the operator that they vote, and "
-                    + $"{(view.Leader is null ? "no" : "one")} proposer that it leads. Kubernetes calls the nodes ready that do not "
-                    + $"respond. {NetworkAdvice}");
+            found.Add(Degraded, true, worst.Reason, Summarize(degraded, ""));
+        }
+        else if (availability.AcceptsWrites is null)
+        {
+            found.Add(Degraded, Unknown, availability.Reason, availability.Message);
+        }
+        else if (ArchiveConditions.FindFailure(view) is { } failure)
+        {
+            found.Add(Degraded, true, failure.Reason, failure.Message);
         }
         else
         {
-            var isEnough = voting >= view.Majority;
-            var reason = !HadQuorum(view) ? Reasons.NotFormed
-                : isEnough ? Reasons.NoLeader
-                : FindOutOfMemory(view) is null ? Reasons.QuorumLost
-                : Reasons.OutOfMemory;
-            found.Add(
-                QuorumAvailable, false, reason, ServiceSummary.PrependTo(view, $"{counts}{(isEnough ? ", and no proposer leads" : "")}."));
+            var message = availability.AcceptsWrites == true ? "Nothing is broken." : "The cluster is starting.";
+            found.Add(Degraded, false, Reasons.AllNodesWell, message);
         }
     }
 
-    // Its disk is whole, so nothing needs a rescue.
-    private static NodeView? FindOutOfMemory(ClusterView view) =>
-        view.Acceptors.FirstOrDefault(node => CapacityRule.IsOutOfMemory(view, node));
-
-    private static int CountUnresponsive(ClusterView view, string role) =>
-        view.OfRole(role).Count(node => node is { IsMember: true, IsPodReady: true, IsResponding: false });
-
-    // False while the first pods start, also if the resource was deleted and created again.
-    private static bool HadQuorum(ClusterView view) =>
-        view.Cluster.Status.Conditions.FirstOrDefault(condition => condition.Type == QuorumAvailable) is { } known
-            ? known.Reason != Reasons.NotFormed
-            : view.Cluster.Status.Initialized == true;
-
-    private static void AddDegraded(ConditionList found, ClusterView view, List<PlannedWait> degraded)
+    // All other nodes become unready too, so only the waits of the missing ones name the cause.
+    private static void AddOutage(ConditionList found, ClusterView view, Plan plan, Availability outage)
     {
-        var votesMax = view.Acceptors.Count(node => node.IsVoting) + CountUnresponsive(view, NodeNames.Acceptor);
-        var isQuorumLost = HadQuorum(view) && votesMax < view.Majority;
-        if (isQuorumLost && FindOutOfMemory(view) is { } ended)
+        var causes = plan.Waits.Where(wait => outage.Missing.Any(node => node.Identity.Name == wait.Subject))
+            .OrderBy(wait => wait.Reason != outage.Reason)
+            .ThenBy(wait => !wait.IsDegraded)
+            .ToList();
+        if (outage.Reason is Reasons.QuorumLost or Reasons.OutOfMemory)
         {
-            found.Add(Degraded, true, Reasons.OutOfMemory,
-                $"Too few acceptors vote: nothing can be written until some come back. {CapacityRule.DescribeEnd(view, ended)}");
+            // The disk of a node that ran out of memory is intact.
+            var rescue = outage.Reason == Reasons.QuorumLost ? RescueAdvice : "";
+            found.Add(Degraded, true, outage.Reason,
+                $"Too few acceptors vote: nothing can be written until some come back. {Summarize(causes, outage.Message)}{rescue}");
+            return;
         }
-        else if (isQuorumLost)
-        {
-            found.Add(Degraded, true, Reasons.QuorumLost, "Too few acceptors vote: nothing can be written until some come back. If a "
-                + "majority of their disks is lost for good, paxosctl rescue plan shows what can be saved; the operator never runs it.");
-        }
-        else if (degraded.Count == 0 && HadQuorum(view) && ServiceRule.FindReason(view) is { } reason)
-        {
-            found.Add(Degraded, true, reason, ServiceSummary.PrependTo(view, "").TrimEnd());
-        }
-        else
-        {
-            found.Add(Degraded, degraded.Count > 0, degraded is [var worst, ..] ? worst.Reason : Reasons.AllNodesWell,
-                Summarize(degraded, "Nothing is broken."));
-        }
+
+        var reason = causes is [{ IsDegraded: true } failure, ..] ? failure.Reason : outage.Reason;
+        found.Add(Degraded, true, reason, ServiceSummary.PrependTo(view, Summarize(causes, outage.Message)));
     }
 
-    // Reverted fields come first, because the warnings of the spec were known when it was applied.
-    private static void AddAdvice(ConditionList found, PaxosCluster cluster, Plan plan)
+    private static IEnumerable<PlannedAdvice> AdviseOnHosts(ClusterView view)
     {
-        var advice = plan.Advice.Take(WaitsShownMax).Select(item => item.Message).ToList();
+        var hint = view.Cluster.Spec.Backup?.Destination.Volume is { } volume
+            ? $" The claim {volume.ClaimName} draws all learners to one host unless it is ReadWriteMany."
+            : "";
+        return NodeNames.AllRoles.Where(NodeNames.HasDisk)
+            .Select(role => HostTolerance.Of(view, role))
+            .Where(hosts => hosts is { MayFail: 0, Sharing: not null })
+            .Take(1)
+            .Select(hosts => new PlannedAdvice(Reasons.HostShared, $"{hosts.Sharing}, so its loss stops the cluster.{hint}"));
+    }
+
+    // The warnings of the spec come last, because they were known when it was applied.
+    private static void AddAdvice(ConditionList found, ClusterView view, Plan plan)
+    {
+        var cluster = view.Cluster;
+        var observed = plan.Advice.Take(WaitsShownMax).Concat(AdviseOnHosts(view)).ToList();
+        var advice = observed.ConvertAll(item => item.Message);
         advice.AddRange(ClusterRules.Check(cluster)
             .Where(finding => finding.Severity == Severity.Warning)
             .Select(finding => finding.Text));
@@ -233,7 +229,7 @@ public static class ConditionReport
 
         if (advice.Count > 0)
         {
-            found.Add(Advice, true, plan.Advice is [var first, ..] ? first.Reason : Reasons.SpecAdvice, string.Join(" ", advice));
+            found.Add(Advice, true, observed is [var first, ..] ? first.Reason : Reasons.SpecAdvice, string.Join(" ", advice));
         }
     }
 
@@ -254,7 +250,7 @@ public static class ConditionReport
 }
 
 /// <summary>Collects conditions. A condition with an unchanged status keeps its transition time.</summary>
-internal sealed class ConditionList(PaxosCluster cluster, DateTimeOffset now)
+internal sealed class ConditionList(IReadOnlyList<StatusCondition> previous, long generation, DateTimeOffset now)
 {
     private readonly List<StatusCondition> all = [];
 
@@ -264,34 +260,15 @@ internal sealed class ConditionList(PaxosCluster cluster, DateTimeOffset now)
 
     public void Add(string type, string status, string reason, string message)
     {
-        var before = cluster.Status.Conditions.FirstOrDefault(condition => condition.Type == type);
+        var before = previous.FirstOrDefault(condition => condition.Type == type);
         all.Add(new StatusCondition
         {
             Type = type,
             Status = status,
             Reason = reason,
             Message = message,
-            ObservedGeneration = cluster.Metadata.Generation,
+            ObservedGeneration = generation,
             LastTransitionTime = before?.Status == status ? before.LastTransitionTime : now,
         });
     }
-}
-
-/// <summary>Whether the cluster serves requests, in a sentence that the nodes report.</summary>
-internal static class ServiceSummary
-{
-    /// <summary>Returns the sentence, such as <c>serves, and 1 may fail</c>; null if no node reports one.</summary>
-    public static string? Find(ClusterView view) =>
-
-        // A node without a connection to the others reports a wrong sentence. The leader has one; without a leader the most frequent
-        // sentence counts.
-        view.Leader?.Report?.Service?.Sentence ?? view.Nodes
-            .Select(node => node.Report?.Service?.Sentence)
-            .OfType<string>()
-            .GroupBy(sentence => sentence)
-            .MaxBy(same => same.Count())?.Key;
-
-    /// <summary>Returns the sentence followed by a message.</summary>
-    public static string PrependTo(ClusterView view, string message) =>
-        Find(view) is { } sentence ? $"The cluster {sentence.TrimEnd('.')}. {message}" : message;
 }

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 
@@ -17,13 +18,20 @@ public static class NextSteps
 
     private static readonly FrozenDictionary<string, string> Texts = new Dictionary<string, string>
     {
-        [Reasons.ClusterIdMismatch] = $"Find the disks of the other cluster: kubectl get pvc {Selector} -L paxos.dev/cluster-id. Remove "
-            + "the claims with another id than the cluster's. Nothing is changed until then.",
+        [Reasons.ClusterIdMismatch] = $"Find the disks of the other cluster: kubectl get pvc {Selector} -L paxos.dev/cluster-id. They may "
+            + "be its last copies, so retain their volumes before you take those claims away. Nothing is changed until then.",
+        [Reasons.LayoutMismatch] = "Create the PaxosCluster again with the layout of its claims, or under another name.",
+        [Reasons.HostShared] = $"See where the pods run: kubectl get pods {Selector} -o wide. Add hosts, or change spec.placement.",
+        [Reasons.ArchiveFailing] = "Correct spec.backup, or the Secret, bucket or volume that it names. The learners retry by themselves.",
+        [Reasons.ArchiveSuspended] = "Repair the archive's volume, then: kubectl paxos restart {cluster} -n {namespace} --role learners.",
+        [Reasons.StoreNotEmpty] = $"To restore, put spec.bootstrap into a PaxosCluster of another name. Remove it from this one: {Edit}.",
+        [Reasons.StorageNotExpandable] = "Set allowVolumeExpansion: true on the class if its driver supports it: kubectl get storageclass.",
+        [Reasons.StorageAtMaximum] = $"Raise storage.maxSize: {Edit}.",
         [Reasons.AcceptorsMismatch] = $"Set spec.acceptors.replicas back to the number that the cluster has: {Edit}. It can change once "
             + "the cluster is formed and spec.version is 0.3.0 or later.",
         [Reasons.VersionTooOld] = $"Set spec.version to the version that the message names, or a later one: {Edit}.",
         [Reasons.AcceptorsChanging] = $"Bring up the nodes that the change waits for: kubectl get pods {Selector} -o wide. Until the "
-            + "leader is asked, reverting the request ends it.",
+            + "leader is asked, reverting the request cancels it.",
         [Reasons.VolumeLost] = "Unless the operator replaces it, restore the volume under the claim's name, from its retained volume "
             + "(kubectl get pv shows it as Released).",
         [Reasons.DiskUnusable] = $"Find out what happened to the disk: kubectl logs {Pod}. The message says whether it is replaced.",
@@ -39,10 +47,10 @@ public static class NextSteps
         [Reasons.PodCrashes] = $"Find the cause: kubectl logs {Pod} --previous. If it is the last change of the spec, revert it: {Edit}.",
         [Reasons.OutOfMemory] = $"Raise resources.limits.memory of the role that the message names: {Edit}. Its data is intact, so keep "
             + "its claim. A pod that cannot start is replaced first.",
-        [Reasons.DiskFilling] = $"Bring back the learners: kubectl get pods {Selector},paxos.dev/role=learner -o wide. To gain time, raise "
-            + $"spec.acceptors.storage.size: {Edit}.",
-        [Reasons.PodUnschedulable] = $"Find out what the hosts lack: kubectl describe pod {Pod}. Make room, or change spec.placement or "
-            + "the role's resources.",
+        [Reasons.DiskFilling] = $"Bring back the learners: kubectl get pods {Selector},paxos.dev/role={{learner}} -o wide. To gain time, "
+            + $"raise spec.acceptors.storage.size: {Edit}.",
+        [Reasons.PodUnschedulable] = $"Find out what the hosts lack: kubectl describe pod {Pod}. Add capacity, or change "
+            + "spec.placement or the role's resources.",
         [Reasons.ClaimNotBound] = $"Find out why it gets no volume: kubectl describe pvc {Selector}, kubectl get storageclass.",
         [Reasons.PodStarting] = $"Find out what it waits for, such as its disk: kubectl describe pod {Pod}.",
         [Reasons.NodeNotHeard] = "Let the operator's pods connect to port 8000 of the cluster's pods: kubectl get networkpolicy "
@@ -50,18 +58,18 @@ public static class NextSteps
         [Reasons.AcceptorBlank] = "Unless the leader is about to admit the empty disk, do what the message says, or restore the acceptor's "
             + "old volume under its claim.",
         [Reasons.NodeNotReady] = $"Find out why: kubectl logs {Pod}.",
-        [Reasons.NoLeader] = $"Find out why no proposer leads: kubectl logs {Selector},paxos.dev/role=proposer --tail=50.",
+        [Reasons.NoLeader] = $"Find out why no proposer leads: kubectl logs {Selector},paxos.dev/role={{proposer}} --tail=50.",
         [Reasons.ObjectTerminating] = "A finalizer of the object is not removed: kubectl get it with -o yaml, and find out whose it is.",
         [Reasons.WorkloadNotUpdated] = $"Check whether the controller of StatefulSets works: kubectl describe statefulset {Selector}.",
         [Reasons.NoQuorumWithoutIt] = $"Restore the other acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor. The update then "
             + "continues by itself.",
         [Reasons.NoOtherReady] = $"Restore the other nodes of its role: kubectl get pods {Selector}. The update then continues by itself.",
-        [Reasons.LearnersStay] = $"Wait for the next snapshot of the remaining learners, or revert spec.learners.replicas: {Edit}.",
+        [Reasons.LearnersStay] = $"Bring up the learners that stay, or revert spec.{{learner}}s.replicas: {Edit}.",
         [Reasons.QuorumLost] = $"Restore acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor -o wide. The data is on their "
             + "disks, so never delete their claims. If a majority of the disks is lost for good: paxosctl rescue plan.",
         [Reasons.StoreFull] = $"Delete keys, compact, or raise spec.consensus.quotaMebibytes with the learners' memory: {Edit}. Then run "
             + "paxosctl alarm disarm.",
-        [Reasons.StoreCorrupt] = "Save each learner's volume, and do not end the alarm yet: kubectl paxos report {cluster} -n {namespace}.",
+        [Reasons.StoreCorrupt] = "Save each learner's volume, and leave the alarm raised: kubectl paxos report {cluster} -n {namespace}.",
         [Reasons.NotServing] = $"Do what the message says; the pods are: kubectl get pods {Selector} -o wide.",
         [Reasons.ActionFailed] = "Remove the obstacle, such as a quota (kubectl get resourcequota -n {namespace}) or an object with the "
             + "same name that belongs to somebody else. The operator tries again by itself.",
@@ -88,6 +96,8 @@ public static class NextSteps
             ? text
                 .Replace("{cluster}", cluster.Metadata.Name, StringComparison.Ordinal)
                 .Replace("{namespace}", cluster.Metadata.Namespace ?? "default", StringComparison.Ordinal)
+                .Replace("{learner}", NodeNames.HolderOf(cluster.Spec, NodeNames.Learner), StringComparison.Ordinal)
+                .Replace("{proposer}", NodeNames.HolderOf(cluster.Spec, NodeNames.Proposer), StringComparison.Ordinal)
                 .Replace("{pod}", PodIn(message, cluster.Status.Members) ?? "POD", StringComparison.Ordinal)
             : null;
 

@@ -29,6 +29,8 @@ public static class StatusReport
             Phase = ChoosePhase(view, plan, conditions),
             ClusterId = cluster.Status.ClusterId ?? view.ClusterId,
             Timeline = ArchiveConditions.FindTimeline(view),
+            Backup = ArchiveConditions.BuildStatus(view),
+            Restore = view.Restore,
             Initialized = view.IsFormed ? true : null,
             Epoch = reports.Count == 0 ? cluster.Status.Epoch : reports.Max(report => report.Epoch),
             Leader = view.Leader is { } leader
@@ -69,24 +71,30 @@ public static class StatusReport
 
     private static AcceptorsStatus BuildAcceptors(ClusterView view, Plan plan)
     {
-        var retired = view.Membership.Objects.Claims.Where(claim => claim.IsRetired).Select(claim => claim.Claim.Metadata.Name).ToList();
         var voting = view.Acceptors.Count(node => node.IsVoting);
         return WithCounts(new AcceptorsStatus(), view, NodeNames.Acceptor) with
         {
             Voting = voting,
             Claimed = LargestClaimSize(view, NodeNames.Acceptor),
-            FaultTolerance = Math.Max(0, voting - view.Majority),
+            FaultTolerance = HostTolerance.Of(view, NodeNames.Acceptor).MayFail,
             Change = BuildChange(view, plan),
-            RetiredClaims = retired.Count == 0 ? null : [.. retired.Take(RetiredClaimsMax)],
+            RetiredClaims = ListRetired(view, view.Membership.Objects.Claims.Select(claim => claim.Claim)),
         };
+    }
+
+    // While no learner is known to have the store, a retired disk may be the last one with the data.
+    private static List<string>? ListRetired(ClusterView view, IEnumerable<V1PersistentVolumeClaim> claims)
+    {
+        var retired = claims.Where(claim => claim.GetLabel(ObjectMetadata.RetiredLabel) is not null).Take(RetiredClaimsMax).ToList();
+        return retired.Count == 0 || StoreCopies.CountWithout(view, node: null) == 0 ? null : retired.ConvertAll(claim => claim.Name());
     }
 
     private static AcceptorChangeStatus? BuildChange(ClusterView view, Plan plan) =>
         view.Membership.CanChange && plan.Waits.FirstOrDefault(wait => wait.Subject == AcceptorChangeRule.Subject) is { } wait
             ? new AcceptorChangeStatus
             {
-                Phase = view.Membership.Report is { IsComplete: false } report ? report.Phase.ToString()
-                    : AcceptorChangeRule.IsDue(view) ? "Preparing"
+                Phase = view.Membership.Report?.IsComplete != false && AcceptorChangeRule.IsDue(view)
+                    ? "Preparing"
                     : (view.Membership.Report?.Phase ?? ChangePhase.Started).ToString(),
                 Target = [.. view.Membership.Layout.Wanted.Select(AcceptorNumbers.NameOf)],
                 Waiting = wait.Message,
@@ -100,7 +108,9 @@ public static class StatusReport
         {
             LagMax = lags.Max(),
             Claimed = LargestClaimSize(view, NodeNames.Learner),
-            Selector = $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name},{ClusterLabels.Role}={NodeNames.Learner}",
+            RetiredClaims = ListRetired(view, RetirementRule.FormerLearners(view).Select(former => former.Claim)),
+            Selector = $"{ClusterLabels.Cluster}={view.Cluster.Metadata.Name},"
+                + $"{ClusterLabels.Role}={NodeNames.HolderOf(view.Cluster.Spec, NodeNames.Learner)}",
         };
     }
 
@@ -114,12 +124,12 @@ public static class StatusReport
         where T : RoleStatus
     {
         var nodes = view.OfRole(role).ToList();
-        var desired = NodeNames.Roles(view.Cluster).Single(candidate => candidate.Role == role).Replicas;
+        var desired = NodeNames.CountOf(view.Cluster.Spec, role);
         var ready = nodes.Count(node => node.IsReady);
         return status with
         {
             Desired = desired,
-            Current = view.Observed.Pods.Count(pod => pod.GetLabel(ClusterLabels.Role) == role && pod.Metadata.DeletionTimestamp is null),
+            Current = view.Observed.PodsOf(view.Cluster, role).Count(pod => pod.Metadata.DeletionTimestamp is null),
             Ready = ready,
             Updated = nodes.Count(node => node.HasDesiredTemplate),
             Summary = $"{ready}/{desired}",
@@ -141,59 +151,23 @@ public static class StatusReport
     /// <summary>Returns the most urgent of the phases that apply: the state in one word, for people only.</summary>
     private static string ChoosePhase(ClusterView view, Plan plan, IReadOnlyList<StatusCondition> conditions)
     {
-        bool Is(string type, string status = "True") => conditions.Any(condition => condition.Type == type && condition.Status == status);
+        bool Is(string type) => conditions.Any(condition => condition.Type == type && condition.Status == "True");
 
-        if (view.Cluster.Metadata.DeletionTimestamp is not null)
-        {
-            return "Deleting";
-        }
-
-        if (view.Cluster.Spec.Paused)
-        {
-            return "Paused";
-        }
-
-        if (Is(ConditionReport.Stalled))
-        {
-            return StalledPhase;
-        }
-
-        if (Is(ConditionReport.Ready))
-        {
-            return "Ready";
-        }
-
-        if (conditions.Any(condition => condition.Reason == Reasons.NotFormed))
-        {
-            return "Forming";
-        }
-
-        if (Is(ConditionReport.QuorumAvailable, "False") && ServiceRule.FindReason(view) is null)
-        {
-            return "QuorumLost";
-        }
-
-        if (Is(ConditionReport.QuorumAvailable, "Unknown"))
-        {
-            return "NotHeard";
-        }
-
-        if (Is(ConditionReport.Degraded))
-        {
-            return "Degraded";
-        }
-
-        if (BuildChange(view, plan) is not null)
-        {
-            return "ChangingAcceptors";
-        }
-
-        if (view.Nodes.Any(node => node.IsOutdated) || plan.Actions.OfType<DeletePod>().Any())
-        {
-            return "Rolling";
-        }
-
-        return "Reconciling";
+        var quorum = conditions.First(condition => condition.Type == ConditionReport.QuorumAvailable);
+        (string Name, bool Applies)[] phases =
+        [
+            ("Deleting", view.Cluster.Metadata.DeletionTimestamp is not null),
+            ("Paused", view.Cluster.Spec.Paused),
+            (StalledPhase, Is(ConditionReport.Stalled)),
+            ("Forming", quorum.Reason == Reasons.NotFormed),
+            ("QuorumLost", quorum.Reason is Reasons.QuorumLost or Reasons.OutOfMemory),
+            ("NotHeard", quorum.Reason == Reasons.NodeNotHeard),
+            ("Degraded", Is(ConditionReport.Degraded)),
+            ("Ready", Is(ConditionReport.Ready)),
+            ("ChangingAcceptors", BuildChange(view, plan) is not null),
+            ("Rolling", view.Nodes.Any(node => node.IsOutdated) || plan.Actions.OfType<DeletePod>().Any()),
+        ];
+        return phases.FirstOrDefault(phase => phase.Applies).Name ?? "Reconciling";
     }
 }
 
@@ -223,7 +197,7 @@ internal static class MemberReport
     /// Returns how many slots a learner has not applied, up to the highest that any node knows to be chosen; null if the learner does not
     /// respond.
     /// </summary>
-    public static long? LagOf(ClusterView view, NodeView node) => node is { Identity.Role: NodeNames.Learner, Report.Learner: { } learner }
+    public static long? LagOf(ClusterView view, NodeView node) => node.Report?.Learner is { } learner
         ? Math.Max(0, view.Nodes.Max(other => other.Report?.ChosenSlot ?? 0) - learner.AppliedTo)
         : null;
 

@@ -31,7 +31,7 @@ internal static class AcceptorChangeRule
         var message = membership.Report switch
         {
             null or { Phase: ChangePhase.Recovering } => hasFormer || IsDue(view) || membership is { Report: null, MayBeChanging: true }
-                ? $"A change of the acceptors waits for a leader that answers the operator on port {NodeImage.PeerPort}."
+                ? $"A change of the acceptors waits for a leader that responds to the operator on port {NodeImage.PeerPort}."
                 : null,
             { IsComplete: false } report => $"The change of the acceptors is not complete: {report.WaitsFor}.",
             var report when IsDue(view) => Request(view, report, plan),
@@ -76,7 +76,7 @@ internal static class AcceptorChangeRule
         return $"The change to {string.Join(", ", names)} waits for {obstacle}.";
     }
 
-    // After a request that was taken back and made again, the blank disk that answers may be on a claim that is retired.
+    // After a request that was taken back and made again, the blank disk that responds may be on a claim that is retired.
     private static bool CanJoin(AcceptorsReport report, NodeView node) => report.IsBlank(node.Identity.Name)
         && node is { IsRunning: true, IsVotingForLeader: false, HasFormerClaim: false, HasLostDisk: false };
 
@@ -88,11 +88,14 @@ internal static class AcceptorChangeRule
         var missing = names.Except(blank).Where(name => !report.Votes(name)).ToList();
         var grows = names.Count > report.Names.Count;
         var isBudgetOld = plan.Actions.Any(it => it is ApplyObject { Target: V1PodDisruptionBudget, Reason: not Reasons.FieldHeld });
-        var obstacle = absent.Count > 0 ? $"{string.Join(", ", absent)} to answer the leader with an empty disk"
-            : missing.Count > (grows ? 0 : (names.Count - 1) / 2) ? $"{string.Join(", ", missing)} to vote"
-            : grows && isBudgetOld ? "the disruption budget"
-            : view.Leader is null || !report.HasQuorum ? "a leader with a quorum"
-            : null;
+        (bool Applies, string Text)[] obstacles =
+        [
+            (absent.Count > 0, $"{string.Join(", ", absent)} to respond to the leader with an empty disk"),
+            (missing.Count > (grows ? 0 : (names.Count - 1) / 2), $"{string.Join(", ", missing)} to vote"),
+            (grows && isBudgetOld, "the disruption budget"),
+            (view.Leader is null || !report.HasQuorum, "a leader with a quorum"),
+        ];
+        var obstacle = obstacles.FirstOrDefault(one => one.Applies).Text;
         if (obstacle is null)
         {
             plan.Actions.Add(new ChangeAcceptors(view.Leader!.Identity.Pod, report.Epoch, names, [.. blank.Intersect(report.Names)]));

@@ -1,4 +1,7 @@
+using k8s.Models;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -23,6 +26,13 @@ internal static class Adoption
                     + "other cluster.");
         }
 
+        if (FindOtherLayout(view) is { } claim)
+        {
+            return Stop(view, Reasons.LayoutMismatch,
+                $"spec.layout is {view.Cluster.Spec.Layout ?? NodeLayout.Separate}, and the claim {claim} is of a cluster in the other "
+                    + $"layout. {LayoutRules.ChangeRule}");
+        }
+
         if (view.Observed.Secrets.Refusal is { } refusal)
         {
             return Stop(view, Reasons.SecretsForbidden,
@@ -41,6 +51,12 @@ internal static class Adoption
             $"spec.version is {version}, and nodes before {NodeVersion.Reconfiguration} cannot read the disks of a cluster whose acceptors "
                 + $"have changed. Set it to {NodeVersion.Reconfiguration} or later; nothing is changed until then.");
     }
+
+    // The API server refuses a change of the layout, but not a new resource over retained claims. A claim without a volume has no data.
+    private static string? FindOtherLayout(ClusterView view) => view.Membership.Objects.Claims
+        .Where(claim => claim.HasClusterId || claim.Claim.Status?.Phase == "Bound")
+        .FirstOrDefault(claim => claim.Claim.GetAnnotation(ObjectMetadata.LayoutAnnotation) is not null != view.Cluster.Spec.IsCombined)
+        ?.Identity.Claim;
 
     private static PlannedWait Stop(ClusterView view, string reason, string message) =>
         new(view.Cluster.Metadata.Name, reason, message, view.Now);

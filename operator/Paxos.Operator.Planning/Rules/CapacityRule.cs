@@ -22,7 +22,12 @@ internal static class CapacityRule
             { Report.Acceptor.DiskFullInSeconds: { } seconds } filling && seconds < DiskWarningTime.TotalSeconds)
         {
             // In few steps, because each change of the text is a write of the status.
-            var time = seconds >= 7_200 ? $"{seconds / 3_600} hours" : seconds >= 600 ? $"{seconds / 600 * 10} minutes" : "a few minutes";
+            var time = seconds switch
+            {
+                >= 7_200 => $"{seconds / 3_600} hours",
+                >= 600 => $"{seconds / 600 * 10} minutes",
+                _ => "a few minutes",
+            };
             var message = $"Trimming waits for a learner, and at the present rate the disk of {filling.Identity.Name} is full in {time}. "
                 + "Bring the learner back, or raise spec.acceptors.storage.size.";
             plan.AddWait(new PlannedWait("disks", Reasons.DiskFilling, message, view.Now + TimeSpan.FromSeconds(seconds))
@@ -32,7 +37,7 @@ internal static class CapacityRule
         }
     }
 
-    /// <summary>Whether a node is down for lack of memory. Between two such ends it runs for a while, and reads its disk.</summary>
+    /// <summary>Whether a node is down for lack of memory. Between two such exits it runs for a while, and reads its disk.</summary>
     public static bool IsOutOfMemory(ClusterView view, NodeView node) => node is { RanOutOfMemoryAt: { } at, IsResponding: false }
         && !node.IsTerminating && !node.IsPodReady && (!node.IsRunning || view.Now - at < PlannedWait.ProgressDeadline);
 
@@ -40,11 +45,11 @@ internal static class CapacityRule
     {
         var name = node.Identity.Name;
         var field = NodeMemory.FieldOf(node.Identity.Role);
-        var origin = HasOwnLimit(view, node.Identity.Role) ? "" : ", the namespace's default";
+        var source = HasOwnLimit(view, node.Identity.Role) ? "" : ", the namespace's default";
         return node.MemoryLimit is not { } limit
             ? $"{name} ran out of memory on its host. Reserve enough with spec.{node.Identity.Role}s.resources.requests.memory, and set "
                 + $"{field}."
-            : $"{name} ran out of memory at its limit of {limit}{origin}. Raise {field}; its data is intact.";
+            : $"{name} ran out of memory at its limit of {limit}{source}. Raise {field}; its data is intact.";
     }
 
     // The spec's own limit has a warning among the rules of the spec.
@@ -53,7 +58,7 @@ internal static class CapacityRule
         var quota = view.Cluster.Spec.Consensus.QuotaMebibytes;
         if (!HasOwnLimit(view, NodeNames.Learner)
             && view.OfRole(NodeNames.Learner).Where(node => node.IsUpdated).Select(node => node.MemoryLimit).FirstOrDefault() is { } limit
-            && NodeMemory.FindShortfall(limit.ToInt64(), quota) is { } shortfall)
+            && NodeMemory.FindShortfall(limit.ToInt64(), quota, view.Cluster.Spec) is { } shortfall)
         {
             var outcome = NodeVersion.IsAtLeast(view.Cluster, NodeVersion.MemoryBudget)
                 ? shortfall

@@ -1,5 +1,4 @@
 using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Objects;
@@ -41,7 +40,7 @@ internal static class CertificateRule
             }
         }
 
-        PlanUsers(view, clients, writes);
+        new UserSecrets(view, clients, plan).Plan();
         if (plan.Actions.OfType<WriteSecret>().FirstOrDefault() is { } write)
         {
             steps.Add(CertificateHealth.Renewing($"{write.Subject} is written."));
@@ -51,7 +50,7 @@ internal static class CertificateRule
             steps.Add(CertificateHealth.Renewing($"The renewal goes on when {node.Identity.Name} is ready and responds."));
         }
 
-        plan.Certificates = CertificateHealth.Judge(view, workloads, steps);
+        plan.Certificates = CertificateHealth.Evaluate(view, workloads, steps);
         Request(view, workloads, plan);
         HoldWorkloads(view, workloads, plan);
         Advise(new RenewalRequest(view.Cluster), plan);
@@ -64,7 +63,7 @@ internal static class CertificateRule
         {
             // The first roll may have taken longer than the deadline.
             var since = view.Nodes.Max(node => node.CreatedAt) ?? view.UnreadySince;
-            var obstacle = TlsMove.ObstacleOf(view.Cluster, view.Observed) ?? "a pod of the last stage has not ended";
+            var obstacle = TlsMove.ObstacleOf(view.Cluster, view.Observed) ?? "a pod of the last stage has not stopped";
             plan.AddWait(new PlannedWait(
                 "tls", Reasons.TlsMoving, $"Nodes take both TLS and plaintext, because {obstacle}.", since + PlannedWait.ProgressDeadline));
         }
@@ -73,26 +72,6 @@ internal static class CertificateRule
     // Otherwise a restart in the middle of a renewal would look like its end.
     private static bool WasChanging(ClusterView view) =>
         view.Cluster.Status.Conditions.Any(condition => condition.Reason is Reasons.CertificatesRenewing or Reasons.AuthorityChanging);
-
-    // Also while users are off, so that applications can have their certificates before they need them.
-    private static void PlanUsers(ClusterView view, Authority clients, SecretWrites writes)
-    {
-        var secrets = view.Observed.Secrets;
-        if (clients.Current is not { } signer || secrets.Own(secrets.Names.Trust)?.Text(ClusterSecrets.AuthorityKey) is not { } trusted)
-        {
-            return;
-        }
-
-        foreach (var user in view.Cluster.Spec.Auth.Users.Where(user => user.Certificate).Select(user => user.Name))
-        {
-            var name = secrets.Names.OfUser(user);
-            var parts = secrets.Own(name)?.Pair() is { } pair && pair.Issuers.Has(signer.Facts)
-                && view.Now < pair.Facts.Validity.At(CertificateTimes.Renewal)
-                    ? KnownText.Of(StoredSecret.MainPair, pair)
-                    : clients.Issue(StoredSecret.MainPair, CertificateProfile.User(user))!;
-            writes.Ensure(name, Reasons.CertificateIssued, [.. parts, new KnownText(ClusterSecrets.AuthorityKey, trusted)]);
-        }
-    }
 
     private static void Request(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, PlanBuilder plan)
     {

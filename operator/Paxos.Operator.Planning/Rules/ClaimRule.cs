@@ -31,16 +31,14 @@ internal static class ClaimRule
     {
         if (node.Claim is null && !(node.Identity.IsAcceptor && node.IsMember && view.IsFormed))
         {
-            plan.Actions.Add(new ApplyObject(desired, IsNew: true, Reasons.ClaimMissing));
+            plan.Actions.Add(new ApplyObject(VolumeExpansion.FitNew(view, node.Identity, desired), IsNew: true, Reasons.ClaimMissing));
         }
         else if (node.HasLostDisk)
         {
-            var next = node.Identity.IsAcceptor
-                ? LostDiskRule.DescribeRemedy(view, node)
-                : $"Delete the claim and the pod {node.Identity.Pod}: the learner then copies its data from the others.";
-            var isMended = node is { Identity.IsAcceptor: true, IsVoting: false }
+            var next = LostDiskRule.DescribeRemedy(view, node);
+            var isRepaired = node is { Identity.IsAcceptor: true, IsVoting: false }
                 && view.Membership is { ReplacesLosses: true, Report.HasQuorum: true };
-            var deadline = isMended ? view.UnreadySince + PlannedWait.ProgressDeadline : view.Now;
+            var deadline = isRepaired ? view.UnreadySince + PlannedWait.ProgressDeadline : view.Now;
             plan.AddWait(new PlannedWait(node.Identity.Name, Reasons.VolumeLost, $"{LostDiskRule.DescribeLoss(node)} {next}", deadline)
             {
                 IsDegraded = true,
@@ -69,8 +67,8 @@ internal static class ClaimRule
                 view.Now));
         }
 
-        var size = SizeOf(desired);
-        var present = SizeOf(claim);
+        var size = Claims.RequestOf(desired);
+        var present = Claims.RequestOf(claim);
 
         // Compared in the present size: a storage class that cannot resize must not prevent other changes, such as that of the owner.
         // A claim's class cannot change, and an apply without it would take it away.
@@ -93,6 +91,10 @@ internal static class ClaimRule
                 (NodeView.ToUtc(claim.Status.Conditions?.Max(condition => condition.LastTransitionTime)) ?? view.UnreadySince)
                     + GrowthMax));
         }
+        else if (VolumeExpansion.Decide(view, node, claim, plan) is { } larger)
+        {
+            plan.Actions.Add(new GrowClaim(WithSpec(desired, larger, presentClass), Reasons.StorageExpanded));
+        }
     }
 
     private static V1PersistentVolumeClaim WithSpec(V1PersistentVolumeClaim claim, ResourceQuantity size, string? storageClass) => new()
@@ -102,6 +104,4 @@ internal static class ClaimRule
         Metadata = claim.Metadata,
         Spec = Claims.BuildSpec(size.ToString(), storageClass),
     };
-
-    private static ResourceQuantity SizeOf(V1PersistentVolumeClaim claim) => claim.Spec.Resources.Requests["storage"];
 }

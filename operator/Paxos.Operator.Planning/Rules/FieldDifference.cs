@@ -37,8 +37,8 @@ internal sealed record FieldDifference(string Path, IReadOnlyList<string> Others
     {
         foreach (var (name, value) in desired)
         {
-            // The server leaves kind and version out of the items of a list.
-            if (name is not ("apiVersion" or "kind")
+            // The server leaves kind and version out of the items of a list. One that cannot resize pods drops their policy for it.
+            if (name is not ("apiVersion" or "kind" or "resizePolicy")
                 && Compare(value, present[name], owners.Field(name), path.Length == 0 ? name : $"{path}.{name}") is { } difference)
             {
                 return difference;

@@ -46,38 +46,32 @@ internal static class LostDiskRule
     public static string DescribeRemedy(ClusterView view, NodeView node)
     {
         const string Restore = "Restore the volume under this name";
+        if (!StoreCopies.CanSpare(view, node))
+        {
+            return $"No other learner is known to have the store, so keep its pod and its volume. {Restore}, or bring another learner up.";
+        }
+
+        if (!node.Identity.IsAcceptor)
+        {
+            return $"Delete the claim and the pod {node.Identity.Pod}: the learner then copies its data from the others.";
+        }
+
         var others = view.Acceptors.Count(other => other != node && other is { IsVoting: true, HasLostDisk: false });
-        if (CanReplace(view, node))
+        return view.Membership switch
         {
-            return "The operator replaces it.";
-        }
-
-        if (!view.Membership.CanChange)
-        {
-            return $"{Restore}, or upgrade: nodes from {NodeVersion.Reconfiguration} on replace a lost disk.";
-        }
-
-        if (others < view.Majority)
-        {
-            return $"No empty disk can take its place without a majority of other acceptors. {Restore}.";
-        }
-
-        if (!view.Membership.ReplacesLosses)
-        {
-            return $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.";
-        }
-
-        if (node.IsVoting)
-        {
-            return $"It still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.";
-        }
-
-        return "The operator replaces it as soon as the leader takes a change.";
+            _ when CanReplace(view, node) => "The operator replaces it.",
+            { CanChange: false } => $"{Restore}, or upgrade: nodes from {NodeVersion.Reconfiguration} on replace a lost disk.",
+            _ when others < view.Majority => $"No empty disk can take its place without a majority of other acceptors. {Restore}.",
+            { ReplacesLosses: false } => $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.",
+            _ when node.IsVoting => $"It still votes. After kubectl delete pod {node.Identity.Pod} the operator replaces it.",
+            _ => "The operator replaces it as soon as the leader takes a change.",
+        };
     }
 
     private static bool CanReplace(ClusterView view, NodeView node) =>
         (node.IsMember ? view.Membership.ReplacesLosses : view.Membership.CanChange)
-        && view.Membership.Report is { IsComplete: true, HasQuorum: true } && !node.IsVotingForLeader && !node.IsVoting;
+        && view.Membership.Report is { IsComplete: true, HasQuorum: true } && !node.IsVotingForLeader && !node.IsVoting
+        && StoreCopies.CanSpare(view, node);
 
     private static void Replace(ClusterView view, NodeView node, PlanBuilder plan)
     {
@@ -90,8 +84,8 @@ internal static class LostDiskRule
                 ClaimGeneration = node.Identity.ClaimGeneration + 1,
                 ReplacedDisk = view.Membership.Report!.NeededDiskOf(node.Identity.Name),
             };
-            plan.Actions.Add(new ReplaceClaim(
-                ObjectJson.WithHash(Claims.Build(view.Cluster, next, view.ClusterId, view.Membership.Layout)), DescribeLoss(node)));
+            var claim = ObjectJson.WithHash(Claims.Build(view.Cluster, next, view.ClusterId, view.Membership.Layout));
+            plan.Actions.Add(new ReplaceClaim(VolumeExpansion.FitNew(view, next, claim), DescribeLoss(node)));
         }
         else if (node is { HasFormerClaim: true, IsTerminating: false } && PodReplacement.IsRecreatedAsDesired(view, node))
         {
@@ -102,10 +96,13 @@ internal static class LostDiskRule
     private static string DescribeLostHost(ClusterView view, NodeView node)
     {
         var what = node.Pod!.Spec?.NodeName is { } host && node.Unschedulable is null ? $"silent on the host {host}" : "without a host";
-        var next = !node.IsWanted ? "It is taken out, unless it comes back first."
-            : node.Identity.Host is not null ? "Bring the host back, or name another one in spec.placement.acceptorNodes."
-            : "Bring the host back, or replace the acceptor: "
-                + $"kubectl annotate pvc {node.Identity.Claim} {ObjectMetadata.MoveAnnotation}=true.";
+        var next = node switch
+        {
+            { IsWanted: false } => "It is taken out, unless it comes back first.",
+            { Identity.Host: not null } => "Bring the host back, or name another one in spec.placement.acceptorNodes.",
+            _ => "Bring the host back, or replace the acceptor: "
+                + $"kubectl annotate pvc {node.Identity.Claim} {ObjectMetadata.MoveAnnotation}=true.",
+        };
         return $"{node.Identity.Name} has been {what} for more than {view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay}. {next}";
     }
 

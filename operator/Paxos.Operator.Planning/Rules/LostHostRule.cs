@@ -40,11 +40,17 @@ internal static class LostHostRule
         var name = node.Identity.Name;
         var pod = node.Identity.Pod;
         var what = node.Unschedulable is null
-            ? $"{name} is on the host {node.Pod!.Spec?.NodeName}, which does not answer Kubernetes."
+            ? $"{name} is on the host {node.Pod!.Spec?.NodeName}, which does not respond to Kubernetes."
             : $"No host takes {name} with its volume.";
-        var meanwhile = hasStandIn ? " Another learner stands in for it."
-            : view.Membership.Hosts.AreReplaced ? $" It is replaced after {view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay}."
-            : "";
+        if (!StoreCopies.CanSpare(view, node))
+        {
+            return $"{what} No other learner is known to have the store, so keep its claim and bring the host back. If the disks of all "
+                + "learners are lost for good, restore a backup into a new cluster.";
+        }
+
+        var delay = view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay;
+        var later = view.Membership.Hosts.AreReplaced ? $" It is replaced after {delay}." : "";
+        var meanwhile = hasStandIn ? " Another learner stands in for it." : later;
         var claim = node.Identity.Role == NodeNames.Learner ? $"kubectl delete pvc {node.Identity.Claim} --wait=false, and " : "";
         return $"{what}{meanwhile} If the host stays away: {claim}kubectl delete pod {pod} --force.";
     }

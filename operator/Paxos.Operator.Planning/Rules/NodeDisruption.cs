@@ -1,3 +1,4 @@
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 
@@ -7,15 +8,17 @@ namespace Paxos.Operator.Planning.Rules;
 internal static class NodeDisruption
 {
     /// <summary>
-    /// Whether the others of its role can do without it. An acceptor that may vote can be stopped if the others that report that they vote
+    /// Whether each of its roles can do without it. An acceptor that may vote can be stopped if the others that report that they vote
     /// are a majority, and none of the rest may come back soon, so that the operator never stops two voters at once. Before the cluster is
     /// formed there are no votes to lose. Of another role one other node must be ready, unless the role has a single node. No acceptor
     /// is stopped during a change, which needs quorums of two sets.
     /// </summary>
-    public static bool IsAllowed(ClusterView view, NodeView node)
+    public static bool IsAllowed(ClusterView view, NodeView node) => node.Identity.Roles.All(role => CanSpare(view, node, role));
+
+    private static bool CanSpare(ClusterView view, NodeView node, string role)
     {
-        var others = view.OfRole(node.Identity.Role).Where(other => other != node && other.IsMember).ToList();
-        if (!node.Identity.IsAcceptor)
+        var others = view.OfRole(role).Where(other => other != node && other.IsMember).ToList();
+        if (role != NodeNames.Acceptor)
         {
             return !node.IsReady || others.Count == 0 || others.Any(other => other.IsReady);
         }
@@ -30,9 +33,11 @@ internal static class NodeDisruption
             return true;
         }
 
-        // One or two acceptors never have a quorum without one of them, so an interruption cannot be avoided.
+        // One or two acceptors never have a quorum without one of them, so an interruption cannot be avoided, unless more are
+        // about to join.
+        var willGrow = node.IsReady && view.Membership.Layout.Wanted.Count > view.Membership.Layout.Members.Count;
         return others.Count <= 1
-            ? others.All(other => other.IsVoting)
+            ? others.All(other => other.IsVoting) && !willGrow
             : others.All(other => other.IsVoting || IsGivenUp(view, other)) && others.Count(other => other.IsVoting) >= view.Majority;
     }
 

@@ -1,3 +1,4 @@
+using k8s.Models;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
@@ -40,6 +41,27 @@ internal static class NodeWaitRule
         }
     }
 
+    // A kubelet names a volume that it cannot mount only in an event, which the operator may not list.
+    private static string DescribeStart(ClusterView view, NodeView node, bool isRecent)
+    {
+        var pod = node.Identity.Pod;
+        string?[] parts = [$"The pod {pod} starts", node.Waiting?.Reason, node.Waiting?.Message?.TrimEnd('.')];
+        var state = string.Join(": ", parts.Where(part => !string.IsNullOrEmpty(part)));
+        var sources = (view.WorkloadOf(node)?.Spec?.Template?.Spec?.Volumes ?? []).SelectMany(RequiredSourcesOf).ToList();
+        return isRecent || node.Waiting?.Reason != "ContainerCreating" || sources.Count == 0
+            ? $"{state}."
+            : $"{state}. It must mount {string.Join(", ", sources)}; kubectl describe pod {pod} shows what it waits for.";
+    }
+
+    private static IEnumerable<string> RequiredSourcesOf(V1Volume volume) => volume switch
+    {
+        { PersistentVolumeClaim: { } claim } => [$"the claim {claim.ClaimName}"],
+        { Secret: { Optional: not true } secret } => [$"Secret/{secret.SecretName}"],
+        { ConfigMap: { Optional: not true } map } => [$"ConfigMap/{map.Name}"],
+        { Projected.Sources: { } all } => all.Where(one => one.Secret is { Optional: not true }).Select(one => $"Secret/{one.Secret.Name}"),
+        _ => [],
+    };
+
     private static string DescribeAdmission(ClusterView view, NodeView node) => view.Membership switch
     {
         { CanChange: false } => $"Restore its old volume under the claim {node.Identity.Claim}, or upgrade: nodes from "
@@ -71,8 +93,7 @@ internal static class NodeWaitRule
                 $"The pod {pod} has no suitable host: {cause.TrimEnd('.')}. Its claim has no volume: "
                     + $"kubectl describe pvc {node.Identity.Claim} shows why, such as a storage class that does not exist."),
             { Unschedulable: { } cause } => (Reasons.PodUnschedulable, $"The pod {pod} has no suitable host: {cause.TrimEnd('.')}."),
-            { IsRunning: false } => (Reasons.PodStarting,
-                $"The pod {pod} starts{(node.Waiting?.Reason is { } waiting ? $": {waiting}" : "")}."),
+            { IsRunning: false } => (Reasons.PodStarting, DescribeStart(view, node, isRecent)),
             { Report: null } when isRecent && !node.IsPodReady => (Reasons.PodStarting, $"{name} does not respond yet."),
             { Report: null } => (Reasons.NodeNotHeard,
                 $"{name} runs but does not respond to the operator{(node.IsPodReady ? ", though Kubernetes calls it ready" : "")}. A "

@@ -1,4 +1,6 @@
+using k8s.Models;
 using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -6,12 +8,49 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Puts away what the leader does not need any more. It labels the claim, and deletes the StatefulSet in a later pass, because an
-/// acceptor with an unlabelled claim would get a new one. Claims stay, with an owner as the reclaim policy says.
+/// Retires the disks that the cluster does not need any more. It labels the claim, and deletes an acceptor's StatefulSet in a later pass,
+/// because an acceptor with an unlabelled claim would get a new one. Claims stay, with an owner as the reclaim policy says.
 /// </summary>
 internal static class RetirementRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)
+    {
+        RetireLearners(view, plan);
+        if (view.Leader is { HasLeft: true } leader
+            && view.Acceptors.FirstOrDefault(node => node is { IsReady: true, IsResponding: true }) is { } member)
+        {
+            // Left to itself, a leader that stops may hand over to another node that is being removed.
+            plan.Actions.Add(new RequestLeadershipTransfer(
+                leader.Identity.Name, leader.Identity.Pod, member.Identity.Name, Reasons.AcceptorsChanging));
+            return;
+        }
+
+        RetireAcceptors(view, plan);
+    }
+
+    /// <summary>Returns the claims of learners that were scaled away, or that stood in for another.</summary>
+    public static IEnumerable<(PodIdentity Identity, V1PersistentVolumeClaim Claim)> FormerLearners(ClusterView view) =>
+        from claim in view.Observed.Objects.OfType<V1PersistentVolumeClaim>()
+        let number = AcceptorNumbers.ParseAfter(NodeNames.Learner, claim.GetLabel(ClusterLabels.Node)) ?? 0
+        let identity = PodIdentity.Of(view.Cluster, NodeNames.Learner, number)
+        where number > view.Learners.Replicas && claim.Name() == identity.Claim && claim.DeletionTimestamp() is null
+        orderby number
+        select (identity, claim);
+
+    private static void RetireLearners(ClusterView view, PlanBuilder plan)
+    {
+        foreach (var (identity, claim) in FormerLearners(view).Where(former => view.Observed.FindPod(former.Identity.Pod) is null))
+        {
+            var isRetired = claim.GetLabel(ObjectMetadata.RetiredLabel) is not null;
+            if (isRetired || HasEnoughCopies(view))
+            {
+                var retired = Claims.BuildRetired(view.Cluster, identity, view.ClusterId, view.Membership.Layout, claim);
+                DriftCorrection.Plan(view, retired, claim, isRetired ? Reasons.ClaimChanged : Reasons.ClaimRetired, plan);
+            }
+        }
+    }
+
+    private static void RetireAcceptors(ClusterView view, PlanBuilder plan)
     {
         var membership = view.Membership;
         var report = membership.Report is { IsComplete: true, HasQuorum: true } complete ? complete : null;
@@ -30,7 +69,7 @@ internal static class RetirementRule
             }
             else if (report is not null && (report.NeededDiskOf(claim.Identity.Name) is not { } needed || HasOnNewClaim(node, needed)))
             {
-                plan.Actions.Add(new RetireClaim(retired));
+                Retire(view, claim.Identity, retired, plan);
             }
         }
 
@@ -47,6 +86,23 @@ internal static class RetirementRule
             plan.Actions.Add(new RemoveAcceptor(workload));
         }
     }
+
+    // The leader only knows that it needs no votes of the disk. The snapshots by which it has trimmed may be those of nodes that leave.
+    private static void Retire(ClusterView view, PodIdentity identity, V1PersistentVolumeClaim retired, PlanBuilder plan)
+    {
+        if (!identity.Has(NodeNames.Learner) || HasEnoughCopies(view))
+        {
+            plan.Actions.Add(new RetireClaim(retired));
+            return;
+        }
+
+        plan.AddWait(new PlannedWait("learners", Reasons.LearnersStay,
+            $"The claim {identity.Claim} is needed until enough of the nodes that stay have the whole store.",
+            view.UnreadySince + PlannedWait.ProgressDeadline));
+    }
+
+    private static bool HasEnoughCopies(ClusterView view) => StoreCopies.CountWithout(view, node: null)
+        >= Math.Min(NodeSettings.TrimCopiesOf(view.Cluster.Spec), view.OfRole(NodeNames.Learner).Count(node => node.IsMember));
 
     private static bool HasOnNewClaim(NodeView? node, string disk) =>
         node is { HasLeft: false, HasFormerClaim: false } && node.Report?.Acceptor?.DiskId == disk;

@@ -14,6 +14,8 @@ internal static class RollingUpdateRule
     /// <summary>A node that has been ready for less time may fail again at once.</summary>
     public static readonly TimeSpan ReadyTimeMin = TimeSpan.FromSeconds(10);
 
+    private static readonly string[] Order = [NodeNames.Learner, NodeNames.Acceptor, NodeNames.Proposer, NodeNames.Client];
+
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
         if (plan.Actions.Any(action => action is DeletePod or AcceptorAction) || view.Membership.MayBeChanging
@@ -102,14 +104,10 @@ internal static class RollingUpdateRule
             : $"{node.Identity.Name} cannot be replaced yet: no other {node.Identity.Role} is ready.",
         view.UnreadySince + PlannedWait.ProgressDeadline);
 
-    private static IEnumerable<NodeView> InOrder(ClusterView view) =>
-    [
-        .. view.OfRole(NodeNames.Learner),
-        .. view.Acceptors,
-        .. view.OfRole(NodeNames.Proposer).Where(node => node != view.Leader),
-        .. view.OfRole(NodeNames.Proposer).Where(node => node == view.Leader),
-        .. view.OfRole(NodeNames.Client),
-    ];
+    private static IEnumerable<NodeView> InOrder(ClusterView view) => view.Nodes
+        .Where(node => node.IsMember)
+        .OrderBy(node => Array.IndexOf(Order, node.Identity.Role))
+        .ThenBy(node => node == view.Leader);
 
     private static NodeView? Successor(ClusterView view) => view.OfRole(NodeNames.Proposer)
         .FirstOrDefault(node => node != view.Leader && node is { IsOutdated: false, IsReady: true, IsResponding: true });

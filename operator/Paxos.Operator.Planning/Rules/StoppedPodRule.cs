@@ -10,7 +10,7 @@ namespace Paxos.Operator.Planning.Rules;
 /// </summary>
 internal static class StoppedPodRule
 {
-    /// <summary>A new pod may start at any moment, unless the kubelet reports why it cannot.</summary>
+    /// <summary>A new pod may start at any time, unless the kubelet reports why it cannot.</summary>
     private static readonly TimeSpan StartMax = TimeSpan.FromSeconds(60);
 
     public static void Apply(ClusterView view, PlanBuilder plan)

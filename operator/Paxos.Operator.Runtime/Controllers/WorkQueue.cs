@@ -45,10 +45,10 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
 
         lock (gate)
         {
-            var moment = time.GetUtcNow() + delay;
-            if (!delayed.TryGetValue(key, out var earlier) || moment < earlier)
+            var dueAt = time.GetUtcNow() + delay;
+            if (!delayed.TryGetValue(key, out var earlier) || dueAt < earlier)
             {
-                delayed[key] = moment;
+                delayed[key] = dueAt;
                 SetTimer();
             }
         }
@@ -67,7 +67,7 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
 
     /// <summary>
     /// Waits for a due key and returns the one that has waited longest. A delayed addition of the same key is dropped, because the call
-    /// that follows decides anew when to call again.
+    /// that follows decides when to call again.
     /// </summary>
     public async Task<ObjectKey> TakeAsync(CancellationToken cancellationToken)
     {

@@ -108,7 +108,7 @@ internal sealed partial class LeaseElection(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            LogFailed(settings.Identity, $"no answer within {settings.RenewDeadline.TotalSeconds} s");
+            LogFailed(settings.Identity, $"no response within {settings.RenewDeadline.TotalSeconds} s");
             return false;
         }
     }
@@ -167,7 +167,7 @@ internal sealed partial class LeaseElection(
     [LoggerMessage(3001, LogLevel.Information, "{Identity} leads.")]
     private partial void LogLeading(string identity);
 
-    [LoggerMessage(3002, LogLevel.Critical, "{Identity} has lost its leadership and ends.")]
+    [LoggerMessage(3002, LogLevel.Critical, "{Identity} has lost its leadership and exits.")]
     private partial void LogLost(string identity);
 
     [LoggerMessage(3003, LogLevel.Information, "{Identity} has given its leadership back.")]

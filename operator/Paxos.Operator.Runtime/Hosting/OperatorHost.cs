@@ -6,8 +6,8 @@ using Paxos.Operator.Runtime.Watching;
 namespace Paxos.Operator.Runtime.Hosting;
 
 /// <summary>
-/// Runs an operator: it starts the watches, waits for the lease, and then runs the controllers. To stop, it first ends the controllers and
-/// then releases the lease. When it loses the lease, the process ends, because what it has in memory may be wrong from then on.
+/// Runs an operator: it starts the watches, waits for the lease, and then runs the controllers. To stop, it first stops the controllers and
+/// then releases the lease. When it loses the lease, the process exits, because what it has in memory may be wrong from then on.
 /// </summary>
 internal sealed partial class OperatorHost(
     IEnumerable<IReflector> reflectors,
@@ -83,13 +83,13 @@ internal sealed partial class OperatorHost(
         ? election.RenewAsync(cancellationToken)
         : Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
 
-    // The tasks only end by a failure, and its exception ends the operator.
+    // The tasks only end by a failure, and its exception stops the operator.
     private static async Task WaitForFirstAsync(List<Task> tasks, Task awaited) => await await Task.WhenAny([.. tasks, awaited]);
 
     // Does not throw: the first failure was logged already, and the others follow from the cancellation.
     private static async Task WaitForEndAsync(Task task) => await task.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    [LoggerMessage(3401, LogLevel.Critical, "The operator ends.")]
+    [LoggerMessage(3401, LogLevel.Critical, "The operator exits.")]
     private partial void LogFailed(Exception error);
 }
 

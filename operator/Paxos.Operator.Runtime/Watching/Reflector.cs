@@ -57,7 +57,7 @@ internal sealed partial class Reflector<TEntity>(
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        // These tasks only end by a failure, and the first failure ends the operator.
+        // These tasks only end by a failure, and the first failure stops the operator.
         await await Task.WhenAny(namespaces.Select(watched => RunAsync(watched, cancellationToken)));
     }
 
@@ -81,7 +81,7 @@ internal sealed partial class Reflector<TEntity>(
 
             metrics.RecordWatchEnd(Resource, reason);
 
-            // A watch that lasted ends the row of failures. Without the delay, watches that end at once would become a busy loop.
+            // A watch that lasted resets the failure count. Without the delay, watches that end at once would become a busy loop.
             failures = time.GetElapsedTime(started) > backoff.Max ? 0 : failures + 1;
             if (failures > 0)
             {
@@ -165,7 +165,7 @@ internal sealed class WatchedNamespace(string? name, TimeProvider time)
 }
 
 /// <summary>
-/// Allows one list at a time. A list needs much memory for a moment, and the server ends the watches of all kinds at about the same time.
+/// Allows one list at a time. A list briefly needs much memory, and the server ends the watches of all kinds at about the same time.
 /// </summary>
 internal sealed class ListLock : IDisposable
 {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using k8s;
 using k8s.Models;
 using Paxos.Kubernetes;
@@ -27,6 +28,7 @@ internal sealed class ActionRunner(
     {
         var done = new List<PlannedAction>();
         var failures = new List<string>();
+        var advice = new List<PlannedAdvice>();
         TimeSpan? retryAfter = null;
         foreach (var action in plan.Actions)
         {
@@ -41,6 +43,18 @@ internal sealed class ActionRunner(
             {
                 // Another client, such as the object's own controller, has written it since it was read. The next plan sees the change.
             }
+            catch (ApiServerException failure) when (failure.Code == HttpStatusCode.Forbidden && action is GrowClaim grow)
+            {
+                // The cluster is as its spec says without an automatic expansion, and a failure would slow down all further passes.
+                if (grow.Reason == Reasons.StorageExpanded)
+                {
+                    advice.Add(new PlannedAdvice(Reasons.StorageNotExpandable, grow.DescribeRefusal(failure.Detail)));
+                }
+                else
+                {
+                    failures.Add($"{action.Reason}: {grow.DescribeRefusal(failure.Detail)}");
+                }
+            }
             catch (Exception failure) when (failure is ApiServerException or ActionFailedException)
             {
                 failures.Add($"{action.Reason}: {failure.Message.TrimEnd('.')}.");
@@ -48,7 +62,7 @@ internal sealed class ActionRunner(
             }
         }
 
-        return new ActionResult(done, failures, retryAfter);
+        return new ActionResult(done, failures, advice, retryAfter);
     }
 
     private static TimeSpan? Longest(TimeSpan? one, TimeSpan? other) => one is null || other > one ? other : one;
@@ -160,7 +174,8 @@ internal sealed class ActionRunner(
 /// <summary>The result of a plan.</summary>
 /// <param name="Failures">Why others failed, for people.</param>
 /// <param name="RetryAfter">How long the server asks to wait before a retry; null if it does not.</param>
-internal sealed record ActionResult(IReadOnlyList<PlannedAction> Done, IReadOnlyList<string> Failures, TimeSpan? RetryAfter);
+internal sealed record ActionResult(
+    IReadOnlyList<PlannedAction> Done, IReadOnlyList<string> Failures, IReadOnlyList<PlannedAdvice> Advice, TimeSpan? RetryAfter);
 
 /// <summary>An action failed, though not by an error of the API server.</summary>
 internal sealed class ActionFailedException(string message, Exception? cause = null) : Exception(message, cause);

@@ -15,10 +15,10 @@ using Paxos.Operator.Runtime.Client;
 namespace Paxos.Operator.Clusters;
 
 /// <summary>
-/// Keeps the PaxosBackups and the drill of a cluster with an archive. They are read at each reconciliation and not watched, so an
+/// Keeps the PaxosBackups and the verifying CronJob of a cluster. They are read at each reconciliation and not watched, so an
 /// installation that lacks the definition or the rights still manages all other clusters.
 /// </summary>
-internal sealed class BackupKeeper(KubernetesClient client)
+internal sealed class BackupKeeper(KubernetesClient client, TimeProvider time)
 {
     /// <summary>A learner lists so many.</summary>
     private const int ListedMax = 100;
@@ -33,17 +33,20 @@ internal sealed class BackupKeeper(KubernetesClient client)
             return false;
         }
 
-        await KeepDrillAsync(cluster, id, cancellationToken);
-        if (cluster.Spec.Backup is null)
-        {
-            return false;
-        }
+        // The backups come first, so that a CronJob which the server refuses does not stop them.
+        var isBackingUp = cluster.Spec.Backup is not null && await ReconcileBackupsAsync(cluster, observed, id, cancellationToken);
+        await ReconcileCronJobAsync(cluster, id, cancellationToken);
+        return isBackingUp;
+    }
 
+    private async Task<bool> ReconcileBackupsAsync(
+        PaxosCluster cluster, ObservedState observed, string id, CancellationToken cancellationToken)
+    {
         var all = await client.ListAsync<BackupResource>(cluster.Metadata.Namespace, null, transform: null, cancellationToken);
         var resources = all.Items.Where(it => it.Read().Spec.Cluster == cluster.Metadata.Name).ToDictionary(it => it.Metadata.Name);
         List<PaxosBackup> present = [.. resources.Values.Select(resource => resource.Read())];
         var archive = await AskAsync(observed, id, BackupPlanner.FindRequest(present, id), cancellationToken);
-        var wanted = BackupPlanner.Plan(cluster.Metadata.Name, present, archive);
+        var wanted = BackupPlanner.Plan(cluster.Metadata.Name, present, archive with { ListedAt = time.GetUtcNow() });
         foreach (var backup in wanted)
         {
             var resource = resources.GetValueOrDefault(backup.Name) ?? await CreateAsync(cluster, backup, cancellationToken);
@@ -61,8 +64,8 @@ internal sealed class BackupKeeper(KubernetesClient client)
 
     private static async Task<ArchiveListing> AskAsync(ObservedState observed, string id, long? slot, CancellationToken cancellationToken)
     {
-        var learner = observed.ActivePods.FirstOrDefault(pod => pod.GetLabel(ClusterLabels.Role) == NodeNames.Learner
-            && !string.IsNullOrEmpty(pod.Status?.PodIP) && observed.ReportOf(NodeConnection.NodeOf(pod)) is { Ready: true });
+        var learner = observed.ActivePods.FirstOrDefault(pod => !string.IsNullOrEmpty(pod.Status?.PodIP)
+            && observed.ReportOf(NodeConnection.NodeOf(pod)) is { Ready: true, Learner: not null });
         if (learner is null)
         {
             return new ArchiveListing(id, "No learner is ready.", [], IsWhole: false, WantedSlot: 0);
@@ -78,7 +81,12 @@ internal sealed class BackupKeeper(KubernetesClient client)
                 : backups.BackUpAsync(new() { Slot = (ulong)slot }, options));
             return new ArchiveListing(
                 state.ClusterId,
-                state.Failure.Length > 0 ? state.Failure : state.Blank ? "Nothing was written to the store yet." : null,
+                state switch
+                {
+                    { Failure.Length: > 0 } => state.Failure,
+                    { Blank: true } => "Nothing was written to the store yet.",
+                    _ => null,
+                },
                 [.. state.Backups.Select(backup => ToStatus(backup, state.ClusterId))],
                 IsWhole: state.Backups.Count < ListedMax,
                 (long)state.WantedSlot);
@@ -114,7 +122,7 @@ internal sealed class BackupKeeper(KubernetesClient client)
         return resource;
     }
 
-    private async Task KeepDrillAsync(PaxosCluster cluster, string clusterId, CancellationToken cancellationToken)
+    private async Task ReconcileCronJobAsync(PaxosCluster cluster, string clusterId, CancellationToken cancellationToken)
     {
         var present = await client.GetAsync<V1CronJob>(ArchiveDrill.NameOf(cluster), cluster.Metadata.Namespace, cancellationToken);
         if (present is not null && present.GetLabel(ClusterLabels.Cluster) != cluster.Metadata.Name)

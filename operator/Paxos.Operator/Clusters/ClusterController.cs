@@ -60,20 +60,21 @@ internal sealed partial class ClusterController(
         var observed = await observer.FromCacheAsync(ObjectKey.Of(entity), cluster, cancellationToken);
         var view = new ClusterView(cluster, observed, time.GetUtcNow());
         var plan = Planner.Plan(view);
-        var (done, failures, retryAfter) = await actions.RunAsync(cluster, observed, plan, cancellationToken);
+        var (done, failures, advice, retryAfter) = await actions.RunAsync(cluster, observed, plan, cancellationToken);
+        plan = plan with { Advice = [.. advice, .. plan.Advice] };
         LogSteps(ObjectKey.Of(entity).ToString(), done);
         await events.PublishActionsAsync(entity, done, cancellationToken);
         var isBackingUp = false;
         if (entity.Metadata.DeletionTimestamp is null)
         {
-            // Before the status, whose conditions tell that a drill is left to delete.
+            // Before the status, whose conditions show that a CronJob is left to delete.
             try
             {
                 isBackingUp = await backups.ReconcileAsync(cluster, observed, cancellationToken);
             }
             catch (ApiServerException failure)
             {
-                failures = [.. failures, $"The PaxosBackups or the drill cannot be kept: {failure.Message}"];
+                failures = [.. failures, $"The PaxosBackups or the verifying CronJob cannot be updated: {failure.Message}"];
             }
 
             await UpdateStatusAsync(entity, cluster, StatusReport.Build(view, plan.WithFailures(failures, view)), cancellationToken);

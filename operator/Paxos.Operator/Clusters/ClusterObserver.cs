@@ -46,7 +46,7 @@ internal sealed class ClusterObserver(
         };
     }
 
-    /// <summary>Reads everything but users and quotas anew, before an action that cannot be undone.</summary>
+    /// <summary>Reads everything but users and quotas again, before an action that cannot be undone.</summary>
     /// <exception cref="ApiServerException">The server does not respond.</exception>
     public async Task<ObservedState> FromServerAsync(ObjectKey cluster, PaxosCluster resource, CancellationToken cancellationToken)
     {

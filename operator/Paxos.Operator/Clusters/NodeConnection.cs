@@ -61,8 +61,8 @@ internal sealed class NodeConnection : IDisposable
 
     public GrpcChannel Channel => channel ??= GrpcChannel.ForAddress(Address, new GrpcChannelOptions { HttpHandler = Handler });
 
-    /// <summary>Returns the node in a pod of a shared StatefulSet: orders-proposer-2 runs proposer2.</summary>
-    public static string NodeOf(V1Pod pod) => string.Concat(pod.Metadata.Name.Split('-').TakeLast(2));
+    /// <summary>Returns the node in a pod. Pods of a shared StatefulSet have no label for it: orders-proposer-2 runs proposer2.</summary>
+    public static string NodeOf(V1Pod pod) => pod.GetLabel(ClusterLabels.Node) ?? string.Concat(pod.Metadata.Name.Split('-').TakeLast(2));
 
     public void Dispose()
     {

@@ -34,8 +34,10 @@ internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcil
     public Task PollAsync(CancellationToken cancellationToken) => Task.WhenAll(clusters.Select(async entry =>
     {
         var (leader, secrets, summary) = entry.Value;
-        if (await probe.ReadStatusAsync([leader], secrets, cancellationToken) is [var report] && report.Service != summary
-            && clusters.TryRemove(entry))
+
+        // A leader that falls silent counts too: Kubernetes notices the loss of its host only much later.
+        var reports = await probe.ReadStatusAsync([leader], secrets, cancellationToken);
+        if (reports.All(report => report.Service != summary) && clusters.TryRemove(entry))
         {
             reconcile(entry.Key);
         }

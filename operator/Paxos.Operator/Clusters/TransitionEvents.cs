@@ -67,6 +67,8 @@ internal sealed class TransitionEvents(EventRecorder events)
     private static EventType TypeOf(StatusCondition condition) => (condition.Type, condition.Status) switch
     {
         (ConditionReport.Degraded or ConditionReport.Stalled or ArchiveConditions.NotRestored, "True") => EventType.Warning,
+        (ArchiveConditions.BootstrapIgnored, _) => EventType.Warning,
+        (ConditionReport.Advice, _) when condition.Reason is Reasons.StorageNotExpandable or Reasons.StorageAtMaximum => EventType.Warning,
         (ConditionReport.QuorumAvailable, not "True") when condition.Reason != Reasons.NotFormed => EventType.Warning,
         (ConditionReport.CertificatesValid or ArchiveConditions.Healthy or ArchiveConditions.Verified, _)
             when ConditionReport.NeedsAction(condition) => EventType.Warning,

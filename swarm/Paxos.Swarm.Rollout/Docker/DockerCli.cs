@@ -117,7 +117,7 @@ internal sealed class DockerCli(string program)
         }
         catch (IOException)
         {
-            // The program ended without reading its input; its exit code and error output say why.
+            // The program exited without reading its input; its exit code and error output say why.
         }
     }
 

@@ -6,7 +6,7 @@ namespace Paxos.Swarm.Rollout.Docker;
 
 /// <summary>
 /// Finds the exact build that an image's name means now, so that a node that starts again later or on another host runs the same program.
-/// An engine that has this build does not ask the registry, and so starts nodes even when no name server answers.
+/// An engine that has this build does not ask the registry, and so starts nodes even when no name server responds.
 /// </summary>
 internal sealed class ImageResolver(CommandContext context, DockerCli docker, SwarmHosts hosts)
 {

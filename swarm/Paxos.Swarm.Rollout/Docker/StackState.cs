@@ -45,6 +45,9 @@ internal sealed record StackService(
     /// <summary>The image's name. A service that runs an image by its id has the name in a label.</summary>
     public string NamedImage => ImageName.IsId(Image) ? LabelOf(ServicePlan.ImageLabel) ?? Image : Image;
 
+    /// <summary>All roles of the node; <see cref="Role"/> is the one that it is named for.</summary>
+    public IReadOnlyList<string> Roles => (KeptSettings.VariableOf(Spec, NodeImage.VariableOf("role")) ?? Role).Split(',');
+
     /// <summary>Whether the node has a disk and so must stay on its host.</summary>
     public bool HasDisk => NodeNames.HasDisk(Role);
 

@@ -11,7 +11,7 @@ internal sealed class Provisioner(ApiClient api)
     /// <summary>Creates the volumes that are missing; the controller manager binds them.</summary>
     public async Task ProvideAsync(IEnumerable<JsonObject> claims)
     {
-        foreach (var claim in claims.Where(claim => (string?)claim["spec"]!["storageClassName"] == LocalKubernetes.StorageClass))
+        foreach (var claim in claims.Where(claim => ClassOf(claim).StartsWith(LocalKubernetes.StorageClass, StringComparison.Ordinal)))
         {
             if (claim["metadata"]!["annotations"]?["volume.kubernetes.io/selected-node"] is { } host && !provided.Contains(claim.Uid))
             {
@@ -20,7 +20,7 @@ internal sealed class Provisioner(ApiClient api)
                     kind: PersistentVolume
                     metadata: {name: pvc-{{claim.Uid}} }
                     spec:
-                      storageClassName: {{LocalKubernetes.StorageClass}}
+                      storageClassName: {{ClassOf(claim)}}
                       capacity: {storage: "{{claim["spec"]!["resources"]!["requests"]!["storage"]}}"}
                       accessModes: {{claim["spec"]!["accessModes"]!.ToJsonString()}}
                       claimRef: {namespace: {{claim.Namespace}}, name: {{claim.Name}}, uid: "{{claim.Uid}}"}
@@ -33,4 +33,7 @@ internal sealed class Provisioner(ApiClient api)
             }
         }
     }
+
+    // A test may have a class of its own, whose name begins with that of the default one.
+    private static string ClassOf(JsonObject claim) => (string?)claim["spec"]!["storageClassName"] ?? "";
 }

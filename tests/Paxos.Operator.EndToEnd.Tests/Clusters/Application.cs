@@ -40,7 +40,7 @@ internal static class Application
     public static async Task<string> PutAsync(
         this TestCluster cluster, ClientTls? tls, string key, string? user = null, string password = "")
     {
-        var address = (await cluster.PodsAsync()).First(pod => pod.Role == "client").Address;
+        var address = (await cluster.PodsAsync()).First(pod => pod.IsClient).Address;
         using var client = new StoreClient(address, 6001, StoreClient.LongTimeout, tls);
         var options = new CallOptions([], DateTime.UtcNow + TimeSpan.FromMinutes(1));
         try

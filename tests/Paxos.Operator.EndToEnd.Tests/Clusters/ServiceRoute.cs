@@ -6,7 +6,7 @@ using Paxos.Processes.Load;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 
-/// <summary>Leads each call to one of the ready client pods, as the Service would. A failure makes it look for them anew.</summary>
+/// <summary>Leads each call to one of the ready client pods, as the Service would. It lists them again every second.</summary>
 /// <param name="tls">Null for plaintext.</param>
 internal sealed class ServiceRoute(TestCluster cluster, ClientTls? tls) : IRoute, IDisposable
 {
@@ -16,29 +16,32 @@ internal sealed class ServiceRoute(TestCluster cluster, ClientTls? tls) : IRoute
     private readonly ConcurrentDictionary<string, Lazy<StoreClient>> connections = new();
     private readonly System.Threading.Lock gate = new();
     private Task<IReadOnlyList<string>> ready = cluster.ClientsAsync();
+    private Task listing = Task.CompletedTask;
     private int turn;
 
     public async Task<T> CallAsync<T>(CallKind kind, Func<CallInvoker, CallOptions, Task<T>> call, CancellationToken cancellationToken)
     {
-        var known = ready;
-        try
+        lock (gate)
         {
-            var address = await known is { Count: > 0 } addresses
-                ? addresses[Interlocked.Increment(ref turn) % addresses.Count]
-                : throw new RpcException(new Status(StatusCode.Unavailable, "no client pod is ready"));
-            var connection = connections.GetOrAdd(address, host => new(() => new StoreClient(host, ClientPort, CallTimeout, tls)));
-            return await connection.Value.CallAsync(kind, call, cancellationToken);
+            listing = listing.IsCompleted ? ListAsync() : listing;
         }
-        catch (RpcException)
-        {
-            lock (gate)
-            {
-                ready = ready == known ? cluster.ClientsAsync() : ready;
-            }
 
-            throw;
-        }
+        var address = await ready is { Count: > 0 } addresses
+            ? addresses[Interlocked.Increment(ref turn) % addresses.Count]
+            : throw new RpcException(new Status(StatusCode.Unavailable, "no client pod is ready"));
+        var connection = connections.GetOrAdd(address, host => new(() => new StoreClient(host, ClientPort, CallTimeout, tls)));
+        return await connection.Value.CallAsync(kind, call, cancellationToken);
     }
 
     public void Dispose() => connections.Values.ToList().ForEach(connection => connection.Value.Dispose());
+
+    // Like kube-proxy, it keeps its addresses while the API server is away. Open connections also outlast the readiness of all pods.
+    private async Task ListAsync()
+    {
+        await Task.Delay(TimeSpan.FromSeconds(1));
+        if (await cluster.ClientsAsync() is { Count: > 0 } addresses)
+        {
+            ready = Task.FromResult(addresses);
+        }
+    }
 }

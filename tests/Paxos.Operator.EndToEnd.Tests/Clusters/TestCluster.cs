@@ -87,12 +87,12 @@ internal sealed class TestCluster(Testbed testbed, string name)
     /// <summary>Addresses of the client nodes that are ready, for applications; none when no server answers.</summary>
     public async Task<IReadOnlyList<string>> ClientsAsync()
     {
-        var labels = $"paxos.dev/cluster={Name},paxos.dev/role=client";
+        var labels = $"paxos.dev/cluster={Name}";
         var (code, text) = await TryKubectlAsync(null, "get", "pods", "-l", labels, "-o", "json");
         return code != 0 ? [] :
         [
             .. JsonNode.Parse(text)!["items"]!.AsArray().Select(item => new TestPod(item!.AsObject()))
-                .Where(pod => pod.IsReady)
+                .Where(pod => pod is { IsReady: true, IsClient: true })
                 .Select(pod => pod.Address),
         ];
     }

@@ -15,6 +15,11 @@ internal sealed class TestPod(JsonObject pod)
     /// <summary>The role of its node.</summary>
     public string Role => (string)pod["metadata"]!["labels"]!["paxos.dev/role"]!;
 
+    /// <summary>Whether its node has the client role.</summary>
+    public bool IsClient => pod["spec"]!["containers"]![0]!["ports"]?.AsArray().Any(port => (string?)port!["name"] == "client") == true;
+
+    public string Host => (string)pod["spec"]!["nodeName"]!;
+
     /// <summary>When it was made, to the second.</summary>
     public DateTimeOffset Created => DateTimeOffset.Parse((string)pod["metadata"]!["creationTimestamp"]!, CultureInfo.InvariantCulture);
 

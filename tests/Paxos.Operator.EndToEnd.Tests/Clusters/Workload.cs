@@ -20,6 +20,9 @@ internal sealed class Workload(ClientLoad load, ServiceRoute route) : IAsyncDisp
         return workload;
     }
 
+    /// <summary>The calls that got an error or no response.</summary>
+    public IEnumerable<string> Failures => load.Recorder.Failures.Select(failure => $"{failure}");
+
     public Task UntilWritingAsync() => load.UntilAcknowledgedAsync(10, load.Now);
 
     /// <summary>Ends the load. Writes must never have stopped for long, and the judge must accept the history.</summary>

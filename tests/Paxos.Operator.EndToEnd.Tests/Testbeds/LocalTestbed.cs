@@ -32,10 +32,11 @@ internal sealed class LocalTestbed : Testbed
     private static readonly Lazy<Task<string?>> Obstacle = new(Networks.ObstacleAsync);
 
     private readonly string folder;
-    private readonly string program;
+    private readonly System.Collections.Concurrent.ConcurrentDictionary<string, PodImage> images = [];
     private readonly Lock gate = new();
     private readonly List<OperatorProcess> operators = [];
     private readonly Undo undo = new(new Progress(Console.Out));
+    private string program;
     private Kubelet? kubelet;
     private Task keeping = Task.CompletedTask;
     private bool isEnding;
@@ -104,6 +105,34 @@ internal sealed class LocalTestbed : Testbed
         var host = (string)(await Api.GetAsync(Kind.Pod, pod))["spec"]!["nodeName"]!;
         kubelet!.Lose(host);
         await Pods.CutOffAsync(host);
+    }
+
+    /// <summary>Gives the hosts an image with a program and the files beside it.</summary>
+    /// <param name="command">The program's name in the image.</param>
+    public async Task AddImageAsync(string image, string path, string command)
+    {
+        var copy = Path.Combine(folder, $"image{images.Count}");
+        await Shell.RunAsync("cp", "-rL", Path.GetDirectoryName(path)!, copy);
+        File.Copy(path, Path.Combine(copy, command), overwrite: true);
+        await Shell.RunAsync("chmod", "-R", "a+rX", copy);
+        images[image] = new PodImage("/", [Path.Combine(copy, command)]);
+    }
+
+    /// <summary>Gives a claim that does not exist yet a file system of its own.</summary>
+    public async Task LimitVolumeAsync(string claim, int mebibytes)
+    {
+        var volume = Directory.CreateDirectory(VolumeOf(claim)).FullName;
+        await Shell.RunAsync("mount", "-t", "tmpfs", "-o", $"size={mebibytes}m", "tmpfs", volume);
+        undo.Add(volume, () => Shell.RunAsync("umount", "--lazy", volume));
+    }
+
+    /// <summary>Replaces the operator by another program, as an upgrade of the chart does.</summary>
+    public async Task ReplaceOperatorAsync(string next)
+    {
+        await Operator.TerminateAsync();
+        await keeping;
+        program = next;
+        keeping = KeepAsync();
     }
 
     /// <summary>Deletes the namespace with the operator and all volumes but one, and makes it anew with only the operator.</summary>
@@ -181,7 +210,9 @@ internal sealed class LocalTestbed : Testbed
         Directory.CreateDirectory(folder);
         undo.Add(folder, () => Shell.RunAsync("rm", "-r", folder));
         var node = await NodeFiles.MakeAsync(Path.Combine(folder, "image"));
-        var images = new[] { Images.First, Images.Second, OldVersion }.ToDictionary(tag => $"{Images.Repository}:{tag}", _ => node);
+        images[$"{Images.Repository}:{Images.First}"] = node;
+        images[$"{Images.Repository}:{Images.Second}"] = node;
+        images[$"{Images.Repository}:{OldVersion}"] = node;
         images[$"{Images.Repository}:{Images.Crashing}"] = new PodImage("/", ["/bin/sh", "-c", "echo This program ends at once.; exit 3"]);
         Pods = await ProcessPods.StartAsync(
             images.GetValueOrDefault, Path.Combine(folder, "pods"), PodsMax, new Progress(Console.Out), isIpv6);

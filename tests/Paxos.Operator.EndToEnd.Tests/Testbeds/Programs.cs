@@ -24,6 +24,11 @@ internal static class Programs
         ? Path.GetFullPath(other)
         : (await Built.Value).Node;
 
+    /// <summary>A program of a released version, built from this repository's history.</summary>
+    /// <param name="program">node or operator.</param>
+    public static async Task<string> ReleasedAsync(string version, string program) =>
+        (await Processes.Command.RunAsync(Repository.Root, "bash", "tests/Shared/released-node.sh", version, program)).Trim();
+
     /// <summary>The operator.</summary>
     public static async Task<string> OperatorAsync() => Environment.GetEnvironmentVariable(OperatorVariable) is { Length: > 0 } other
         ? Path.GetFullPath(other)

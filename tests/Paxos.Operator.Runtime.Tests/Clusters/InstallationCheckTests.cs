@@ -57,13 +57,13 @@ public sealed partial class InstallationCheckTests : IAsyncLifetime
         Assert.True(await CheckAsync(instance, web));
         var told = said.ToString().Split('\n').Where(line => line.StartsWith("The operator", StringComparison.Ordinal));
         Assert.Equal(
-            ["does not answer", "is not ready", "is ready"], told.Select(line => Words().Match(line).Value));
+            ["does not respond", "is not ready", "is ready"], told.Select(line => Words().Match(line).Value));
         Assert.Contains("/readyz says 503: pods was not listed yet.", said.ToString(), StringComparison.Ordinal);
     }
 
     private static Uri AddressOf(TestOperator instance) => instance.Services.GetRequiredService<HealthServer>().Address!;
 
-    [GeneratedRegex("(?<=^The operator )(does not answer|is not ready|is ready)")]
+    [GeneratedRegex("(?<=^The operator )(does not respond|is not ready|is ready)")]
     private static partial Regex Words();
 
     // Any operator is ready in the same way; this one keeps another kind.

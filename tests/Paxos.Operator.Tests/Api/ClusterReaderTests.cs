@@ -7,11 +7,11 @@ namespace Paxos.Operator.Tests.Api;
 public sealed class ClusterReaderTests
 {
     [Fact]
-    public void The_minimal_sample_gives_the_documented_defaults()
+    public void The_required_fields_alone_give_the_documented_defaults()
     {
-        var cluster = Samples.Valid(Samples.Read("minimal.yaml"));
+        var cluster = Samples.Valid(Samples.With(""));
 
-        Assert.Equal("minimal", cluster.Metadata.Name);
+        Assert.Equal("orders", cluster.Metadata.Name);
         Assert.Equal((3, 2, 2, 2), Replicas(cluster.Spec));
         Assert.Equal("1Gi", cluster.Spec.Acceptors.Storage.Size!.Text);
         Assert.Equal("10Gi", cluster.Spec.Learners.Storage.Size.Text);
@@ -42,7 +42,7 @@ public sealed class ClusterReaderTests
     [Theory]
     [InlineData("proposer: {}", "line 10, column 3", "spec has no field 'proposer'. Did you mean 'proposers'?")]
     [InlineData("learners: {replica: 2}", "line 10, column 14", "spec.learners has no field 'replica'. Did you mean 'replicas'?")]
-    [InlineData("mirrors: {}", "line 10, column 3", "spec has no field 'mirrors'. It has version, image, acceptors")]
+    [InlineData("mirrors: {}", "line 10, column 3", "spec has no field 'mirrors'. It has version, image, layout")]
     [InlineData("7: {}", "line 10, column 3", "spec has no field '7'.")]
     [InlineData("learners: {replicas: \"2\"}", "line 10, column 24", "spec.learners.replicas must be a whole number from 1 to 32. It is the text \"2\"; leave the quotes out.")]
     [InlineData("learners: {replicas: two}", "line 10, column 24", "must be a whole number from 1 to 32. It is two.")]

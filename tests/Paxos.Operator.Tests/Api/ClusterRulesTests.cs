@@ -27,7 +27,7 @@ public sealed class ClusterRulesTests
     [InlineData("learners: {resources: {requests: {cpu: 2}, limits: {cpu: 1999m}}}", "requests-limits", "spec.learners.resources.limits.cpu must be at least spec.learners.resources.requests.cpu, which is reserved. They are 1999m and 2.")]
     [InlineData("publish: {webFrom: 6000, clientFrom: 6008}", "ports-collide", "spec.publish.clientFrom must leave the pages' ports alone. They are 6008–6009 for the client nodes and 6000–6008 for the pages (spec.publish.webFrom).")]
     [InlineData("publish: {webFrom: 6002, clientFrom: 6001}", "ports-collide", "They are 6001–6002 for the client nodes and 6002–6010 for the pages")]
-    [InlineData("publish: {webFrom: 65528}", "ports-end", "spec.publish.webFrom must leave room for 9 ports up to 65535. It is 65528.")]
+    [InlineData("publish: {webFrom: 65528}", "ports-end", "spec.publish.webFrom must be low enough that none of 9 ports is above 65535. It is 65528.")]
     [InlineData("publish: {clientFrom: 2376}", "ports-reserved", "spec.publish.clientFrom must not lead over port 2377, which Swarm itself listens on. It is 2376, for 2376–2377.")]
     [InlineData("publish: {mode: Ingress}", "ingress-endpoint", "spec.publish.endpointMode must be VirtualIP where spec.publish.mode is Ingress: the routing mesh leads to virtual addresses. It is DnsRoundRobin.")]
     [InlineData("placement: {acceptorNodes: [a, b]}", "hosts-count", "spec.placement.acceptorNodes must name one host for each node, 3 (spec.acceptors.replicas), or none. It names 2.")]

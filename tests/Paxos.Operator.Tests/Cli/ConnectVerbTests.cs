@@ -58,6 +58,18 @@ public sealed class ConnectVerbTests
         Assert.DoesNotContain(staged.Proxy.Faults.Requests, request => request.Resource == "secrets");
     }
 
+    [Fact]
+    public async Task A_generated_password_comes_from_the_users_Secret()
+    {
+        await using var staged = await SecuredAsync();
+        await staged.Api.MergeAsync(Kind.Cluster, "paxos", """{"spec": {"auth": {"users": [{"name": "reports"}]}}}""");
+        await staged.Api.MergeAsync(Kind.Secret, "paxos-user-reports", """{"stringData": {"password": "generated"}}""");
+
+        await RunAsync(staged, "connect paxos -n prod --user reports");
+
+        Assert.Equal("generated", await File.ReadAllTextAsync(Path.Combine(staged.Folder, ".config", "paxos", "paxos", "password")));
+    }
+
     private static async Task<StagedCluster> SecuredAsync()
     {
         var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());

@@ -4,6 +4,8 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.ControlPlane.Client;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Cli;
@@ -151,6 +153,31 @@ public sealed class ReportVerbTests
         Assert.Equal(
             (2, "paxosctl: --output-file must be a name that ends in .tar.gz. It is 'json'.\n"), (format.ExitCode, format.Error));
         Assert.Equal(["kubeconfig"], Directory.EnumerateFiles(staged.Folder).Select(Path.GetFileName));
+    }
+
+    [Fact]
+    public async Task The_bundle_has_the_backups_and_the_verifying_Job_with_its_log()
+    {
+        var world = SimulatedClusters.Settled(
+            NodeLayout.Combined, spec => spec with { Backup = new() { Destination = new() { S3 = new() { Bucket = "backups" } } } });
+        await using var staged = await StagedCluster.CreateAsync(world);
+        await staged.MakeObjectsAsync();
+        var job = ArchiveDrill.Build(world.Cluster, "00000000000000aa")!.Spec.JobTemplate;
+        job.Metadata.Name = "verify";
+        await staged.Api.CreateAsync(new("batch/v1", "jobs"), k8s.KubernetesJson.Serialize(job));
+        await staged.Api.CreateAsync(
+            new(PaxosCluster.GroupVersion, PaxosBackup.Plural),
+            "apiVersion: paxos.dev/v1alpha1\nkind: PaxosBackup\nmetadata: {name: now}\nspec: {cluster: paxos}");
+        job.Spec.Template.Metadata.Name = "verify-1";
+        await staged.Api.CreateAsync(Kind.Pod, k8s.KubernetesJson.Serialize(job.Spec.Template));
+        staged.Proxy.PodTexts = (path, _) => path;
+
+        await RunAsync(staged);
+        var files = (await ReadAsync(staged)).Keys;
+
+        Assert.Contains("objects/paxosbackups/now.yaml", files);
+        Assert.Contains("objects/jobs/verify.yaml", files);
+        Assert.Single(files, file => file.StartsWith("pods/verify-", StringComparison.Ordinal));
     }
 
     private static async Task<StagedCluster> RunningAsync()

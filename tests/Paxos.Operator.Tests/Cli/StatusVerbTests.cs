@@ -125,7 +125,8 @@ public sealed class StatusVerbTests
         }
 
         var unheard = await FirstAsync(world, 1);
-        Assert.StartsWith("No node answers the operator, so whether the cluster serves is not known.", unheard, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "No node responds to the operator, so whether the cluster serves is not known.", unheard, StringComparison.Ordinal);
         Assert.Matches("QUORUM +unknown: ", unheard);
         Assert.Contains("NodeNotHeard: Let the operator's pods connect to port 8000", unheard, StringComparison.Ordinal);
     }
@@ -254,6 +255,20 @@ public sealed class StatusVerbTests
         Assert.Equal(2, run.Output.TrimEnd('\n').Split('\n').Length);
     }
 
+    [Fact]
+    public async Task A_combined_cluster_whose_archive_has_never_worked_and_whose_bootstrap_is_ignored()
+    {
+        var bucket = new DestinationSpec { S3 = new() { Bucket = "backups" } };
+        var world = SimulatedClusters.Settled(NodeLayout.Combined, spec => spec with { Backup = new() { Destination = bucket } });
+        world.Revision = 5;
+        world.Archives["acceptor1"] = new(Uploads: true, Healthy: false, "There is no such bucket.", VerifiedAt: null, Damaged: false);
+        world.Edit(spec => spec with { Bootstrap = new() { FromBackup = new() { Destination = bucket } } });
+        world.Run();
+        world.Now += TimeSpan.FromMinutes(5);
+
+        await CheckAsync("archive-failing", world);
+    }
+
     private static string[] Verb(StagedCluster staged) => ["operator", "status", StagedCluster.Name, "-n", staged.Namespace];
 
     private static async Task<string> FirstAsync(SimulatedCluster world, int operators)
@@ -273,6 +288,7 @@ public sealed class StatusVerbTests
         Golden.Check($"Paxos.Operator.Tests/Cli/Status/{name}.txt", await TextAsync(staged));
         var json = await CommandLine.RunAsync(staged, [.. Verb(staged), "-o", "json"]);
         Golden.Check($"Paxos.Operator.Tests/Cli/Status/{name}.json", staged.Steady(json.Output));
+        Assert.Equal(name == "healthy" ? 0 : 1, (await CommandLine.RunAsync(staged, [.. Verb(staged), "--check"])).ExitCode);
     }
 
     private static async Task<string> TextAsync(StagedCluster staged)

@@ -2,6 +2,7 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.Settings.Memory;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
+using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Tests.Api;
 using Paxos.Protocol;
 
@@ -19,6 +20,9 @@ public sealed class NodeMemoryTests
         for (var limit = 64L << 20; limit < 1L << 42; limit += limit / 7)
         {
             Assert.Equal(SharesOf(limit, Role.Learner).StoreBytes >> 20, NodeMemory.StoreMebibytesWithin(limit));
+            Assert.Equal(
+                MemoryShares.For(new MemoryLimit(limit, MemorySource.Container), Enum.GetValues<Role>(), archives: true).StoreBytes >> 20,
+                NodeMemory.StoreMebibytesWithin(limit, new() { Layout = NodeLayout.Combined, Backup = new() }));
         }
     }
 

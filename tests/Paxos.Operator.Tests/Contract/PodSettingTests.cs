@@ -30,6 +30,9 @@ public sealed class PodSettingTests
         "spec.backup.destination.volume.claimName", "spec.bootstrap.fromBackup.destination.volume.claimName",
         "spec.bootstrap.fromBackup.revision", "spec.bootstrap.fromBackup.name", "spec.learners.serviceAccount.name",
 
+        // These have tests of their own.
+        "spec.layout", "spec.acceptors.storage.maxSize", "spec.learners.storage.maxSize",
+
         // The CronJob that verifies is kept beside these objects.
         "spec.backup.verifySchedule",
     ];

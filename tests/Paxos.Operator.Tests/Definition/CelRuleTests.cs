@@ -18,7 +18,7 @@ public sealed class CelRuleTests
     private static readonly string[] Validators =
     [
         "ClusterRules", "PublishRules", "PlacementRules", "PodTemplateRules", "ServiceRules", "CompactionRules", "SecurityRules",
-        "QuotaRules",
+        "QuotaRules", "LayoutRules",
     ];
 
     // Rules that only the validator checks, each with the reason.

@@ -18,6 +18,11 @@ internal static class TransitionRules
         var (acceptors, learners) = (before.Status.Acceptors?.Claimed, before.Status.Learners?.Claimed);
         CheckSize("spec.acceptors.storage", old.Acceptors.Storage.Size, acceptors, now.Acceptors.Storage.Size, findings);
         CheckSize("spec.learners.storage", old.Learners.Storage.Size, learners, now.Learners.Storage.Size, findings);
+        if (old.IsCombined != now.IsCombined)
+        {
+            findings.AddError("layout-fixed", "spec.layout", LayoutRules.ChangeRule);
+        }
+
         if (before.Status.Initialized == true)
         {
             CheckClass("spec.acceptors.storage", old.Acceptors.Storage, now.Acceptors.Storage, findings);

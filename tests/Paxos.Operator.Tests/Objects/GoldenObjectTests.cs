@@ -6,7 +6,7 @@ namespace Paxos.Operator.Tests.Objects;
 
 public sealed class GoldenObjectTests
 {
-    public static TheoryData<string> Names => ResourceCase.Names;
+    public static TheoryData<string> Names => [.. ResourceCase.Names.Append<string>("combined")];
 
     [Theory]
     [MemberData(nameof(Names))]

@@ -111,7 +111,7 @@ public sealed class AcceptorChangeTests
 
         Assert.Equal(["The acceptors of epoch 1 are acceptor1, acceptor2 with a new disk, acceptor3."], simulation.Acceptors.Changes);
         Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.3.1", pod.Version));
-        Assert.Contains("waits for acceptor5 to answer", simulation.Status().Acceptors!.Change!.Waiting, StringComparison.Ordinal);
+        Assert.Contains("waits for acceptor5 to respond", simulation.Status().Acceptors!.Change!.Waiting, StringComparison.Ordinal);
         simulation.Resize(3);
         simulation.RunTo(1, 2, 3);
     }
@@ -180,7 +180,8 @@ public sealed class AcceptorChangeTests
     public void Pods_keep_the_hashes_that_operator_0_2_0_gave_them_so_its_upgrade_restarts_none()
     {
         var cluster = Objects.ResourceCase.Stored("minimal");
-        var simulation = new SimulatedCluster { Cluster = cluster with { Spec = cluster.Spec with { Version = "0.2.0" } } };
+        var defaults = Api.Samples.Valid(Api.Samples.With("")).Spec;
+        var simulation = new SimulatedCluster { Cluster = cluster with { Spec = defaults with { Version = "0.2.0" } } };
 
         simulation.RunTo(1, 2, 3);
 

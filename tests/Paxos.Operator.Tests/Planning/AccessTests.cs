@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
@@ -21,7 +22,6 @@ public sealed class AccessTests
     [InlineData("- name: reports\n      roles", "- name: root\n      roles", "must not have the name root")]
     [InlineData("- name: reports\n      roles", "- name: billing\n      roles", "It has 'billing' more than once.")]
     [InlineData("- name: reports\n      roles", "- name: Re_ports\n      roles", "as its Secret does. It is 'Re_ports'.")]
-    [InlineData("certificate: true", "certificate: false", "'reports' has neither.")]
     [InlineData("key: /reports/last-run", "key: a, prefix: b", "One of 'reports' has both.")]
     [InlineData("key: /reports/last-run", "prefix: /billing/", "'reports' repeats one")]
     [InlineData("access: Read,", "access: read,", "spec.auth.roles[1].permissions[0].access must be Read, Write or ReadWrite.")]
@@ -81,7 +81,7 @@ public sealed class AccessTests
 
         simulation.Secrets.Give("billing-etcd", ("password", "\uFEFFtwo words\r\n"));
 
-        Assert.Equal(new SwitchUsers(IsOn: true), Assert.IsType<ChangeAccess>(Assert.Single(simulation.Plan().Actions)).Changes[^1]);
+        Assert.Equal(new SwitchUsers(IsOn: true), Assert.Single(simulation.Plan().Actions.OfType<ChangeAccess>()).Changes[^1]);
         Assert.Equal("two words", new UserPasswords(Listed, simulation.Observe().Secrets).ByUser["billing"]);
     }
 
@@ -119,6 +119,44 @@ public sealed class AccessTests
 
         simulation.Access = new(true, roles, users);
         Assert.Empty(simulation.Plan().Actions);
+    }
+
+    [Theory]
+    [InlineData("checkout", "^paxos-user-checkout$")]
+    [InlineData("Ann@example.com", "^paxos-user-ann-example-com-[0-9a-f]{8}$")]
+    public void A_user_has_a_Secret_with_a_generated_password_until_it_is_declared_absent(string name, string secretName)
+    {
+        FillAsListed();
+        var simulation = WithUsers(isEnabled: true);
+        simulation.Edit(spec => spec with { Auth = Listed with { Users = [new() { Name = name }] } });
+        simulation.Run(passes: 4);
+
+        var written = Assert.Single(simulation.Written(), one => Regex.IsMatch(one, secretName));
+        var secret = simulation.Secrets.All[written];
+        Assert.Equal(("https://paxos-client.prod.svc:6001", name), (secret.Text("endpoints"), secret.Text("username")));
+        Assert.Equal(secret.Password(), new UserPasswords(simulation.Cluster.Spec.Auth, simulation.Observe().Secrets).ByUser[name]);
+
+        users[name] = new([], PasswordState.Matches);
+        simulation.Edit(spec => spec with { Auth = Listed with { Users = [new() { Name = name, Ensure = UserPresence.Absent }] } });
+        simulation.Run(passes: 1);
+        Assert.Equal([new DeleteUser(name)], simulation.Done.OfType<ChangeAccess>().Last().Changes);
+        Assert.DoesNotContain(written, simulation.Secrets.All.Keys);
+        users.Remove(name);
+        Assert.Empty(simulation.Plan().Actions);
+    }
+
+    [Fact]
+    public void A_given_password_is_copied_unless_somebody_else_has_the_name_of_the_users_Secret()
+    {
+        FillAsListed();
+        var simulation = WithUsers(isEnabled: true);
+        simulation.Secrets.Give("billing-etcd", ("password", "secret\n"));
+        simulation.Run();
+        Assert.Equal("secret", simulation.Secrets.All["paxos-user-billing"].Text("password"));
+
+        simulation.Secrets.Give("paxos-user-billing", ("password", "mine"));
+
+        Assert.False(simulation.Plan().IsChanging);
     }
 
     private SimulatedCluster WithUsers(bool isEnabled)

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -93,6 +94,65 @@ public sealed class ArchiveTests
         IEnumerable<(string Name, string Hash)> HashesWith(string role) => DesiredObjects
             .Build(With(new() { Annotations = new Dictionary<string, string> { ["role"] = role } })).OfType<V1StatefulSet>()
             .Select(set => (set.Metadata.Name, set.Spec.Template.Metadata.Annotations[ObjectMetadata.TemplateHash]));
+    }
+
+    [Fact]
+    public void The_window_is_the_uploaders_and_stays_while_that_is_away()
+    {
+        var start = simulation.Now.AddDays(-3);
+        var end = simulation.Now;
+        simulation.Archives["learner2"] = good with { Uploads = true, BackupAt = start, RestorableFrom = start, RestorableTo = end };
+        simulation.PlanAndReport();
+
+        simulation.Archives.Remove("learner2");
+
+        Assert.Equal(
+            new BackupStatus { RestorableFrom = start, RestorableTo = end, LastBackup = start, LastVerification = end },
+            StatusJson.Read(StatusJson.Write(simulation.Status())).Backup);
+    }
+
+    [Fact]
+    public void An_archive_that_has_never_worked_degrades_the_cluster()
+    {
+        simulation.Archives["learner1"] = good with { Uploads = true, Healthy = false, Sentence = "There is no such bucket." };
+        simulation.Run();
+
+        simulation.Now += TimeSpan.FromMinutes(2);
+
+        simulation.Expect("Degraded", "True", "ArchiveFailing: There is no such bucket.");
+        Assert.Equal("Degraded", simulation.Status().Phase);
+    }
+
+    [Fact]
+    public void The_verifying_pod_has_the_pod_template_and_a_deadline()
+    {
+        var cluster = Objects.ResourceCase.Stored("everything");
+        var learner = DesiredObjects.Build(cluster).OfType<V1StatefulSet>().Single(set => set.Spec.VolumeClaimTemplates is not null);
+
+        var job = ArchiveDrill.Build(cluster, "00000000000000aa")!.Spec.JobTemplate.Spec;
+
+        Assert.Equal(("storage", "costs $5"), (job.Template.GetLabel("team"), job.Template.GetAnnotation("example.com/note")));
+        Assert.Null(job.Template.GetLabel("paxos.dev/cluster"));
+        Assert.Equivalent(learner.Spec.Template.Spec.Affinity.NodeAffinity, job.Template.Spec.Affinity.NodeAffinity);
+        Assert.NotNull(job.ActiveDeadlineSeconds);
+    }
+
+    [Theory]
+    [InlineData("0 3 * * 7", "0 3 * * 0")]
+    [InlineData("*/15 0-6/2,23 7 jan-Jun 1-5,7", "*/15 0-6/2,23 7 jan-Jun 1-5,0")]
+    [InlineData("0 3 * * */7", "0 3 * * */7")]
+    [InlineData("0 3 * * 5-7", null)]
+    [InlineData("60 3 * * *", null)]
+    [InlineData("0 24 * * *", null)]
+    [InlineData("0 3 0 * *", null)]
+    [InlineData("*/0 3 * * *", null)]
+    public void A_schedule_is_refused_or_becomes_one_that_Kubernetes_takes(string given, string? expected)
+    {
+        var backup = $"  backup: {{destination: {{s3: {{bucket: backups}}}}, verifySchedule: '{given}'}}";
+
+        var cluster = ClusterReader.Read(Api.Samples.Read("combined.yaml") + backup).Cluster;
+
+        Assert.Equal(expected, cluster is null ? null : ArchiveDrill.Build(cluster, "00000000000000aa")!.Spec.Schedule);
     }
 
     private PaxosCluster With(ServiceAccountSpec account)

@@ -38,6 +38,23 @@ public sealed class BackupPlannerTests
     public void A_request_that_an_earlier_cluster_of_that_name_has_begun_is_asked_again() =>
         Assert.Equal(0, BackupPlanner.FindRequest(Plan([Asked], Listing() with { WantedSlot = 9 }), "another"));
 
+    [Theory]
+    [InlineData("no such bucket", 10, "No backup was possible for 10 minutes: no such bucket.")]
+    [InlineData(null, 720, "It was not complete after 12 hours.")]
+    public void A_request_fails_for_good_when_it_is_blocked_or_runs_for_too_long(string? obstacle, int minutes, string message)
+    {
+        var archive = Listing() with { Obstacle = obstacle, WantedSlot = 9 };
+        var waiting = Plan(Plan([Asked], archive), archive with { ListedAt = archive.ListedAt.AddMinutes(minutes - 1) });
+        Assert.NotNull(BackupPlanner.FindRequest(waiting, "a"));
+
+        var failed = Plan(waiting, archive with { ListedAt = archive.ListedAt.AddMinutes(minutes) });
+
+        Assert.Equal(["Complete False", "Failed True"], failed[0].Status.Conditions!.Select(one => $"{one.Type} {one.Status}"));
+        Assert.StartsWith(message, failed[0].Status.Message, StringComparison.Ordinal);
+        Assert.Null(BackupPlanner.FindRequest(failed, "a"));
+        Assert.Equal(failed[0], Plan(failed, Listing(12))[0]);
+    }
+
     private static IReadOnlyList<PaxosBackup> Plan(IReadOnlyList<PaxosBackup> present, ArchiveListing archive) =>
         BackupPlanner.Plan("orders", present, archive);
 

@@ -36,9 +36,34 @@ public sealed class LostHostTests
         Assert.Contains("kubectl delete pvc data-paxos-learner-1", message, StringComparison.Ordinal);
         Assert.Empty(simulation.Done.OfType<DeletePod>());
 
+        // It has caught up from a log, and an idle cluster gives it no reason for a snapshot.
+        simulation.TrimmedTo = 900;
+        simulation.Snapshots["learner1"] = 100;
         simulation.Set("learner1", PodState.Ready);
         simulation.RunTo(1, 2, 3);
         Assert.Equal(2, simulation.Pods.Values.Count(pod => pod.Role == "learner"));
+        Assert.Equal(["data-paxos-learner-3"], simulation.Status().Learners!.RetiredClaims!);
+
+        simulation.Edit(spec => spec with { Learners = spec.Learners with { Replicas = 3 } });
+        simulation.RunTo(1, 2, 3);
+        Assert.Null(simulation.Find<V1PersistentVolumeClaim>("data-paxos-learner-3").GetLabel("paxos.dev/retired"));
+    }
+
+    [Fact]
+    public void The_host_of_all_learners_may_not_fail_and_its_loss_gives_no_advice_to_delete_them()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Sentence = "serves, and 1 may fail";
+        simulation.PodsWith("learner").ForEach(pod => pod.Host = "h1");
+        Assert.Equal("serves, none may fail: learner1 and learner2 share the host h1", simulation.Status().Service);
+        simulation.Expect("Advice", "True", "HostShared");
+
+        simulation.PodsWith("learner").ForEach(pod => pod.Set(PodState.HostLost, simulation.Now));
+        simulation.WithoutHost.UnionWith(["learner3", "learner4"]);
+        simulation.Run(5);
+
+        simulation.Expect("Degraded", "True", "keep its claim and bring the host back");
+        Assert.DoesNotContain("delete", StatusJson.Write(simulation.Status()).ToJsonString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -68,14 +93,17 @@ public sealed class LostHostTests
     }
 
     [Theory]
-    [InlineData("acceptor2")]
-    [InlineData("learner1")]
-    public void A_cordoned_host_is_waited_for_but_not_for_ever(string node)
+    [InlineData("acceptor2", "were unschedulable")]
+    [InlineData("acceptor2", "had untolerated taint {karpenter.sh/disrupted: }")]
+    [InlineData("acceptor2", "had untolerated taint {ToBeDeletedByClusterAutoscaler: 1798554742}")]
+    [InlineData("learner1", "were unschedulable")]
+    public void A_drained_host_is_waited_for_but_not_for_ever(string node, string drain)
     {
         var simulation = SimulatedClusters.Changeable();
         simulation.Pods.Remove(simulation.PodOf(node).Name);
         simulation.MakePods();
         simulation.Set(node, PodState.Cordoned);
+        simulation.PodOf(node).Drain = drain;
         simulation.PlanAndReport();
 
         simulation.Now += TimeSpan.FromMinutes(9);

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 
@@ -10,14 +11,14 @@ namespace Paxos.Operator.Tests.Planning;
 /// </summary>
 public sealed class RandomChangeTests
 {
-    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 40 : 1)];
+    public static TheoryData<NodeLayout, int> Seeds => SimulatedClusters.InBothLayouts(TestRun.Seeds(TestRun.IsLong ? 40 : 1));
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public void No_voter_is_stopped_during_a_change_and_the_cluster_ends_as_the_spec_says(int seed)
+    public void No_voter_is_stopped_during_a_change_and_the_cluster_ends_as_the_spec_says(NodeLayout layout, int seed)
     {
         var random = new Random(seed);
-        var simulation = SimulatedClusters.Changeable();
+        var simulation = SimulatedClusters.Settled(layout);
         var acceptors = simulation.Acceptors;
         for (var step = 0; step < 50; step++)
         {
@@ -78,13 +79,13 @@ public sealed class RandomChangeTests
         switch (random.Next(14))
         {
             case 0 or 1:
-                simulation.Resize(random.Next(4) * 2 + 1);
+                simulation.Resize(random.Next(simulation.Cluster.Spec.IsCombined ? 3 : 4) * 2 + 1);
                 break;
             case 2:
                 simulation.AskToMove(pod.Claim!);
                 break;
             case 3:
-                simulation.Edit(spec => spec with { Version = $"0.3.{random.Next(3)}" });
+                simulation.Edit(spec => spec with { Version = $"0.6.{random.Next(3)}" });
                 break;
             case 4 when hasSpare:
                 simulation.LoseClaim(pod.Node);

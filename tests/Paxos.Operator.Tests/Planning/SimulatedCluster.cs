@@ -68,6 +68,9 @@ internal sealed class SimulatedCluster
 
     public Dictionary<string, NodeReport.ArchiveReport> Archives { get; } = [];
 
+    /// <summary>The store's revision; 1 while it is blank.</summary>
+    public long Revision { get; set; } = 1;
+
     /// <summary>How far acceptors have forgotten.</summary>
     public long TrimmedTo { get; set; }
 
@@ -254,7 +257,7 @@ internal sealed class SimulatedCluster
 
         if (IsFormed && (Leader is null || !Pods.Values.Any(pod => pod.Node == Leader && pod.IsRunning)))
         {
-            Leader = Pods.Values.FirstOrDefault(pod => pod is { Role: NodeNames.Proposer, State: PodState.Ready })?.Node;
+            Leader = Pods.Values.FirstOrDefault(pod => pod.Has(NodeNames.Proposer) && pod.State == PodState.Ready)?.Node;
         }
     }
 
@@ -302,7 +305,7 @@ internal sealed class SimulatedCluster
         if (Leader == node)
         {
             Leader = Pods.Values.FirstOrDefault(pod =>
-                pod.Role == NodeNames.Proposer && pod.Node != node && pod.State == PodState.Ready)?.Node;
+                pod.Has(NodeNames.Proposer) && pod.Node != node && pod.State == PodState.Ready)?.Node;
         }
     }
 
@@ -321,13 +324,14 @@ internal sealed class SimulatedCluster
         Service = Sentence is null ? null : new(ServiceState, 1, Sentence),
         Alarms = Alarms,
         Archive = Archives.GetValueOrDefault(pod.Node),
-        Proposer = pod.Role == NodeNames.Proposer ? new(Leader == pod.Node ? "Leading" : "Standby", "0.7.1") : null,
+        Proposer = pod.Has(NodeNames.Proposer) ? new(Leader == pod.Node ? "Leading" : "Standby", "0.7.1") : null,
         Acceptor = pod.Role == NodeNames.Acceptor
             ? new(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo, pod.DiskFullInSeconds)
             : null,
-        Learner = pod.Role == NodeNames.Learner
-            ? new($"disk-{pod.Node}", 1_000, Snapshots.TryGetValue(pod.Node, out var slot) ? slot : 1_000)
+        Learner = pod.Has(NodeNames.Learner)
+            ? new($"disk-{pod.Node}", 1_000, Snapshots.GetValueOrDefault(pod.Node, 1_000)) { Revision = Revision }
             : null,
+        Disk = pod.Usage,
     };
 
     private static V1StatefulSet WithObservedGeneration(V1StatefulSet workload)

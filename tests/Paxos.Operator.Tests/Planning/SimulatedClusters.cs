@@ -34,6 +34,31 @@ internal static class SimulatedClusters
         Placement = spec.Placement with { AcceptorNodes = hosts },
     });
 
+    /// <summary>A settled cluster of today's version: the documented ten nodes, or three combined ones.</summary>
+    public static SimulatedCluster Settled(NodeLayout layout, Func<ClusterSpec, ClusterSpec>? change = null) => Settled(documented =>
+    {
+        var spec = layout == NodeLayout.Combined
+            ? Api.Samples.Valid(Api.Samples.Read("combined.yaml")).Spec
+            : documented with { Version = "0.6.0" };
+        return change?.Invoke(spec) ?? spec;
+    });
+
+    public static List<SimulatedPod> PodsWith(this SimulatedCluster simulation, string role) =>
+        [.. simulation.Pods.Values.Where(pod => pod.Has(role))];
+
+    /// <summary>Each seed in both layouts.</summary>
+    public static TheoryData<NodeLayout, int> InBothLayouts(IEnumerable<int> seeds)
+    {
+        var cases = new TheoryData<NodeLayout, int>();
+        foreach (var seed in seeds)
+        {
+            cases.Add(NodeLayout.Separate, seed);
+            cases.Add(NodeLayout.Combined, seed);
+        }
+
+        return cases;
+    }
+
     public static void Resize(this SimulatedCluster simulation, int acceptors) =>
         simulation.Edit(spec => spec with { Acceptors = spec.Acceptors with { Replicas = acceptors } });
 

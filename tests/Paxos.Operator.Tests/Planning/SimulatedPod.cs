@@ -1,6 +1,7 @@
 using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Tests.Planning;
 
@@ -62,6 +63,14 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
     /// <summary>Its role.</summary>
     public string Role => template.Metadata.Labels[ClusterLabels.Role];
 
+    /// <summary>Its host; one of its own unless a test says otherwise.</summary>
+    public string Host { get => field ?? $"host-{Node}"; set; }
+
+    /// <summary>What the scheduler says while it is <see cref="PodState.Cordoned"/>.</summary>
+    public string Drain { get; set; } = "were unschedulable";
+
+    public NodeReport.DiskReport? Usage { get; set; }
+
     /// <summary>Its version.</summary>
     public string Version => template.Metadata.Labels[ClusterLabels.Version];
 
@@ -97,6 +106,8 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
     /// <summary>The value of a node's setting; null if it has none.</summary>
     public string? Setting(string name) => Spec.Containers[0].Env.FirstOrDefault(one => one.Name == NodeImage.VariableOf(name))?.Value;
 
+    public bool Has(string role) => Setting("role")!.Split(',').Contains(role);
+
     /// <summary>Changes how it is.</summary>
     public void Set(PodState state, DateTimeOffset now)
     {
@@ -119,7 +130,7 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
             CreationTimestamp = created.UtcDateTime,
             DeletionTimestamp = State == PodState.Terminating ? since.UtcDateTime : null,
         },
-        Spec = new V1PodSpec { NodeName = "host1", Containers = Containers() },
+        Spec = new V1PodSpec { NodeName = Host, Containers = Containers() },
         Status = new V1PodStatus
         {
             Phase = IsRunning ? "Running" : "Pending",
@@ -148,7 +159,7 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
         };
         if (State is PodState.NoHost or PodState.Cordoned)
         {
-            var message = State == PodState.NoHost ? "0/3 nodes are available." : "0/3 nodes are available: 1 node(s) were unschedulable.";
+            var message = State == PodState.NoHost ? "0/3 nodes are available." : $"0/3 nodes are available: 1 node(s) {Drain}.";
             conditions.Add(new V1PodCondition { Type = "PodScheduled", Status = "False", Message = message });
         }
         else

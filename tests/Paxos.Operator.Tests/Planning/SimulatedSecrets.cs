@@ -80,11 +80,11 @@ internal sealed class SimulatedSecrets(SimulatedCluster simulation)
         }
     }
 
-    private static bool HasTls(SimulatedPod pod) => pod.Spec.Volumes.Any(volume => volume.Projected is not null);
+    private static bool HasTls(SimulatedPod pod) => pod.Spec.Volumes.Any(volume => volume.Name == "paxos-tls");
 
     private StoredSecret[]? SourcesOf(SimulatedPod pod)
     {
-        var names = pod.Spec.Volumes.Single(volume => volume.Projected is not null).Projected.Sources.Select(one => one.Secret.Name);
+        var names = pod.Spec.Volumes.Single(volume => volume.Name == "paxos-tls").Projected.Sources.Select(one => one.Secret.Name);
         return names.All(All.ContainsKey) ? [.. names.Select(name => All[name])] : null;
     }
 }

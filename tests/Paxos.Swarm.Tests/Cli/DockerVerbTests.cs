@@ -283,7 +283,7 @@ public sealed class DockerVerbTests : IDisposable
 
         Assert.Equal((1, ""), (refused.ExitCode, deployedFirst));
         Assert.Contains(
-            "acceptor1 must restart, and of 1 acceptors 1 must answer: nothing can be written until it is back. If that may be: "
+            "acceptor1 must restart, and of 1 acceptors 1 must run: nothing can be written until it is back. If that may be: "
             + "--allow-downtime.",
             refused.Error,
             StringComparison.Ordinal);

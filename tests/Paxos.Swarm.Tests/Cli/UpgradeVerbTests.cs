@@ -192,7 +192,7 @@ public sealed class UpgradeVerbTests : IDisposable
 
         Assert.Equal(1, outcome.ExitCode);
         Assert.Contains(
-            "No further node is replaced: without acceptor2 only 1 acceptors would answer, and 2 must; not ready: acceptor3. Repair "
+            "No further node is replaced: without acceptor2 only 1 acceptors would run, and 2 must; not ready: acceptor3. Repair "
             + "that and run the same command again.",
             outcome.Error,
             StringComparison.Ordinal);
@@ -225,7 +225,7 @@ public sealed class UpgradeVerbTests : IDisposable
 
         Assert.Equal(1, refused.ExitCode);
         Assert.Contains(
-            "Of 1 acceptors 1 must answer, so writes stop while one of them is replaced. If that may be: --allow-downtime.",
+            "Of 1 acceptors 1 must run, so writes stop while one of them is replaced. If that may be: --allow-downtime.",
             refused.Error,
             StringComparison.Ordinal);
         Assert.Equal(0, allowed.ExitCode);

@@ -126,7 +126,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
-    paxos.dev/applied-hash: "62d0dd4a430f0dd8"
+    paxos.dev/applied-hash: b1e0c77d681e710b
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -144,11 +144,13 @@ metadata:
 spec:
   clusterIP: None
   ports:
-  - name: peer
+  - appProtocol: tcp
+    name: peer
     port: 7000
     protocol: TCP
     targetPort: peer
-  - name: web
+  - appProtocol: tcp
+    name: web
     port: 8000
     protocol: TCP
     targetPort: web
@@ -161,7 +163,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
-    paxos.dev/applied-hash: "04868c490230a174"
+    paxos.dev/applied-hash: "46c8cfcf4a82964f"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -180,7 +182,8 @@ metadata:
     uid: "11111111-2222-3333-4444-555555555555"
 spec:
   ports:
-  - name: client
+  - appProtocol: tcp
+    name: client
     port: 6001
     protocol: TCP
     targetPort: client
@@ -385,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "159f50930840a6a3"
+    paxos.dev/applied-hash: "0053573616d9b4ea"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -517,6 +520,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             memory: "512Mi"
@@ -567,7 +573,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "9d446476cdefe2a4"
+    paxos.dev/applied-hash: "704001ffe8bf9bc4"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -699,6 +705,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             memory: "512Mi"
@@ -749,7 +758,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e6e418352cc52821
+    paxos.dev/applied-hash: "8d8fc6700c36144c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -881,6 +890,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             memory: "512Mi"
@@ -931,7 +943,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "0241d82f8b3f0cdf"
+    paxos.dev/applied-hash: a3b492c3efad3028
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1055,6 +1067,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             memory: "512Mi"
@@ -1108,7 +1123,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "92dbb833dfbca50b"
+    paxos.dev/applied-hash: "0c4fafabb09cc8ef"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1234,6 +1249,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             memory: "1Gi"
@@ -1298,7 +1316,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: eca0754fc4c095ff
+    paxos.dev/applied-hash: b3daca2f3c4a56b2
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1434,6 +1452,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             memory: "512Mi"

@@ -245,7 +245,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
-    paxos.dev/applied-hash: "852ca67a3a6624df"
+    paxos.dev/applied-hash: a277c2a418d9ab8f
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -267,11 +267,13 @@ spec:
   - IPv4
   ipFamilyPolicy: PreferDualStack
   ports:
-  - name: peer
+  - appProtocol: tcp
+    name: peer
     port: 7000
     protocol: TCP
     targetPort: peer
-  - name: web
+  - appProtocol: tcp
+    name: web
     port: 8000
     protocol: TCP
     targetPort: web
@@ -285,7 +287,7 @@ kind: Service
 metadata:
   annotations:
     example.com/balancer: internal
-    paxos.dev/applied-hash: "50634e0daf16249d"
+    paxos.dev/applied-hash: "4ca3a8c92771b07d"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -313,7 +315,8 @@ spec:
   - "10.0.0.0/8"
   - "fd00::/8"
   ports:
-  - name: client
+  - appProtocol: tcp
+    name: client
     port: 6001
     protocol: TCP
     targetPort: client
@@ -440,7 +443,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: b03e74656da12cd8
+    paxos.dev/applied-hash: "919a65fcc999faac"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -602,6 +605,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             cpu: "1500m"
@@ -688,7 +694,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "0f07648c6a09db4c"
+    paxos.dev/applied-hash: "6d7c905db0ad9706"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -850,6 +856,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             cpu: "1500m"
@@ -936,7 +945,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "2102fa8571be518c"
+    paxos.dev/applied-hash: "7da5083f193e7107"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1098,6 +1107,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             cpu: "1500m"
@@ -1184,7 +1196,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "8d6d44148bcd6d7f"
+    paxos.dev/applied-hash: "73352249fb3bcc3e"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1346,6 +1358,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             cpu: "1500m"
@@ -1432,7 +1447,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: f1aef56c9b052c6f
+    paxos.dev/applied-hash: aae36e12fe11dcc0
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1589,6 +1604,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             cpu: "1"
@@ -1676,7 +1694,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "84fd125903b97982"
+    paxos.dev/applied-hash: "80a83edc6e1894bf"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1862,6 +1880,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             cpu: "2"
@@ -1966,12 +1987,14 @@ spec:
           sources:
           - secret:
               name: orders-key
+              optional: true
       - name: paxos-archive-credentials
         projected:
           defaultMode: 288
           sources:
           - secret:
               name: orders-s3
+              optional: true
       - name: paxos-archive-ca-file
         projected:
           defaultMode: 288
@@ -1981,18 +2004,21 @@ spec:
               - key: ca.crt
                 path: ca.crt
               name: s3-ca
+              optional: true
       - name: paxos-begin-key-file
         projected:
           defaultMode: 288
           sources:
           - secret:
               name: orders-key
+              optional: true
       - name: paxos-begin-credentials
         projected:
           defaultMode: 288
           sources:
           - secret:
               name: old-s3
+              optional: true
       - name: paxos-begin-ca-file
         projected:
           defaultMode: 288
@@ -2002,6 +2028,7 @@ spec:
               - key: ca.crt
                 path: ca.crt
               name: old-ca
+              optional: true
   updateStrategy:
     type: OnDelete
   volumeClaimTemplates:
@@ -2019,7 +2046,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "9752804ec2f99330"
+    paxos.dev/applied-hash: "60fdfd46420e1769"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -2186,6 +2213,9 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
           limits:
             cpu: "1"

@@ -100,7 +100,7 @@ spec:
   - ReadWriteOnce
   resources:
     requests:
-      storage: "10Gi"
+      storage: "2Gi"
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -120,13 +120,13 @@ spec:
   - ReadWriteOnce
   resources:
     requests:
-      storage: "10Gi"
+      storage: "2Gi"
 ---
 apiVersion: v1
 kind: Service
 metadata:
   annotations:
-    paxos.dev/applied-hash: faa2db69b9c39ba4
+    paxos.dev/applied-hash: "0ca06e658fd57064"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -144,11 +144,13 @@ metadata:
 spec:
   clusterIP: None
   ports:
-  - name: peer
+  - appProtocol: tcp
+    name: peer
     port: 7000
     protocol: TCP
     targetPort: peer
-  - name: web
+  - appProtocol: tcp
+    name: web
     port: 8000
     protocol: TCP
     targetPort: web
@@ -161,7 +163,7 @@ apiVersion: v1
 kind: Service
 metadata:
   annotations:
-    paxos.dev/applied-hash: ddcb96a3f67dfb9d
+    paxos.dev/applied-hash: e86218a360131022
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -180,7 +182,8 @@ metadata:
     uid: "11111111-2222-3333-4444-555555555555"
 spec:
   ports:
-  - name: client
+  - appProtocol: tcp
+    name: client
     port: 6001
     protocol: TCP
     targetPort: client
@@ -385,7 +388,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "71a4952e3c50c170"
+    paxos.dev/applied-hash: af1f342043baaac7
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -417,7 +420,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "8c556d4f89e05e35"
+        paxos.dev/template-hash: "2d4f84ceb976fe10"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -470,7 +473,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
+          value: "128"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -517,7 +520,12 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -565,7 +573,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "6ea495fd13d1f90c"
+    paxos.dev/applied-hash: "186486dcabbcedc7"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -597,7 +605,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "5e25976da0283d4b"
+        paxos.dev/template-hash: "01df1039014fab7e"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -650,7 +658,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
+          value: "128"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -697,7 +705,12 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -745,7 +758,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: b7076dd92716d97d
+    paxos.dev/applied-hash: "15e2851540ab246b"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -777,7 +790,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "229abdcc1569dfb5"
+        paxos.dev/template-hash: c46369b4e286bdf1
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -830,7 +843,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
+          value: "128"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -877,7 +890,12 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -925,7 +943,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "4c83251df0f26bbb"
+    paxos.dev/applied-hash: d2ec67f1244adbe9
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -957,7 +975,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "5aaa934b09485b6d"
+        paxos.dev/template-hash: "3a610e52935d5632"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1002,7 +1020,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
+          value: "128"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -1049,7 +1067,12 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -1100,7 +1123,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: bca252f602f18b7d
+    paxos.dev/applied-hash: "5134f527fbfe9d0c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1132,7 +1155,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: b1dbe437b9620b53
+        paxos.dev/template-hash: "913ab67a9d63eb6c"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1179,7 +1202,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
+          value: "128"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -1226,7 +1249,12 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"
@@ -1288,7 +1316,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "6c08f68550c9769c"
+    paxos.dev/applied-hash: "424dedad46c3c9e8"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1320,7 +1348,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "9df8f7359f61468e"
+        paxos.dev/template-hash: "8190414c3289427a"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1370,7 +1398,7 @@ spec:
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
         - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
+          value: "128"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
@@ -1424,7 +1452,12 @@ spec:
             scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
+        resizePolicy:
+        - resourceName: memory
+          restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
             memory: "128Mi"

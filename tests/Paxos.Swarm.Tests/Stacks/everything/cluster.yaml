@@ -23,6 +23,7 @@ spec:
     allowEven: true
     storage:
       size: 20Gi
+      maxSize: 100Gi
       storageClassName: fast
       reclaimPolicy: Delete
     resources:
@@ -61,6 +62,7 @@ spec:
     replicas: 3
     storage:
       size: 30Gi
+      maxSize: 200Gi
       storageClassName: large
       reclaimPolicy: Delete
     resources:

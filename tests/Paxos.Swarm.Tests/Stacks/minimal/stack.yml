@@ -1,5 +1,5 @@
 # The PaxosCluster 'minimal' as a stack: docker stack deploy --compose-file FILE minimal
-# Made by 'paxosctl swarm generate'. Change the resource and make it anew; changes made here are lost.
+# Made by 'paxosctl swarm generate'. Change the resource and regenerate it; changes made here are lost.
 version: "3.8"
 services:
   proposer1:
@@ -18,7 +18,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -64,6 +64,8 @@ services:
         paxos.dev/node: proposer1
         paxos.dev/version: "0.6.0"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -96,7 +98,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -142,6 +144,8 @@ services:
         paxos.dev/node: proposer2
         paxos.dev/version: "0.6.0"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -175,7 +179,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -228,6 +232,8 @@ services:
         constraints:
         - "node.labels.minimal.acceptor1 == true"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -261,7 +267,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -314,6 +320,8 @@ services:
         constraints:
         - "node.labels.minimal.acceptor2 == true"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -347,7 +355,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -400,6 +408,8 @@ services:
         constraints:
         - "node.labels.minimal.acceptor3 == true"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -433,7 +443,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -486,6 +496,8 @@ services:
         constraints:
         - "node.labels.minimal.learner1 == true"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -519,7 +531,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -572,6 +584,8 @@ services:
         constraints:
         - "node.labels.minimal.learner2 == true"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -604,7 +618,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -650,6 +664,8 @@ services:
         paxos.dev/node: client1
         paxos.dev/version: "0.6.0"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"
@@ -682,7 +698,7 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
+      PAXOS_QUOTA_MEBIBYTES: "128"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
@@ -728,6 +744,8 @@ services:
         paxos.dev/node: client2
         paxos.dev/version: "0.6.0"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
           memory: "128M"

@@ -1,5 +1,5 @@
 # The PaxosCluster 'single' as a stack: docker stack deploy --compose-file FILE single
-# Made by 'paxosctl swarm generate'. Change the resource and make it anew; changes made here are lost.
+# Made by 'paxosctl swarm generate'. Change the resource and regenerate it; changes made here are lost.
 version: "3.8"
 services:
   proposer1:

@@ -1,0 +1,47 @@
+using Paxos.Operator.Api.Schema;
+using Paxos.Operator.Api.Validation;
+
+namespace Paxos.Operator.Api.Definition;
+
+/// <summary><see cref="LayoutRules"/> for the API server.</summary>
+internal static class LayoutCelRules
+{
+    private const string IsCombined = "(has(self.layout) && self.layout == 'Combined')";
+    private const string Now = "(has(self.layout) ? self.layout : 'Separate')";
+    private const string Before = "(has(oldSelf.layout) ? oldSelf.layout : 'Separate')";
+
+    public static IEnumerable<CelRule> All =>
+    [
+        // Also before the status shows a formed cluster: pods that exist may form it at any time.
+        new("layout-fixed", "spec", "spec.layout", $"{Now} == {Before}", LayoutRules.ChangeRule, Before, Now)
+        {
+            Separator = " before, now ",
+        },
+        new("layout-replicas", "spec", "spec.acceptors.replicas", $"!{IsCombined} || self.acceptors.replicas in [1, 3, 5]",
+            LayoutRules.ReplicasRule, "self.acceptors.replicas"),
+        new("layout-version", "spec", "spec.version", $"!{IsCombined} || !self.version.matches('^0+[.]0*[0-4][.]')",
+            LayoutRules.VersionRule, "self.version"),
+        .. LayoutRules.UnusedFields.Select(unused => new CelRule(
+            "layout-fields",
+            "spec",
+            $"spec.{unused.Path}",
+            $"!{IsCombined} || ({string.Join(" && ", LayoutRules.LeavesOf(unused.Path).Select(HasDefault))})",
+            LayoutRules.DescribeUnused(unused.Path, unused.Instead),
+            "self.layout")),
+    ];
+
+    /// <summary>The number of all nodes.</summary>
+    public static string NodeCount =>
+        $"(self.acceptors.replicas + ({IsCombined} ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas))";
+
+    /// <summary>The number of nodes that have a role.</summary>
+    public static string CountOf(string role) => $"({IsCombined} ? self.acceptors.replicas : self.{role}s.replicas)";
+
+    private static string HasDefault((string Path, FieldSchema Field) leaf) => leaf.Field.Default switch
+    {
+        null => $"!has(self.{leaf.Path})",
+        int number => $"self.{leaf.Path} == {number}",
+        Quantity or Enum => $"self.{leaf.Path} == '{leaf.Field.Default}'",
+        _ => $"(!has(self.{leaf.Path}) || size(self.{leaf.Path}) == 0)",
+    };
+}

@@ -1,0 +1,17 @@
+namespace Paxos.Operator.Api.Nodes;
+
+/// <summary>A ready learner's copy of the store. Acceptors trim old slots, so these copies are the only complete ones.</summary>
+/// <param name="SnapshotSlot">The last slot in its newest durable snapshot.</param>
+/// <param name="AppliedTo">The last slot in the log that follows the snapshot.</param>
+public readonly record struct StoreCopy(long SnapshotSlot, long AppliedTo)
+{
+    /// <summary>A learner does not sync its log, and Linux writes dirty pages back within 35 seconds.</summary>
+    public static readonly TimeSpan WritebackTime = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// Whether its disk has all that the acceptors have trimmed. A learner that caught up from a log has no snapshot of that, and takes
+    /// none in an idle cluster. So its log counts too, once that has had the time to reach the disk.
+    /// </summary>
+    /// <param name="waited">For how long a removal has waited while this learner was ready.</param>
+    public bool Covers(long trimmedTo, TimeSpan waited) => SnapshotSlot >= trimmedTo || (AppliedTo >= trimmedTo && waited >= WritebackTime);
+}

@@ -1,0 +1,71 @@
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Api.Schema;
+
+namespace Paxos.Operator.Api.Validation;
+
+/// <summary>Rules of the layout Combined. The API server fills in defaults, so a field counts as given if it has another value.</summary>
+public static class LayoutRules
+{
+    /// <summary>Why the layout is fixed, and what to do instead.</summary>
+    public const string ChangeRule = "spec.layout cannot be changed. Create a cluster of another name in the new layout, and restore "
+        + "a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore.";
+
+    internal const string ReplicasRule = "spec.acceptors.replicas must be 1, 3 or 5 where spec.layout is Combined.";
+
+    internal const string VersionRule = $"spec.version must be {NodeVersion.CombinedLayout} or later where spec.layout is Combined.";
+
+    /// <summary>The fields below <c>spec</c> that the layout Combined does not use, each with the one that it uses instead.</summary>
+    internal static IReadOnlyList<(string Path, string Instead)> UnusedFields { get; } =
+    [
+        .. from role in new[] { "proposers", "learners", "clients" }
+           from name in new[] { "replicas", "resources", "podTemplate" }
+           select ($"{role}.{name}", $"acceptors.{name}"),
+        ("learners.storage", "acceptors.storage"),
+        ("placement.learnerNodes", "placement.acceptorNodes"),
+    ];
+
+    internal static string DescribeUnused(string path, string instead) =>
+        $"spec.{path} must be left out where spec.layout is Combined, because the acceptors have all roles. Use spec.{instead}.";
+
+    internal static void Check(PaxosCluster cluster, FindingList findings)
+    {
+        var spec = cluster.Spec;
+        if (!spec.IsCombined)
+        {
+            return;
+        }
+
+        if (spec.Acceptors.Replicas is not (1 or 3 or 5))
+        {
+            findings.AddError("layout-replicas", "spec.acceptors.replicas", $"{ReplicasRule} It is {spec.Acceptors.Replicas}.");
+        }
+
+        if (!NodeVersion.IsAtLeast(cluster, NodeVersion.CombinedLayout))
+        {
+            findings.AddError("layout-version", "spec.version", $"{VersionRule} It is {spec.Version}.");
+        }
+
+        foreach (var (path, instead) in UnusedFields)
+        {
+            if (LeavesOf(path).FirstOrDefault(leaf => IsGiven(leaf.Field, ValueAt(spec, leaf.Path))).Path is { } given)
+            {
+                findings.AddError("layout-fields", $"spec.{path}", $"{DescribeUnused(path, instead)} Given is spec.{given}.");
+            }
+        }
+    }
+
+    /// <summary>Returns the field at a path below <c>spec</c>, or all fields inside it.</summary>
+    internal static IEnumerable<(string Path, FieldSchema Field)> LeavesOf(string path) =>
+        ObjectSchema.Of(typeof(ClusterSpec)).Leaves().Where(leaf => $"{leaf.Path}.".StartsWith($"{path}.", StringComparison.Ordinal));
+
+    private static object? ValueAt(ClusterSpec spec, string path) =>
+        path.Split('.').Aggregate<string, object?>(spec, (owner, name) => ObjectSchema.Of(owner!.GetType()).Find(name)!.ValueIn(owner));
+
+    private static bool IsGiven(FieldSchema field, object? value) => value switch
+    {
+        IReadOnlyList<string> list => list.Count > 0,
+        IReadOnlyDictionary<string, string> map => map.Count > 0,
+        _ => !Equals(value, field.Default),
+    };
+}

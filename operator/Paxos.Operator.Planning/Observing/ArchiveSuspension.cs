@@ -1,0 +1,44 @@
+using k8s.Models;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Operator.Planning.Observing;
+
+/// <summary>
+/// Decides whether the learners run without their archive for now. Kubernetes starts no pod with a volume that it cannot mount, so an
+/// unreachable NFS server or a deleted claim would otherwise keep the store down.
+/// </summary>
+internal static class ArchiveSuspension
+{
+    /// <summary>A kubelet gives up its first attempt to mount after two minutes.</summary>
+    private static readonly TimeSpan MountTimeout = TimeSpan.FromMinutes(3);
+
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromMinutes(30);
+
+    /// <summary>Returns since when the archive is suspended; null if it is not.</summary>
+    public static DateTimeOffset? Decide(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
+    {
+        if (cluster.Spec.Backup?.Destination.Volume is not { } volume || !cluster.Status.HasServed())
+        {
+            return null;
+        }
+
+        var ready = observed.Reports.Count(report => report is { Ready: true, Learner: not null });
+        if (cluster.Status.Backup?.SuspendedSince is { } since)
+        {
+            // The rolling update that brings the volume back stops at a pod that does not start. A single learner cannot risk that unasked.
+            var isRequested = RestartRequests.TimesOf(cluster, [NodeNames.Learner]).Any(time => time > since && time <= now);
+            return isRequested || (ready > 1 && now >= since + RetryAfter) ? null : since;
+        }
+
+        var pods = observed.PodsOf(cluster, NodeNames.Learner).ToList();
+        var isDown = ready == 0 && !pods.Any(pod => pod.Status?.Conditions?.Any(it => it is { Type: "Ready", Status: "True" }) == true);
+        return isDown && pods.Any(pod => now >= NodeView.ToUtc(pod.CreationTimestamp()) + MountTimeout && MayWaitFor(volume, pod))
+            ? now
+            : null;
+    }
+
+    private static bool MayWaitFor(VolumeSpec volume, V1Pod pod) =>
+        pod.Status?.ContainerStatuses?.Any(container => container.State?.Waiting?.Reason == "ContainerCreating") == true
+        || pod.Status?.Conditions?.Any(it => it.Message?.Contains($"\"{volume.ClaimName}\"", StringComparison.Ordinal) == true) == true;
+}

@@ -1,0 +1,18 @@
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Operator.Planning.Observing;
+
+/// <summary>What the status of the last reconciliation remembers.</summary>
+internal static class PreviousStatus
+{
+    public static StatusCondition? Find(this ClusterStatus status, string type) =>
+        status.Conditions.FirstOrDefault(condition => condition.Type == type);
+
+    /// <summary>Returns when the cluster stopped being ready; null if it was ready.</summary>
+    public static DateTimeOffset? FindUnreadySince(this ClusterStatus status) =>
+        status.Find("Ready") is { Status: not "True" } ready ? ready.LastTransitionTime : null;
+
+    /// <summary>False while the first pods start, also if the resource was deleted and created again.</summary>
+    public static bool HasServed(this ClusterStatus status) =>
+        status.Find("QuorumAvailable") is { } known ? known.Reason != "NotFormed" : status.Initialized == true;
+}

@@ -1,0 +1,42 @@
+using k8s.Models;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Planning.Objects;
+
+namespace Paxos.Operator.Planning.Observing;
+
+/// <summary>Finds the learners that have the whole store. Every step or advice that gives up a learner's disk depends on it.</summary>
+/// <param name="waitingSince">Since when a removal has waited; null if none does.</param>
+internal sealed class StoreCopies(ObservedState observed, DateTimeOffset? waitingSince, DateTimeOffset now)
+{
+    private readonly long trimmedTo = observed.Reports.Max(report => report.Acceptor?.TrimmedTo) ?? 0;
+
+    /// <summary>Returns how many staying members other than this node have a copy.</summary>
+    public static int CountWithout(ClusterView view, NodeView? node)
+    {
+        var copies = new StoreCopies(view.Observed, view.Cluster.Status.FindUnreadySince(), view.Now);
+        return view.OfRole(NodeNames.Learner).Count(other => other != node && other.IsMember && copies.FindLack(other.Identity) is null);
+    }
+
+    /// <summary>Whether the store survives the loss of a node's disk.</summary>
+    public static bool CanSpare(ClusterView view, NodeView node) => !node.Identity.Has(NodeNames.Learner) || CountWithout(view, node) > 0;
+
+    /// <summary>Returns why a learner does not count as a copy, as a sentence; null if it does.</summary>
+    public string? FindLack(PodIdentity learner)
+    {
+        if (observed.ReportOf(learner.Name) is not { Ready: true, Learner: { } report })
+        {
+            return $"{learner.Name}, which stays, is not ready.";
+        }
+
+        if (observed.Find<V1PersistentVolumeClaim>(learner.Claim!) is not { Metadata.DeletionTimestamp: null, Status.Phase: not "Lost" })
+        {
+            return $"{learner.Name}, which stays, is losing its claim.";
+        }
+
+        var readySince = observed.FindPod(learner.Pod)?.Status?.Conditions?.FirstOrDefault(it => it.Type == "Ready")?.LastTransitionTime;
+        var since = new[] { NodeView.ToUtc(readySince) ?? now, waitingSince ?? default }.Max();
+        return new StoreCopy(report.SnapshotSlot, report.AppliedTo).Covers(trimmedTo, now - since)
+            ? null
+            : $"{learner.Name}, which stays, has a snapshot to slot {report.SnapshotSlot}, and acceptors trimmed to slot {trimmedTo}.";
+    }
+}

@@ -1,0 +1,75 @@
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Rules;
+
+namespace Paxos.Operator.Planning.Reporting;
+
+/// <summary>Whether the store accepts writes. The conditions Ready, QuorumAvailable and Degraded follow from this verdict.</summary>
+/// <param name="AcceptsWrites">Null while too few nodes respond to the operator to know.</param>
+internal sealed record Availability(bool? AcceptsWrites, string Reason, string Message)
+{
+    public const string NetworkAdvice =
+        "Let the operator's pods connect to port 8000 of the cluster's pods: check network policies, the service mesh's "
+        + "strict mTLS and firewalls. No running pod is replaced until then.";
+
+    /// <summary>The roles that a write needs beside a leader and a quorum. Client nodes depend on learners, so those come first.</summary>
+    private static readonly string[] ServingRoles = [NodeNames.Learner, NodeNames.Client];
+
+    /// <summary>The nodes whose absence causes the outage.</summary>
+    public IReadOnlyList<NodeView> Missing { get; private init; } = [];
+
+    public static Availability Of(ClusterView view)
+    {
+        var found = Evaluate(view);
+        var isAlarm = found.Reason is Reasons.StoreFull or Reasons.StoreCorrupt;
+        return found.AcceptsWrites == false && !isAlarm && !view.Cluster.Status.HasServed()
+            ? found with { Reason = Reasons.NotFormed }
+            : found;
+    }
+
+    private static Availability Evaluate(ClusterView view)
+    {
+        var voting = view.Acceptors.Count(node => node.IsVoting);
+        var counts = $"{voting} of {view.Acceptors.Count()} acceptors vote; {view.Majority} are needed";
+        if (voting + view.Acceptors.Count(IsUnheard) < view.Majority)
+        {
+            var reason = view.Acceptors.Any(node => CapacityRule.IsOutOfMemory(view, node)) ? Reasons.OutOfMemory : Reasons.QuorumLost;
+            return new(false, reason, $"{counts}.") { Missing = [.. view.Acceptors.Where(node => !node.IsVoting)] };
+        }
+
+        // No proposer leads without a learner either, so learners that do not run are among the causes.
+        if (view.Leader is null && !view.OfRole(NodeNames.Proposer).Any(IsUnheard))
+        {
+            return new(false, Reasons.NoLeader, $"{counts}, and no proposer leads.")
+            {
+                Missing = [.. view.OfRole(NodeNames.Learner).Union(view.OfRole(NodeNames.Proposer)).Where(node => !node.IsResponding)],
+            };
+        }
+
+        // The leader learns of a failure by gossip, seconds after Kubernetes may know.
+        var refusal = ServiceRule.FindReason(view);
+        if (ServingRoles.FirstOrDefault(role => !view.OfRole(role).Any(node => Works(node) || IsUnheard(node))) is { } lacking)
+        {
+            return new(false, refusal ?? Reasons.NotServing, $"{counts}, and no {lacking} is ready.")
+            {
+                Missing = [.. view.OfRole(lacking)],
+            };
+        }
+
+        if (refusal is not null)
+        {
+            return new(false, refusal, $"{counts}.");
+        }
+
+        return voting >= view.Majority && view.Leader is not null
+            ? new(true, Reasons.QuorumHealthy, $"{counts}.")
+            : new(null, Reasons.NodeNotHeard, $"{voting} of {view.Acceptors.Count()} acceptors report to the operator that they vote, and "
+                + $"{(view.Leader is null ? "no" : "one")} proposer that it leads. Kubernetes calls the nodes ready that do not "
+                + $"respond. {NetworkAdvice}");
+    }
+
+    private static bool Works(NodeView node) => node is { IsRunning: true, Report.Ready: true };
+
+    private static bool IsUnheard(NodeView node) => node is { IsMember: true, IsPodReady: true, IsResponding: false };
+}

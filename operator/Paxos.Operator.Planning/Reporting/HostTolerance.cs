@@ -1,0 +1,29 @@
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Planning.Reporting;
+
+/// <summary>How many hosts may fail. The nodes only count processes, because they do not know which of them share a host.</summary>
+/// <param name="Sharing">Which nodes make it fewer than the nodes that may fail; null if none do.</param>
+internal sealed record HostTolerance(int MayFail, string? Sharing)
+{
+    /// <summary>Returns that of the weakest role.</summary>
+    public static HostTolerance Of(ClusterView view) =>
+        NodeNames.AllRoles.Select(role => Of(view, role)).MinBy(one => (one.MayFail, one.Sharing is null))!;
+
+    public static HostTolerance Of(ClusterView view, string role)
+    {
+        var votes = role == NodeNames.Acceptor;
+        var working = view.OfRole(role)
+            .Where(node => node is { IsMember: true, IsRunning: true } && (votes ? node.IsVoting : node.Report?.Ready ?? node.IsPodReady))
+            .ToList();
+        var spare = working.Count - (votes ? view.Majority : 1);
+
+        // In the worst case the fullest hosts fail.
+        var hosts = working.GroupBy(node => node.Pod?.Spec?.NodeName).OrderByDescending(host => host.Count()).ToList();
+        var mayFail = Enumerable.Range(1, hosts.Count).Count(failed => hosts.Take(failed).Sum(host => host.Count()) <= spare);
+        return new(mayFail, mayFail < spare
+            ? $"{string.Join(" and ", hosts[0].Select(node => node.Identity.Name))} share the host {hosts[0].Key}"
+            : null);
+    }
+}

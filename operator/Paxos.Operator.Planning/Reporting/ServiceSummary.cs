@@ -1,0 +1,43 @@
+using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Rules;
+
+namespace Paxos.Operator.Planning.Reporting;
+
+/// <summary>Whether the cluster serves requests: the sentence that the nodes report, corrected by what only the operator knows.</summary>
+internal static class ServiceSummary
+{
+    /// <summary>Returns the sentence, such as <c>serves, and 1 may fail</c>; null if no node reports one.</summary>
+    public static string? Find(ClusterView view)
+    {
+        // A node without a connection to the others reports a wrong sentence. The leader has one; without a leader the most frequent
+        // sentence counts.
+        var reported = (ServiceRule.FindRefusal(view) ?? view.Leader?.Report)?.Service ?? view.Nodes
+            .Select(node => node.Report?.Service)
+            .OfType<NodeReport.ServiceReport>()
+            .GroupBy(service => service)
+            .MaxBy(same => same.Count())?.Key;
+        if (reported is not { State: "Serves" or "ServesWithoutSpare" })
+        {
+            return reported?.Sentence;
+        }
+
+        if (Availability.Of(view).AcceptsWrites == false)
+        {
+            return "does not serve";
+        }
+
+        var hosts = HostTolerance.Of(view);
+        if (hosts.MayFail >= reported.MayFail)
+        {
+            return reported.Sentence;
+        }
+
+        var verdict = hosts.MayFail == 0 ? "serves, none may fail" : $"serves, and {hosts.MayFail} may fail";
+        var cause = hosts.Sharing ?? "not all nodes are known to be ready";
+        return string.Join(';', reported.Sentence.Split(';').Skip(1).Prepend($"{verdict}: {cause}"));
+    }
+
+    /// <summary>Returns the sentence followed by a message.</summary>
+    public static string PrependTo(ClusterView view, string message) =>
+        Find(view) is { } sentence ? $"The cluster {sentence.TrimEnd('.')}. {message}" : message;
+}

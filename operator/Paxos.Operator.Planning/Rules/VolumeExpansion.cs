@@ -1,0 +1,75 @@
+using k8s.Models;
+using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Operator.Planning.Rules;
+
+/// <summary>
+/// Expands volumes that are filling up, to <c>storage.maxSize</c> at most. Each step doubles the size at least, because providers limit how
+/// often a volume may change. The claims hold the sizes, and the spec is never written.
+/// </summary>
+internal static class VolumeExpansion
+{
+    private const long Mebibyte = 1 << 20;
+
+    /// <summary>With two snapshots, this is the free space at which a learner refuses writes.</summary>
+    private const long ReserveBytes = 256 * Mebibyte;
+
+    /// <summary>A volume grows while a third is still free, because an expansion takes minutes.</summary>
+    private const int FreeShareMin = 3;
+
+    /// <summary>A file system has at least this part of its volume. One with less has not been resized yet.</summary>
+    private const double FileSystemShareMin = 0.8;
+
+    /// <summary>Returns the next size of a node's claim; null if it keeps its size. Adds an advice if it should grow and cannot.</summary>
+    public static ResourceQuantity? Decide(ClusterView view, NodeView node, V1PersistentVolumeClaim claim, PlanBuilder plan)
+    {
+        if (Claims.StorageOf(view.Cluster, node.Identity).MaxSize is not { } most
+            || node is not { Report.Disk: { } disk, HasFormerClaim: false })
+        {
+            return null;
+        }
+
+        var reserve = ReserveBytes + (2 * (node.Report.Learner?.SnapshotBytes ?? 0));
+        if (disk.FreeBytes >= Math.Max(disk.TotalBytes / FreeShareMin, 2 * reserve))
+        {
+            return null;
+        }
+
+        var requested = Claims.RequestOf(claim);
+        var capacity = claim.Status?.Capacity?.TryGetValue("storage", out var known) == true ? known.ToInt64() : 0;
+        var filling = $"The volume of {claim.Metadata.Name} is filling up";
+        if (capacity < requested.ToInt64() || disk.TotalBytes < capacity * FileSystemShareMin)
+        {
+            plan.Advice.Add(new PlannedAdvice(Reasons.StorageGrows,
+                $"{filling}, and the storage class '{claim.Spec.StorageClassName}' has not expanded it to {requested} yet. "
+                    + $"kubectl describe pvc {claim.Metadata.Name} shows the progress."));
+            return null;
+        }
+
+        if (capacity >= most.Whole)
+        {
+            plan.Advice.Add(new PlannedAdvice(Reasons.StorageAtMaximum,
+                $"{filling}, and has reached spec.{node.Identity.Role}s.storage.maxSize ({most}). Raise that, or free space."));
+            return null;
+        }
+
+        // A small remainder is included, because it would use up a change of its own.
+        var next = Math.Max(2 * capacity, capacity + (4 * reserve));
+        return new ResourceQuantity(next + (next / 2) > most.Whole ? most.Text : $"{next / Mebibyte}Mi");
+    }
+
+    /// <summary>Gives a new claim the size to which the others of its role have grown, because it is to hold the same data.</summary>
+    public static V1PersistentVolumeClaim FitNew(ClusterView view, PodIdentity identity, V1PersistentVolumeClaim claim)
+    {
+        if (Claims.StorageOf(view.Cluster, identity).MaxSize is { } most)
+        {
+            var largest = view.OfRole(identity.Role).Select(node => node.Claim).OfType<V1PersistentVolumeClaim>().Append(claim)
+                .Select(Claims.RequestOf).MaxBy(size => size.ToDecimal())!;
+            claim.Spec = Claims.BuildSpec(largest.ToDecimal() > most.Value ? most.Text : largest.ToString(), claim.Spec.StorageClassName);
+        }
+
+        return claim;
+    }
+}
