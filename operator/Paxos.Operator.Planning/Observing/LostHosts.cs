@@ -13,12 +13,20 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     /// <summary>How long a cordoned host is waited for.</summary>
     private static readonly TimeSpan Maintenance = TimeSpan.FromMinutes(10);
 
+    /// <summary>An autoscaler does not bring its host back, but provides another one within this time.</summary>
+    private static readonly TimeSpan Provisioning = TimeSpan.FromMinutes(3);
+
     /// <summary>
     /// How the scheduler names a host that is being drained: kubectl cordons it, and Karpenter and the Cluster Autoscaler taint it. A
     /// scheduler that does not name taints may mean theirs.
     /// </summary>
-    private static readonly string[] DrainMarks =
-        ["were unschedulable", "karpenter.sh/", "ToBeDeletedByClusterAutoscaler", "untolerated taint(s)"];
+    private static readonly (string Words, TimeSpan Wait)[] Drains =
+    [
+        ("were unschedulable", Maintenance),
+        ("karpenter.sh/", Provisioning),
+        ("ToBeDeletedByClusterAutoscaler", Provisioning),
+        ("untolerated taint(s)", Provisioning),
+    ];
 
     /// <summary>Whether the operator may act on a loss, and not only report it.</summary>
     public bool AreReplaced => cluster.Spec.Acceptors.OnDataLoss.Policy == DataLossPolicy.Replace && observed.Reports.Count > 0;
@@ -29,9 +37,8 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     /// Whether a pod still waits for the end of its host's maintenance. If the scheduler counts a cordoned host among its obstacles, that
     /// is most likely the pod's own. Silence counts only afterwards, because an uncordoned host briefly keeps a taint.
     /// </summary>
-    public bool AwaitsCordonedHost(V1Pod pod) =>
-        SchedulingFailureOf(pod)?.Message is { } message && DrainMarks.Any(mark => message.Contains(mark, StringComparison.Ordinal))
-        && now < NodeView.ToUtc(pod.Metadata.CreationTimestamp) + Maintenance;
+    public bool AwaitsCordonedHost(V1Pod pod) => SchedulingFailureOf(pod)?.Message is { } message && Drains.Any(drain =>
+        message.Contains(drain.Words, StringComparison.Ordinal) && now < NodeView.ToUtc(pod.Metadata.CreationTimestamp) + drain.Wait);
 
     /// <summary>
     /// Since when Kubernetes has given up the pod's host, while nobody hears the node; null otherwise. Only for a silent host does it call

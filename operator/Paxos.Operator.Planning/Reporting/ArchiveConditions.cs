@@ -44,7 +44,7 @@ public static class ArchiveConditions
 
         // The status has whole seconds, and both ends must lie inside the window.
         var from = uploader.Damaged ? null : uploader.RestorableFrom?.AddMilliseconds(999);
-        var isFresh = known.RestorableTo >= uploader.RestorableFrom && view.Now < known.RestorableTo + WindowStep;
+        var isFresh = known.RestorableTo >= uploader.BackupAt && view.Now < known.RestorableTo + WindowStep;
         var to = isFresh ? known.RestorableTo : new[] { from, uploader.RestorableTo }.Max();
         return known with
         {

@@ -31,13 +31,14 @@ internal static class VolumeExpansion
             return null;
         }
 
+        // A local volume may share a much larger file system, whose third says nothing about this claim.
+        var requested = Claims.RequestOf(claim);
         var reserve = ReserveBytes + (2 * (node.Report.Learner?.SnapshotBytes ?? 0));
-        if (disk.FreeBytes >= Math.Max(disk.TotalBytes / FreeShareMin, 2 * reserve))
+        if (disk.FreeBytes >= Math.Max(Math.Min(disk.TotalBytes, requested.ToInt64()) / FreeShareMin, 2 * reserve))
         {
             return null;
         }
 
-        var requested = Claims.RequestOf(claim);
         var capacity = claim.Status?.Capacity?.TryGetValue("storage", out var known) == true ? known.ToInt64() : 0;
         var filling = $"The volume of {claim.Metadata.Name} is filling up";
         if (capacity < requested.ToInt64() || disk.TotalBytes < capacity * FileSystemShareMin)

@@ -93,11 +93,12 @@ public sealed class LostHostTests
     }
 
     [Theory]
-    [InlineData("acceptor2", "were unschedulable")]
-    [InlineData("acceptor2", "had untolerated taint {karpenter.sh/disrupted: }")]
-    [InlineData("acceptor2", "had untolerated taint {ToBeDeletedByClusterAutoscaler: 1798554742}")]
-    [InlineData("learner1", "were unschedulable")]
-    public void A_drained_host_is_waited_for_but_not_for_ever(string node, string drain)
+    [InlineData("acceptor2", "were unschedulable", 10)]
+    [InlineData("acceptor2", "had untolerated taint {karpenter.sh/disrupted: }", 3)]
+    [InlineData("acceptor2", "had untolerated taint {ToBeDeletedByClusterAutoscaler: 1798554742}", 3)]
+    [InlineData("acceptor2", "had untolerated taint(s)", 3)]
+    [InlineData("learner1", "were unschedulable", 10)]
+    public void A_drained_host_is_waited_for_but_not_for_ever(string node, string drain, int minutes)
     {
         var simulation = SimulatedClusters.Changeable();
         simulation.Pods.Remove(simulation.PodOf(node).Name);
@@ -106,7 +107,7 @@ public sealed class LostHostTests
         simulation.PodOf(node).Drain = drain;
         simulation.PlanAndReport();
 
-        simulation.Now += TimeSpan.FromMinutes(9);
+        simulation.Now += TimeSpan.FromMinutes(minutes - 1);
         Assert.Empty(simulation.Plan().Actions);
         simulation.Now += TimeSpan.FromMinutes(1);
         simulation.PlanAndReport();

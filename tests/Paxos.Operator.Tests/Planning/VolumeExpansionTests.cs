@@ -61,5 +61,13 @@ public sealed class VolumeExpansionTests
         Assert.Equal("PersistentVolumeClaim/data-paxos-learner-2", Assert.Single(separate.Plan().Actions).Subject);
     }
 
+    [Fact]
+    public void A_claim_on_a_large_shared_file_system_does_not_grow_for_the_data_of_others()
+    {
+        simulation.PodOf("acceptor1").Usage = new(100 * Gibibyte, 10 * Gibibyte);
+
+        Assert.Empty(simulation.Plan().Actions);
+    }
+
     private long SizeOf(string claim) => Claims.RequestOf(simulation.Find<V1PersistentVolumeClaim>(claim)).ToInt64();
 }
