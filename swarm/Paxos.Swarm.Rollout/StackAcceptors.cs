@@ -102,7 +102,7 @@ internal sealed class StackAcceptors(
         ServicePlan[] joining = [.. starting.Union(rest.Where(it => !state.Names.Contains(it.Name) || HasRemovedDisk(state, it)))];
         if (NamesFor(state).Count() > state.Names.Count && rest.Except(joining).Where(it => !IsThere(state, it)).ToArray() is [_, ..] away)
         {
-            throw CommandFailure.Rejected($"The set grows only while all of its members vote, and {Join(away)} cannot. No service was "
+            throw CommandFailure.Rejected($"Acceptors can be added only while all members vote, and {Join(away)} cannot. No service was "
                 + "changed. Repair that first; 'paxosctl swarm status' shows the tasks.");
         }
 

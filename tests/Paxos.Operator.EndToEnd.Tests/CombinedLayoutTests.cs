@@ -96,7 +96,7 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : TestbedTests
             .Replace("size: 4Gi", $"{{size: 1Gi, maxSize: 8Gi, storageClassName: {storageClass}}}", StringComparison.Ordinal));
         await Cluster.UntilReadyAsync();
 
-        await Shell.RunAsync("fallocate", "--length", "300MiB", Path.Combine(Local.VolumeOf(Claim), "filler"));
+        await Shell.RunAsync("fallocate", "--length", "512MiB", Path.Combine(Local.VolumeOf(Claim), "filler"));
         await Cluster.UntilEventAsync("Warning", "StorageNotExpandable", storageClass);
         output.WriteLine(await Cluster.UntilConditionAsync("Advice", "True", "StorageNotExpandable"));
         await ApplyClassAsync(allowsExpansion: "true");

@@ -42,6 +42,26 @@ public sealed class HostTests : TestbedTests
         Assert.Equal("2/2", (string?)(await cluster.UntilReadyAsync())["status"]!["learners"]!["summary"]);
     }
 
+    [LocalFact(isLong: true)]
+    public async Task A_stand_in_leaves_an_idle_cluster_when_the_lost_host_is_back()
+    {
+        var cluster = new TestCluster(Testbed, Name);
+        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3)
+            .Replace("learners: {replicas: 1}", "learners: {replicas: 2}", StringComparison.Ordinal));
+        await cluster.UntilReadyAsync();
+        Assert.Equal("OK", await cluster.PutAsync(tls: null, "only"));
+
+        // A change of the acceptors makes them trim what the absent learner has in no snapshot.
+        var bringBack = await Local.LoseHostOfAsync(Learner);
+        await cluster.KubectlAsync("annotate", $"pvc/{Name}-acceptor2-g1", "paxos.dev/move=true");
+        await cluster.UntilEventAsync("Normal", "AcceptorRemoved", "acceptor2");
+        await bringBack();
+
+        var learners = (await cluster.UntilAsync("the stand-in's claim is retired", resource =>
+            TestCluster.Is(resource, "Ready") && resource["status"]!["learners"]!["retiredClaims"] is not null))["status"]!["learners"]!;
+        Assert.Equal(("2/2", $"data-{Name}-learner-3"), ((string?)learners["summary"], (string?)learners["retiredClaims"]![0]));
+    }
+
     private static async Task GrowWithoutHostsAsync(TestCluster cluster)
     {
         var before = (await cluster.PodsAsync()).Select(pod => pod.Uid).ToList();

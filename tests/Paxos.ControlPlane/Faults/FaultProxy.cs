@@ -133,9 +133,9 @@ internal sealed class FaultProxy : IAsyncDisposable
 
         using var response = await server.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
 
-        // A quota refuses with the same code, but not for who asks.
+        // A quota and a storage class refuse with the same code, but not for who asks.
         if (response.StatusCode == HttpStatusCode.Forbidden && await response.Content.ReadAsStringAsync(cancellationToken) is var why
-            && !why.Contains("quota", StringComparison.Ordinal))
+            && !why.Contains("quota", StringComparison.Ordinal) && !why.Contains("resize", StringComparison.Ordinal))
         {
             unauthorized.Enqueue(why);
         }

@@ -53,7 +53,12 @@ internal sealed class Kubelet : IAsyncDisposable
     }
 
     /// <summary>From now on a host says nothing: its pods keep their last status, and their deletion never finishes.</summary>
-    public void Lose(string host) => hosts.TryRemove(host, out _);
+    /// <returns>An action that brings it back.</returns>
+    public Action Lose(string host)
+    {
+        hosts.TryRemove(host, out var lost);
+        return () => hosts[host] = lost ?? throw new InvalidOperationException($"{host} was lost already.");
+    }
 
     /// <summary>Stops, and throws what has made it fail before.</summary>
     public async ValueTask DisposeAsync()

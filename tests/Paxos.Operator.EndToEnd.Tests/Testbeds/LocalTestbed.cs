@@ -100,11 +100,17 @@ internal sealed class LocalTestbed : Testbed
     }
 
     /// <summary>The host of a pod answers nothing any more and closes no connection, and its kubelet falls silent.</summary>
-    public async Task LoseHostOfAsync(string pod)
+    /// <returns>A function that brings it back.</returns>
+    public async Task<Func<Task>> LoseHostOfAsync(string pod)
     {
         var host = (string)(await Api.GetAsync(Kind.Pod, pod))["spec"]!["nodeName"]!;
-        kubelet!.Lose(host);
+        var resume = kubelet!.Lose(host);
         await Pods.CutOffAsync(host);
+        return () =>
+        {
+            resume();
+            return Pods.ReconnectAsync(host);
+        };
     }
 
     /// <summary>Gives the hosts an image with a program and the files beside it.</summary>

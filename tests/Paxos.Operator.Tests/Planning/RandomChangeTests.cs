@@ -95,6 +95,7 @@ public sealed class RandomChangeTests
                 break;
             case 6 when hasSpare:
                 pod.Set(PodState.Silent, simulation.Now);
+                simulation.Leader = simulation.Leader == pod.Node ? null : simulation.Leader;
                 break;
             case 7:
                 simulation.Leader = null;

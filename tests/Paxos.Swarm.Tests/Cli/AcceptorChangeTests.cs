@@ -90,7 +90,7 @@ public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
-    [InlineData("abc", "abcde", 1, "The set grows only while all of its members vote, and acceptor3 cannot.")]
+    [InlineData("abc", "abcde", 1, "Acceptors can be added only while all members vote, and acceptor3 cannot.")]
     [InlineData("abc", "dbc", 3, "acceptor1 moves only while all other acceptors vote, and acceptor3 does not")]
     [InlineData("a", "b", 1, "acceptor1 would move to an empty volume, and of 1 acceptors none can be spared.")]
     public async Task Nothing_is_deployed_for_a_change_that_risks_the_quorum(string before, string after, int exitCode, string words)
