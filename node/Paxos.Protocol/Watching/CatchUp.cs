@@ -180,7 +180,7 @@ internal sealed class CatchUp(WatchHub hub)
 
     private void Deliver(LinkedList<Watch> watches, ChangesResult result, bool isReserved)
     {
-        var selector = new EventSelector(result.Changes, result.Changes.Sum(change => change.Bytes));
+        var selector = new EventSelector(result.Changes, hub.Memory.BufferOf(result));
         foreach (var watch in watches.ToArray())
         {
             if (result.NextOrder > 0)

@@ -5,7 +5,8 @@ namespace Paxos.Protocol.Watching;
 /// <summary>The memory that the replies of a stream, a connection or the whole node hold. Shared events count once in each.</summary>
 internal sealed class EventAccount(EventAccount? parent)
 {
-    private readonly Dictionary<EventBatch, int> holds = [];
+    // The number of references to each batch and to each buffer.
+    private readonly Dictionary<object, int> holds = [];
 
     public EventAccount? Parent => parent;
 
@@ -25,20 +26,27 @@ internal sealed class EventAccount(EventAccount? parent)
 
     public void Hold(EventBatch batch)
     {
-        if (++CollectionsMarshal.GetValueRefOrAddDefault(holds, batch, out _) == 1)
+        if (AddReference(batch))
         {
-            Bytes += batch.HeldBytes;
+            Bytes += batch.OwnBytes;
+            Bytes += batch.Buffer is { } buffer && AddReference(buffer) ? buffer.Bytes : 0;
             parent?.Hold(batch);
         }
     }
 
     public void Release(EventBatch batch)
     {
-        if (--CollectionsMarshal.GetValueRefOrNullRef(holds, batch) == 0)
+        if (RemoveReference(batch))
         {
-            holds.Remove(batch);
-            Bytes -= batch.HeldBytes;
+            Bytes -= batch.OwnBytes;
+            Bytes -= batch.Buffer is { } buffer && RemoveReference(buffer) ? buffer.Bytes : 0;
             parent?.Release(batch);
         }
     }
+
+    /// <returns>Whether it is the first.</returns>
+    private bool AddReference(object held) => ++CollectionsMarshal.GetValueRefOrAddDefault(holds, held, out _) == 1;
+
+    /// <returns>Whether it was the last.</returns>
+    private bool RemoveReference(object held) => --CollectionsMarshal.GetValueRefOrNullRef(holds, held) == 0 && holds.Remove(held);
 }

@@ -9,16 +9,15 @@ public sealed class EventBatch
     public const int CopiedBytesMax = 1 << 10;
 
     private readonly List<Change> changes;
-
-    // Keys and values are slices of a learner's result, and a few of them would keep all of it alive.
     private bool needsCopy;
 
-    private EventBatch(List<Change> changes, long resultBytes)
+    private EventBatch(List<Change> changes, ResultBuffer buffer)
     {
         this.changes = changes;
         Bytes = changes.Sum(change => change.Bytes);
-        needsCopy = 2 * Bytes < resultBytes;
-        HeldBytes = (needsCopy ? Bytes : resultBytes) + changes.Sum(change => Math.Min(change.Bytes, 2 * CopiedBytesMax));
+        needsCopy = !buffer.IsSharedBy(Bytes);
+        Buffer = needsCopy ? null : buffer;
+        OwnBytes = (needsCopy ? Bytes : 0) + changes.Sum(change => Math.Min(change.Bytes, 2 * CopiedBytesMax));
     }
 
     /// <summary>The events; at least one.</summary>
@@ -28,13 +27,18 @@ public sealed class EventBatch
     public object? Encoded { get; set; }
 
     /// <summary>The memory that they take, with their encoded form.</summary>
-    public long HeldBytes { get; }
+    public long HeldBytes => OwnBytes + (Buffer?.Bytes ?? 0);
+
+    /// <summary>The buffer that they keep alive, possibly together with other batches; null if they are copied.</summary>
+    internal ResultBuffer? Buffer { get; }
+
+    /// <summary>The memory that they take apart from the buffer.</summary>
+    internal long OwnBytes { get; }
 
     internal long Bytes { get; }
 
     /// <summary>The events of a watch among the changes of its keys; null if there are none.</summary>
-    /// <param name="resultBytes">The size of the result that the changes are a part of.</param>
-    internal static EventBatch? Select(IReadOnlyList<Change> changes, EventOptions options, long from, long resultBytes)
+    internal static EventBatch? Select(IReadOnlyList<Change> changes, EventOptions options, long from, ResultBuffer buffer)
     {
         var selected = new List<Change>(changes.Count);
         foreach (var change in changes)
@@ -46,7 +50,7 @@ public sealed class EventBatch
             }
         }
 
-        return selected.Count > 0 ? new(selected, resultBytes) : null;
+        return selected.Count > 0 ? new(selected, buffer) : null;
     }
 
     /// <summary>

@@ -1,3 +1,5 @@
+using Paxos.Protocol.Store;
+
 namespace Paxos.Protocol.Watching;
 
 /// <summary>
@@ -29,6 +31,14 @@ internal sealed class EventMemory(WatchLimits limits)
 
             return limits.GuaranteedBytes;
         }
+    }
+
+    /// <summary>Copying costs CPU time and saves memory, so only small batches are copied while memory is plentiful.</summary>
+    public ResultBuffer BufferOf(ChangesResult result)
+    {
+        var bytes = result.Changes.Sum(change => change.Bytes);
+        var isPlentiful = 4 * (Total.Bytes + bytes) < limits.CapacityBytes;
+        return new(bytes, isPlentiful ? Math.Min(bytes / 2, limits.GuaranteedBytes) : bytes / 2);
     }
 
     public EventAccount OpenStream(ulong connection)

@@ -4,8 +4,7 @@ namespace Paxos.Protocol.Watching;
 
 /// <summary>Selects the events of one result for each watch on a range. Most watches get the same events, and share a batch.</summary>
 /// <param name="changes">The changes within the range.</param>
-/// <param name="resultBytes">The size of the whole result.</param>
-internal sealed class EventSelector(IReadOnlyList<Change> changes, long resultBytes)
+internal sealed class EventSelector(IReadOnlyList<Change> changes, ResultBuffer buffer)
 {
     private readonly Dictionary<(EventOptions Options, long From), EventBatch?> batches = [];
 
@@ -21,7 +20,7 @@ internal sealed class EventSelector(IReadOnlyList<Change> changes, long resultBy
         var from = Math.Max(Math.Max(watch.Position, watch.Request.StartRevision), changes[0].Current.ModRevision);
         if (!batches.TryGetValue((options, from), out var batch))
         {
-            batch = EventBatch.Select(changes, options, from, resultBytes);
+            batch = EventBatch.Select(changes, options, from, buffer);
             batches[(options, from)] = batch;
         }
 

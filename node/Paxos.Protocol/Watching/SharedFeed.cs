@@ -160,12 +160,12 @@ internal sealed class SharedFeed(WatchHub hub)
     private long Deliver(ChangesOperation read, ChangesResult result, KeyRange? omitted)
     {
         var servesAll = ServesAll(read);
-        var resultBytes = result.Changes.Sum(change => change.Bytes);
+        var buffer = hub.Memory.BufferOf(result);
         var behind = omitted is { } keys ? watches.All.Where(watch => watch.Request.Keys.Overlaps(keys)).ToList() : [];
         var replies = 0L;
         foreach (var (equal, changes) in watches.Distribute([.. result.Changes.Where(change => change.Current.ModRevision >= position)]))
         {
-            var selector = new EventSelector(changes, resultBytes);
+            var selector = new EventSelector(changes, buffer);
             foreach (var watch in equal)
             {
                 if ((servesAll || Serves(read, watch)) && selector.For(watch) is { } batch)

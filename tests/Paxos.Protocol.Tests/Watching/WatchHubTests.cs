@@ -124,6 +124,24 @@ public sealed class WatchHubTests : IWatchHost
     }
 
     [Fact]
+    [Trait("Rule", "X4")]
+    public void Watches_of_different_keys_share_a_result_and_it_counts_once_until_the_last_is_done()
+    {
+        List<string> keys = ["a", "b", "c", "d"];
+        var sessions = keys.ConvertAll(key => Watch(key));
+        keys.ForEach(key => Put(key, valueBytes: 20_000));
+
+        // The newest poll covers all four keys.
+        hub.OnResult(queries[^1], Read(queries[^1]), now);
+        Assert.InRange(hub.HeldBytes, 80_000, 100_000);
+        sessions[1..].ForEach(session => hub.Close(session, now));
+        Assert.InRange(hub.HeldBytes, 80_000, 100_000);
+        hub.Close(sessions[0], now);
+
+        Assert.Equal(0, hub.HeldBytes);
+    }
+
+    [Fact]
     public void Watches_of_ever_new_keys_leave_few_queries_at_the_learner()
     {
         for (var number = 1_000; number < 2_000; number++)
