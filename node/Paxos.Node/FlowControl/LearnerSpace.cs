@@ -1,5 +1,6 @@
 using Paxos.Node.Settings;
 using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Roles;
 
@@ -14,8 +15,6 @@ internal sealed class LearnerSpace
     // A put is written to the acceptor's journal, the learner's log and a value file, which may share a disk.
     private const int DiskPerStoreByte = 3;
 
-    private static readonly Version ApartSince = new(0, 5, 0);
-
     // Gossip discovers every running node well within this time.
     private static readonly TimeSpan GossipTime = TimeSpan.FromSeconds(10);
 
@@ -28,7 +27,7 @@ internal sealed class LearnerSpace
     /// <param name="versions">Those of the members that gossip knows, by name.</param>
     /// <param name="expected">The nodes that the learner knows by other means.</param>
     public static bool KnowsNoOlderNode(IReadOnlyDictionary<string, string> versions, IEnumerable<string> expected, TimeSpan ledFor) =>
-        !versions.Values.Any(version => ProgramVersion.IsOlder(version, ApartSince))
+        !versions.Values.Any(version => ProgramVersion.IsOlder(version, FeatureVersions.KeyValueSeparation))
         && (ledFor >= GossipTime || expected.All(name => versions.GetValueOrDefault(name, "").Length > 0));
 
     /// <summary>Called after each tick by the owner of the event loop.</summary>
@@ -39,7 +38,7 @@ internal sealed class LearnerSpace
             membership.Members.ToDictionary(member => member.Name, member => member.Version),
             learner.Configuration!.Acceptors.Select(acceptor => acceptor.Name).Append(learner.Leader),
             TimeSpan.FromMilliseconds(now.Since(since)));
-        learner.SetSurroundings(mayKeepApart, isDiskShort: false);
+        learner.MayProposeValueSeparation = mayKeepApart;
     }
 
     /// <summary>Called once a second, likewise.</summary>

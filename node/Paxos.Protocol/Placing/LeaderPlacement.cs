@@ -1,3 +1,4 @@
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 
@@ -18,8 +19,6 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     // Above the latency between the zones of a region, and above what a busy CPU adds to every heartbeat of a period.
     private const long GainMillisecondsMin = 10;
 
-    private static readonly Version FirstVersion = new(0, 6, 0);
-
     private readonly SortedDictionary<string, (int Count, long Longest)> responses = new(StringComparer.Ordinal);
     private (ulong Counter, Instant SentAt)? heartbeat;
     private long tolerated = isPinned ? long.MaxValue : 0;
@@ -29,7 +28,8 @@ internal sealed class LeaderPlacement(BaseNode node, FlapDamping damping, bool i
     private bool isFar;
 
     /// <summary>Whether a member can read the messages of placement. An older one would close the link.</summary>
-    public static bool IsKnownTo(BaseNode node, string name) => node.Membership.Find(name)?.IsOlderThan(FirstVersion) == false;
+    public static bool IsKnownTo(BaseNode node, string name) =>
+        node.Membership.Find(name)?.IsOlderThan(FeatureVersions.LeaderPlacement) == false;
 
     public void OnHeartbeatSent(ulong counter) => heartbeat ??= (counter, node.Now);
 

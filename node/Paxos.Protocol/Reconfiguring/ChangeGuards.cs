@@ -8,13 +8,11 @@ namespace Paxos.Protocol.Reconfiguring;
 /// <summary>Refuses changes after which the cluster might not serve. No safety rule depends on these guards.</summary>
 internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorProbes probes)
 {
-    private static readonly Version FirstVersion = new(0, 3, 0);
-
     /// <summary>The running nodes that could neither read a change in the log nor follow it.</summary>
     public IReadOnlyList<Member> OlderNodes =>
     [
         .. node.Membership.Members.Where(member => member.State is MemberState.Alive or MemberState.Suspect
-            && member.IsOlderThan(FirstVersion)),
+            && member.IsOlderThan(FeatureVersions.Reconfiguration)),
     ];
 
     /// <summary>Validates the list of names, independently of the cluster's state.</summary>
@@ -32,7 +30,7 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
     }
 
     public ChangeRefusal? CheckVersions() => OlderNodes is { Count: > 0 } older
-        ? new(ChangeRule.AllUpgraded, $"The acceptors change only when every node has version {FirstVersion} or later: "
+        ? new(ChangeRule.AllUpgraded, $"The acceptors change only when every node has version {FeatureVersions.Reconfiguration} or later: "
             + $"{string.Join(", ", older.Select(member => $"{member.Name} has {member.Version}"))}. Finish the upgrade first.")
         : null;
 

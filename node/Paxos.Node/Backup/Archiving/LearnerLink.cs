@@ -1,6 +1,7 @@
 using Paxos.Backup.Writing;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Roles;
@@ -13,8 +14,6 @@ namespace Paxos.Node.Backup.Archiving;
 /// </summary>
 internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvider time)
 {
-    private static readonly Version NotesSince = new(0, 6, 0);
-
     // Imitates the round trip through the log, during which a lagging learner would have caught up.
     private static readonly TimeSpan EchoDelay = TimeSpan.FromSeconds(1);
 
@@ -31,7 +30,7 @@ internal sealed class LearnerLink(Learner learner, Archiver archiver, TimeProvid
                 return;
             }
 
-            if (!ProgramVersion.IsOlder(version, NotesSince))
+            if (!ProgramVersion.IsOlder(version, FeatureVersions.ArchiveNotes))
             {
                 learner.Propose(note);
             }

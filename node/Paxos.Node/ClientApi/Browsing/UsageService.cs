@@ -6,6 +6,7 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -17,8 +18,6 @@ internal sealed class UsageService(
     EtcdStore store, StoreBrowser browser, MemberCalls members, CallAudit audit, WriteGate writes, NodeOptions options)
     : Usage.UsageBase
 {
-    private static readonly Version QuotasSince = new(0, 5, 0);
-
     public override Task<ListKeysResponse> ListKeys(ListKeysRequest request, ServerCallContext context) =>
         browser.ListAsync(request, Credentials.Of(context), context.CancellationToken);
 
@@ -64,11 +63,11 @@ internal sealed class UsageService(
         }
 
         // Older learners would refuse the operation and differ from then on, and older client nodes cannot read its refusals (rule U3).
-        if (store.FindOlderMembers(QuotasSince).FirstOrDefault() is { } older)
+        if (store.FindOlderMembers(FeatureVersions.Quotas).FirstOrDefault() is { } older)
         {
             throw new RpcException(new Status(
                 StatusCode.FailedPrecondition,
-                $"Quotas need version {QuotasSince} on every node, and {older.Name} has {older.Version}. Upgrade it first."));
+                $"Quotas need version {FeatureVersions.Quotas} on every node, and {older.Name} has {older.Version}. Upgrade it first."));
         }
 
         var present = await store.ReadQuotasAsync(caller, context.CancellationToken);

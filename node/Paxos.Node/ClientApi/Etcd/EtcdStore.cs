@@ -4,6 +4,7 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -21,8 +22,6 @@ internal sealed class EtcdStore(
     NodeOptions options,
     TimeProvider timeProvider) : StoreGateway(requests, responses, access, audit, timeProvider, EtcdStatus.Conventions)
 {
-    private static readonly Version FullLimitsSince = new(0, 3, 0);
-
     /// <summary>One heartbeat interval: no node has fresher knowledge of the leader than that.</summary>
     private static readonly TimeSpan RecentTime = TimeSpan.FromMilliseconds(100);
 
@@ -89,7 +88,7 @@ internal sealed class EtcdStore(
     }
 
     private FailedResult? CheckLearners(FailedResult beyond) =>
-        FindOlderMembers(FullLimitsSince).FirstOrDefault(member => member.Roles.Contains("learner")) is { } older
+        FindOlderMembers(FeatureVersions.FullLimits).FirstOrDefault(member => member.Roles.Contains("learner")) is { } older
         ? new FailedResult(StoreError.Malformed, $"{beyond.Message} For more, upgrade {older.Name} from version {older.Version}.")
         : null;
 

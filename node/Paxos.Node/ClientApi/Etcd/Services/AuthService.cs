@@ -5,6 +5,7 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -16,7 +17,6 @@ internal sealed class AuthService(
     EtcdStore store, LeaderRequirement leaders, PasswordHasher hasher, LoginCheck logins, CallAudit audit, NodeOptions options)
     : Auth.AuthBase
 {
-    private static readonly Version UsersSince = new(0, 4, 0);
     private static readonly KeyGrant Everything = new(KeyAccess.ReadWrite, new KeyRange(default, KeyRange.Unbounded));
 
     /// <summary>Longer than an election. After it one learner's state suffices for a login, so that root can rescue the cluster.</summary>
@@ -192,11 +192,12 @@ internal sealed class AuthService(
                 return initial;
             }
 
-            if (store.FindOlderMembers(UsersSince).FirstOrDefault() is { } older)
+            if (store.FindOlderMembers(FeatureVersions.Users).FirstOrDefault() is { } older)
             {
                 throw new RpcException(new Status(
                     StatusCode.FailedPrecondition,
-                    $"etcdserver: users need version {UsersSince} on every node; {older.Name} has {older.Version}. Upgrade it first"));
+                    $"etcdserver: users need version {FeatureVersions.Users} "
+                        + $"on every node; {older.Name} has {older.Version}. Upgrade it first"));
             }
         }
 
