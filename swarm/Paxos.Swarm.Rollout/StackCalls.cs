@@ -44,7 +44,7 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
             {
                 progress.End();
                 throw new CommandFailure(
-                    failure.ExitCode, $"The {what} are not as {field} says: {failure.Message} Repair that and run the command again.");
+                    failure.ExitCode, $"The {what} in {field} could not be applied: {failure.Message} Fix that and run the command again.");
             }
         }
 

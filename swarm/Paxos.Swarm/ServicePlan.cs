@@ -29,7 +29,7 @@ internal sealed record ServicePlan
     public static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Longer than any shutdown of a node: it transfers leadership and exits open calls in a second each, and writes out its queues. The
+    /// Longer than any shutdown of a node: it transfers leadership and drains open calls in a second each, and writes out its queues. The
     /// engine kills the container afterwards.
     /// </summary>
     public static readonly TimeSpan StopGracePeriod = TimeSpan.FromSeconds(20);

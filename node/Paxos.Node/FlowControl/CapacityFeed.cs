@@ -8,7 +8,9 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.FlowControl;
 
-/// <summary>Gives flow control the capacity of this node's roles, and that which the other nodes report.</summary>
+/// <summary>
+/// Reports to the write gate how large a store the memory and disks of all nodes can hold. The gate refuses writes that would not fit.
+/// </summary>
 internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITickObserver
 {
     private const int ObserveIntervalMilliseconds = 250;

@@ -33,7 +33,10 @@ internal sealed class EventMemory(WatchLimits limits)
         }
     }
 
-    /// <summary>Copying costs CPU time and saves memory, so only small batches are copied while memory is plentiful.</summary>
+    /// <summary>
+    /// Decides which events are copied out of a learner's result. A copy costs CPU time, but lets the rest of the result be freed while a
+    /// slow caller still holds the events. So only small batches are copied while memory is plentiful.
+    /// </summary>
     public ResultBuffer BufferOf(ChangesResult result)
     {
         var bytes = result.Changes.Sum(change => change.Bytes);

@@ -64,7 +64,7 @@ public static class NextSteps
         [Reasons.NoQuorumWithoutIt] = $"Restore the other acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor. The update then "
             + "continues by itself.",
         [Reasons.NoOtherReady] = $"Restore the other nodes of its role: kubectl get pods {Selector}. The update then continues by itself.",
-        [Reasons.LearnersStay] = $"Bring up the learners that stay, or revert spec.{{learner}}s.replicas: {Edit}.",
+        [Reasons.LearnersStay] = $"Start the learners that remain after scaling down, or revert spec.{{learner}}s.replicas: {Edit}.",
         [Reasons.QuorumLost] = $"Restore acceptors: kubectl get pods {Selector},paxos.dev/role=acceptor -o wide. The data is on their "
             + "disks, so never delete their claims. If a majority of the disks is lost for good: paxosctl rescue plan.",
         [Reasons.StoreFull] = $"Delete keys, compact, or raise spec.consensus.quotaMebibytes with the learners' memory: {Edit}. Then run "

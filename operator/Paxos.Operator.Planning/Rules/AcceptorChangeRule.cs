@@ -127,7 +127,7 @@ internal static class AcceptorChangeRule
         else if (view.ClusterId is null)
         {
             AddWait(view, Reasons.AcceptorsMismatch,
-                $"{wish} It has to form with these first. If it cannot, delete the PaxosCluster and create it again.", plan);
+                $"{wish} The cluster must first form with its initial acceptors. If it cannot, delete and recreate it.", plan);
         }
         else
         {

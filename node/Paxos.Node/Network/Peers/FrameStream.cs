@@ -38,7 +38,7 @@ internal sealed class FrameStream(AsyncClientStreamingCall<Frame, FramesEnd> cal
         }
     }
 
-    /// <summary>Completes when the other process exits the stream; throws when the stream breaks.</summary>
+    /// <summary>Completes when the other process closes the stream; throws when the stream breaks.</summary>
     public async Task UntilEndedAsync() => await await Task.WhenAny(call.ResponseAsync, broken.Task);
 
     private bool TryBegin() => Interlocked.Exchange(ref isWriting, 1) == 0;

@@ -194,7 +194,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             return StreamEnd.Outdated;
         }
 
-        // The other process exits the stream when it stops.
+        // The other process closes the stream when it stops.
         context.OnLost(name);
         return StreamEnd.Lost;
     }

@@ -122,7 +122,7 @@ internal static class MetricsPage
         text.Gauge("paxos_acceptor_journal_bytes", "Bytes of the journal on disk.", acceptor.JournalBytes);
         if (acceptor.DiskFullInSeconds is { } left)
         {
-            text.Gauge("paxos_acceptor_disk_full_in_seconds", "While trimming is blocked: when its disk is full at this rate.", left);
+            text.Gauge("paxos_acceptor_disk_full_in_seconds", "Estimated time until the disk is full, while trimming is blocked.", left);
         }
 
         text.Counter("paxos_acceptor_journal_groups_total", "Groups written, one fsync each.", acceptor.JournalGroups);
