@@ -30,7 +30,7 @@ public sealed class UsageTests : IAsyncLifetime, IAsyncDisposable
     {
         await cluster.Clients[1].PutAsync("app/big/1", new string('v', 3_000));
         await AssertRunsAsync(0, "app/ +3.2 KiB +4.0 KiB +79% +hand", "quota", "set", "app/", "4KiB");
-        await AssertRunsAsync(1, "(?s)takes 3249 bytes.*lies within \"app/\".*Nothing was changed", "quota", "set", "app/big/", "1KB");
+        await AssertRunsAsync(1, "(?s)uses 3249 bytes.*lies within \"app/\".*Nothing was changed", "quota", "set", "app/big/", "1KB");
         await AssertRunsAsync(2, "SIZE must be.*It is '256m'", "quota", "set", "app/", "256m");
         await AssertRunsAsync(1, "must have 1 to 256 bytes", "quota", "set", "", "1MiB");
         await AssertRunsAsync(1, "has no quota", "quota", "remove", "app/big/");
