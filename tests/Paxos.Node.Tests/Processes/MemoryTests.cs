@@ -32,7 +32,7 @@ public sealed class MemoryTests : IDisposable
         var refusals = await Task.WhenAll(Enumerable.Range(0, 4).Select(writer => FillAsync(cluster.Clients[0], writer)));
 
         Assert.All(refusals, refusal => Assert.Equal(StatusCode.ResourceExhausted, refusal.StatusCode));
-        await cluster.UntilLoggedAsync(cluster["client1"], "is refused: the memory of learner1 holds a store of");
+        await cluster.UntilLoggedAsync(cluster["client1"], "are refused: the memory of learner1 holds a store of");
         await cluster.UntilLoggedAsync(cluster["acceptor1"], "for more, raise DOTNET_GCHeapHardLimit");
         await kv.DeleteRangeAsync(new() { Key = EtcdPort.Bytes("keys/"), RangeEnd = EtcdPort.Bytes("keys0") });
 
