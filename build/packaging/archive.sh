@@ -17,5 +17,6 @@ make_archive() {
   chmod +x "$folder/install.sh"
   write_checksums "$folder"
   bill_of_materials application paxos "$folder" "${PROGRAM_NAMES[@]}" > "$packages/${folder##*/}.cdx.json"
-  pack --create --gzip --file "$packages/${folder##*/}.tar.gz" --directory "${folder%/*}" "${folder##*/}"
+  pack --create --use-compress-program 'gzip -9n' \
+    --file "$packages/${folder##*/}.tar.gz" --directory "${folder%/*}" "${folder##*/}"
 }
