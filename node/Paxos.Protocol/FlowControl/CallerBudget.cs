@@ -70,14 +70,21 @@ public sealed class CallerBudget(long capacity)
     /// <returns>The newest connections, which must be closed for the rest to fit. A small excess is tolerated.</returns>
     public IReadOnlyList<CallerAccount> Resize(long bytes)
     {
-        Capacity = bytes;
+        var tolerated = bytes + (bytes / 8);
         var shed = new List<CallerAccount>();
-        while (UsedBytes - leavingBytes > Capacity + (Capacity / 8))
+        if (UsedBytes - leavingBytes > tolerated)
         {
-            shed.Add(open.Last!.Value);
-            Leave(shed[^1]);
+            // Addresses that hold little come last.
+            var candidates = open.Reverse().OrderBy(account => byAddress.GetValueOrDefault(account.Address) <= 2 * GuaranteedBytes);
+            foreach (var account in candidates.ToList().TakeWhile(_ => UsedBytes - leavingBytes > tolerated))
+            {
+                shed.Add(account);
+                Leave(account);
+            }
         }
 
+        // The capacity follows the usage down and leaves a little free, or the tolerated excess would lock every new caller out.
+        Capacity = Math.Max(bytes, Math.Min(Capacity, UsedBytes + (bytes / 64)));
         return shed;
     }
 

@@ -38,6 +38,22 @@ public sealed class CallerBudgetTests
         Assert.Empty(budget.Resize(Capacity / 2));
     }
 
+    [Theory]
+    [InlineData(14)]
+    [InlineData(12)]
+    public void A_growing_store_neither_locks_out_nor_sheds_a_modest_caller(int sixteenths)
+    {
+        OpenAll("a");
+        var smaller = Capacity / 16 * sixteenths;
+        budget.Resize(smaller).ToList().ForEach(budget.Close);
+        budget.Resize(smaller);
+
+        var modest = budget.TryOpen("b", Cost, this);
+
+        Assert.NotNull(modest);
+        Assert.DoesNotContain(modest, budget.Resize(smaller));
+    }
+
     [Fact]
     public void In_any_order_the_sum_stays_within_the_capacity_and_all_comes_back()
     {
