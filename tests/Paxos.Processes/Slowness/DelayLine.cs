@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 
 namespace Paxos.Processes.Slowness;
 
@@ -12,6 +13,7 @@ internal sealed class DelayLine(Socket source, Socket target, Func<TimeSpan> del
     public const int BytesMax = 8 << 20;
 
     private const int ChunkBytesMax = 64 << 10;
+    private const short Readable = 1;
 
     // Counted for each chunk, so that many tiny ones are bounded too.
     private const int ChunkOverhead = 64;
@@ -42,17 +44,13 @@ internal sealed class DelayLine(Socket source, Socket target, Func<TimeSpan> del
 
     private void Step()
     {
-        var wait = chunks.TryPeek(out var next) ? Math.Max(0, (int)Math.Ceiling((next.Due - clock.Elapsed).TotalMilliseconds)) : -1;
-        if (wait == 0)
+        var wait = chunks.TryPeek(out var next) ? next.Due - clock.Elapsed : TimeSpan.FromHours(1);
+        if (wait <= TimeSpan.Zero)
         {
             held -= chunks.Dequeue().Bytes.Length + ChunkOverhead;
             target.Send(next.Bytes);
         }
-        else if (hasEnded || held >= BytesMax)
-        {
-            Thread.Sleep(wait);
-        }
-        else if (source.Poll(TimeSpan.FromMilliseconds(wait), SelectMode.SelectRead))
+        else if (WaitForBytes(wait))
         {
             var count = Receive();
             var arrival = clock.Elapsed > opensAfter ? clock.Elapsed : opensAfter;
@@ -60,6 +58,14 @@ internal sealed class DelayLine(Socket source, Socket target, Func<TimeSpan> del
             held += count + ChunkOverhead;
             hasEnded = count == 0;
         }
+    }
+
+    // Socket.Poll counts whole milliseconds, and zones are closer than that. With a negative descriptor the call only sleeps.
+    private bool WaitForBytes(TimeSpan time)
+    {
+        var request = new PollRequest(hasEnded || held >= BytesMax ? -1 : (int)source.Handle, Readable, Returned: 0);
+        var (seconds, ticks) = Math.DivRem(time.Ticks, TimeSpan.TicksPerSecond);
+        return Poll(ref request, count: 1, [seconds, ticks * TimeSpan.NanosecondsPerTick], signalMask: 0) > 0;
     }
 
     private int Receive()
@@ -74,4 +80,9 @@ internal sealed class DelayLine(Socket source, Socket target, Func<TimeSpan> del
             return 0;
         }
     }
+
+    [DllImport("libc", EntryPoint = "ppoll")]
+    private static extern int Poll(ref PollRequest request, nuint count, long[] timeout, nint signalMask);
+
+    private readonly record struct PollRequest(int Descriptor, short Events, short Returned);
 }
