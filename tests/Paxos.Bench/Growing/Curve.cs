@@ -30,7 +30,7 @@ internal sealed record Curve(string Name, IReadOnlyList<EtcdWorkload> Workloads,
         new("keys", Both, [10_000, 100_000, 1_000_000], count => new Setup { Keys = count }),
         new("watchers", [EtcdWorkload.Put], [0, 100, 1_000, 10_000], count => new Setup { Watchers = count })
         {
-            Beside = ("told /s", point => point.EventsPerSecond),
+            Beside = ("events /s", point => point.EventsPerSecond),
         },
 
         // Up to 1,000 only the number of connections changes. More need a worker each, and more workers than one client node admits.

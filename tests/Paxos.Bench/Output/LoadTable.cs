@@ -4,24 +4,13 @@ using static Paxos.Bench.Output.Table;
 
 namespace Paxos.Bench.Output;
 
-/// <summary>The results of the usual loads, a row for each. A cell has a figure of each system, and ratios are to the first.</summary>
+/// <summary>The results of the usual loads, a row for each load and system. Ratios are to the first system.</summary>
 internal static class LoadTable
 {
-    public static Table Of(IReadOnlyList<LoadSamples> results)
-    {
-        var systems = string.Join("; ", results.Select(result => result.System).Distinct());
-        return new(
-            "loads",
-            [$"load ({systems})", "/s", "p99 ms", "µs", "ratio (of the rounds)"],
-            results.GroupBy(result => result.Load).Select(load => new[]
-            {
-                load.Key.Title,
-                Each(load, one => Text($"{one.Median.PerSecond:#,0}") + (one.Median.Failed > 0 ? $", {one.Median.Failed} failed" : "")),
-                Each(load, one => Text($"{one.Median.SlowMilliseconds:#,0}")),
-                Each(load, one => Text($"{one.Median.ProcessorMicroseconds:#,0}")),
-                Each(load.Skip(1), one => DescribeRatio(one, load.First())),
-            }));
-    }
+    public static Table Of(IReadOnlyList<LoadSamples> results) => new(
+        "loads",
+        ["load", "system", "/s", "p99 ms", "µs", "ratio", "min", "max"],
+        results.GroupBy(result => result.Load).SelectMany(load => load.Select(result => Row(result, load.First()))));
 
     public static IEnumerable<Figure> ToFigures(IReadOnlyList<LoadSamples> results) =>
         from ours in results
@@ -29,11 +18,19 @@ internal static class LoadTable
         where ours.System == "combined" && etcd.System == "etcd"
         select new Figure(ours.Load.Title, ours.Median.PerSecond / etcd.Median.PerSecond, "times etcd's rate", AtLeast: ours.Load.Goal);
 
-    private static string Each(IEnumerable<LoadSamples> results, Func<LoadSamples, string> text) => string.Join("; ", results.Select(text));
+    private static string[] Row(LoadSamples result, LoadSamples first) =>
+    [
+        result == first ? result.Load.Title : "",
+        result.System,
+        Text($"{result.Median.PerSecond:#,0}") + (result.Median.Failed > 0 ? $", {result.Median.Failed} failed" : ""),
+        Text($"{result.Median.SlowMilliseconds:#,0}"),
+        Text($"{result.Median.ProcessorMicroseconds:#,0}"),
+        .. Ratios(result, first).Select(ratio => result == first ? "" : Text($"{ratio:0.00}")),
+    ];
 
-    private static string DescribeRatio(LoadSamples result, LoadSamples first)
+    private static double[] Ratios(LoadSamples result, LoadSamples first)
     {
         var rounds = result.Samples.Zip(first.Samples, (one, other) => one.PerSecond / other.PerSecond).ToList();
-        return Text($"{result.Median.PerSecond / first.Median.PerSecond:0.00} ({rounds.Min():0.00} to {rounds.Max():0.00})");
+        return [result.Median.PerSecond / first.Median.PerSecond, rounds.Min(), rounds.Max()];
     }
 }

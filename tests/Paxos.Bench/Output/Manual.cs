@@ -7,7 +7,8 @@ namespace Paxos.Bench.Output;
 /// <param name="root">The top folder of the sources.</param>
 internal sealed class Manual(string root)
 {
-    private static readonly string[] Pages = ["docs/reference/performance.md", "docs/internals/measurements.md", "docs/operate/sizing.md"];
+    private static readonly string[] Pages =
+        ["docs/reference/performance.md", "docs/internals/measurements.md", "docs/internals/speed.md", "docs/operate/sizing.md"];
 
     /// <param name="method">How the part was run, and on what.</param>
     /// <exception cref="NotSupportedException">A page lacks the comments of a result.</exception>

@@ -10,8 +10,7 @@ namespace Paxos.Bench.Output;
 /// <summary>The results for people.</summary>
 internal static class ResultTables
 {
-    private const string Latencies = "p50, p99, p99.9 ms";
-    private const string Costs = "µs, KiB";
+    private static readonly string[] Details = ["p50 ms", "p99 ms", "p99.9 ms", "µs", "KiB"];
 
     public static Table Of(string part, IReadOnlyList<Figure> figures) => new(
         part,
@@ -23,14 +22,9 @@ internal static class ResultTables
 
     public static Table Of(IReadOnlyList<RunSamples> results) => new(
         "requests",
-        ["run", "system", "/s", Latencies, Costs, $"ratio to {results[0].System}"],
-        results.GroupBy(result => result.Run).SelectMany(run => run.Select(result => Row(
-        [
-            result == run.First() ? $"{run.Key}" : "",
-            result.System,
-            .. Cells(result.Median),
-            result == run.First() ? "" : Text($"{result.Median.PerSecond / run.First().Median.PerSecond:0.00}"),
-        ]))));
+        ["run", "system", "/s", .. Details],
+        results.GroupBy(result => result.Run).SelectMany(run => run.Select(result =>
+            Row([result == run.First() ? $"{run.Key}" : "", result.System, .. Cells(result.Median)]))));
 
     public static Table Of(IReadOnlyList<PairedResult> results) => new(
         "paired",
@@ -49,10 +43,12 @@ internal static class ResultTables
             ("seconds of a restart with them", result => result.RestartSeconds),
             ("MiB after it", result => result.Restarted),
         ];
-        return new("memory", ["figure (ratio to the first)", .. bySystem.Keys], figures.Select(figure => Row(
+        var ratios = bySystem.Keys.Skip(1).Select(system => bySystem.Count == 2 ? "ratio" : $"ratio of {system}");
+        return new("memory", ["figure", .. bySystem.Keys, .. ratios], figures.Select(figure => Row(
         [
             figure.Title,
-            .. bySystem.Values.Select(it => Text($"{figure.Of(it):#,0.0} ({figure.Of(it) / figure.Of(bySystem.Values.First()):0.00})")),
+            .. bySystem.Values.Select(it => Text($"{figure.Of(it):#,0.0}")),
+            .. bySystem.Values.Skip(1).Select(it => Text($"{figure.Of(it) / figure.Of(bySystem.Values.First()):0.00}")),
         ])));
     }
 
@@ -66,7 +62,7 @@ internal static class ResultTables
         string[] beside = curve.Beside is { Title: var title } ? [title] : [];
         return new(
             $"growth-{curve.Name}",
-            [curve.Name, .. curve.Workloads.SelectMany(kind => Row([$"{kind} /s".ToLowerInvariant(), Latencies, Costs, .. beside]))],
+            [curve.Name, .. curve.Workloads.SelectMany(kind => Row([$"{kind} /s".ToLowerInvariant(), .. Details, .. beside]))],
             points.GroupBy(point => point.At).Select(step => Row([curve.Label(step.Key), .. step.SelectMany(point =>
                 Cells(point.Median).Concat(beside.Select(_ => Text($"{curve.Beside!.Value.Of(point):#,0.#}"))))])));
     }
@@ -86,8 +82,8 @@ internal static class ResultTables
 
     public static Table Of(SecurityResults results) => new(
         "security",
-        [$"{SecurityCosts.Puts}", "/s", Latencies, Costs, "ratio in the same round: median (least to most)"],
-        results.Cases.Select(one => Row([one.Name, .. Cells(Sample.MedianOf(one.Samples)), RatioOf(one, results)])),
+        [$"{SecurityCosts.Puts}", "/s", .. Details, "baseline", "ratio", "min", "max"],
+        results.Cases.Select(one => Row([one.Name, .. Cells(Sample.MedianOf(one.Samples)), .. RatioOf(one, results)])),
         $"Logins of all rounds: {string.Join(", ", results.Logins.Select(end => Text($"{end.Value:#,0} {end.Key}")))}.");
 
     public static Table Of(IReadOnlyList<Stage> stages) =>
@@ -98,11 +94,13 @@ internal static class ResultTables
 
     private static string[] Row(params string[] cells) => cells;
 
-    private static string RatioOf(SecurityCase one, SecurityResults results)
+    private static string[] RatioOf(SecurityCase one, SecurityResults results)
     {
         var others = results.Cases.SingleOrDefault(other => other.Name == one.Baseline)?.Samples ?? [];
         double[] ratios = [.. one.Samples.Zip(others, (own, other) => own.PerSecond / other.PerSecond).Order()];
-        return ratios is [] ? "" : Text($"{Percentile(ratios, 0.5):0.00} of {one.Baseline} ({ratios[0]:0.00} to {ratios[^1]:0.00})");
+        return ratios is []
+            ? ["", "", "", ""]
+            : [one.Baseline!, Text($"{Percentile(ratios, 0.5):0.00}"), Text($"{ratios[0]:0.00}"), Text($"{ratios[^1]:0.00}")];
     }
 
     private static string[] Spread(string title, IEnumerable<double> values)
@@ -115,7 +113,10 @@ internal static class ResultTables
     private static string[] Cells(Sample sample) =>
     [
         Text($"{sample.PerSecond:#,0}") + (sample.Failed > 0 ? Text($", {sample.Failed} failed") : ""),
-        Text($"{sample.MedianMilliseconds:0.0}, {sample.SlowMilliseconds:0.0}, {sample.TailMilliseconds:0.0}"),
-        Text($"{sample.ProcessorMicroseconds:0}, {sample.AllocatedKibibytes:0.0}"),
+        Text($"{sample.MedianMilliseconds:0.0}"),
+        Text($"{sample.SlowMilliseconds:0.0}"),
+        Text($"{sample.TailMilliseconds:0.0}"),
+        Text($"{sample.ProcessorMicroseconds:0}"),
+        Text($"{sample.AllocatedKibibytes:0.0}"),
     ];
 }

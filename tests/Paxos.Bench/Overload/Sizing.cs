@@ -35,15 +35,16 @@ internal sealed class Sizing(BenchArguments arguments, TextWriter progress)
 
     public static Table Tabulate(IReadOnlyList<SizingResult> results) => new(
         "sizing",
-        ["keys × (key + value), old versions", "store", "memory", "learner's disk", "acceptor's disk", "writes failed"],
-        results.Select(one => new[]
+        ["keys × (key + value), old versions", "MiB", "store", "memory", "learner's disk", "acceptor's disk", "writes failed"],
+        results.SelectMany(one => new string[][]
         {
-            Text($"{one.Sized.Keys:#,0} × ({one.Sized.KeyBytes} + {one.Sized.ValueBytes:#,0}), {one.Sized.OldVersions:#,0}"),
-            Both(one.Sized.Store, one.Store),
-            Both(one.Sized.Memory, one.Memory),
-            Both(one.Sized.LearnerDisk, one.LearnerDisk),
-            Both(one.Sized.AcceptorDisk, one.AcceptorDisk),
-            Text($"{one.Failed}"),
+            [
+                Text($"{one.Sized.Keys:#,0} × ({one.Sized.KeyBytes} + {one.Sized.ValueBytes:#,0}), {one.Sized.OldVersions:#,0}"),
+                "formula",
+                .. Cells(one.Sized.Store, one.Sized.Memory, one.Sized.LearnerDisk, one.Sized.AcceptorDisk),
+                "",
+            ],
+            ["", "measured", .. Cells(one.Store, one.Memory, one.LearnerDisk, one.AcceptorDisk, one.Failed)],
         }));
 
     /// <exception cref="NotSupportedException">No cgroup can be made.</exception>
@@ -100,5 +101,5 @@ internal sealed class Sizing(BenchArguments arguments, TextWriter progress)
     public static double MebibytesIn(string folder) => new DirectoryInfo(folder)
         .EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Exists ? file.Length : 0) / (double)(1 << 20);
 
-    private static string Both(double formula, double measured) => Text($"{formula:#,0} ({measured:#,0})");
+    private static IEnumerable<string> Cells(params double[] figures) => figures.Select(figure => Text($"{figure:#,0}"));
 }

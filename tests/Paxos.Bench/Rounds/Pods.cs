@@ -26,20 +26,19 @@ internal sealed class Pods(TextWriter progress)
 
     public static Table Tabulate(IReadOnlyDictionary<string, IReadOnlyList<PodPhase>> bySystem)
     {
+        var results = bySystem.SelectMany(system => system.Value.Select(phase => (System: system.Key, Phase: phase)));
         return new(
             "pods",
-            [$"requests ({string.Join("; ", bySystem.Keys)})", "/s", "p99 ms", "the store's µs", "a member's MiB"],
-            bySystem.Values.SelectMany(phases => phases).GroupBy(phase => phase.Name).Select(phases => new[]
+            ["requests", "system", "/s", "p99 ms", "the store's µs", "a member's MiB"],
+            results.GroupBy(result => result.Phase.Name).SelectMany(same => same.Select((result, index) => new[]
             {
-                phases.Key,
-                Each(phases, phase => phase.PerSecond),
-                Each(phases, phase => phase.SlowMilliseconds),
-                Each(phases, phase => phase.ProcessorMicroseconds),
-                Each(phases, phase => phase.Mebibytes),
-            }));
-
-        static string Each(IEnumerable<PodPhase> phases, Func<PodPhase, double> figure) =>
-            string.Join("; ", phases.Select(phase => Table.Text($"{figure(phase):#,0}")));
+                index == 0 ? same.Key : "",
+                result.System,
+                Table.Text($"{result.Phase.PerSecond:#,0}"),
+                Table.Text($"{result.Phase.SlowMilliseconds:#,0}"),
+                Table.Text($"{result.Phase.ProcessorMicroseconds:#,0}"),
+                Table.Text($"{result.Phase.Mebibytes:#,0}"),
+            })));
     }
 
     public async Task<IReadOnlyList<PodPhase>> MeasureAsync(Func<Task<ISystem>> start)
