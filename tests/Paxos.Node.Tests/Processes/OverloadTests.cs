@@ -18,6 +18,10 @@ public sealed class OverloadTests
     public async Task Put_of_another_caller_and_deletion_of_the_same_pass_a_flood()
     {
         const int Flood = 1_000;
+
+        // The flood fits the write credit that a client node has before its first check of the store's size, which a paused learner
+        // would hold up. Writes beyond that credit would not reach the queue that is tested here.
+        const int ValueBytes = 3_600;
         await using var cluster = await StartAsync();
         using var other = cluster.Clients[0].Another(ProcessCluster.Timeout);
         var flooder = new KV.KVClient(cluster.Clients[0].Channel);
@@ -26,7 +30,7 @@ public sealed class OverloadTests
         var before = (await polite.PutAsync(Put("old", 1))).Header.Revision;
 
         cluster["learner1"].Pause();
-        var flood = Enumerable.Range(0, Flood).Select(index => FailureOfAsync(flooder.PutAsync(Put($"{index}", 4 << 10)))).ToArray();
+        var flood = Enumerable.Range(0, Flood).Select(index => FailureOfAsync(flooder.PutAsync(Put($"{index}", ValueBytes)))).ToArray();
         await UntilWritesWaitAsync(Flood);
         var put = polite.PutAsync(Put("polite", 10));
         var deletion = flooder.DeleteRangeAsync(new DeleteRangeRequest { Key = ByteString.CopyFromUtf8("old") });
