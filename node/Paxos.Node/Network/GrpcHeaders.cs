@@ -61,10 +61,14 @@ internal static class GrpcHeaders
     /// <summary>Starts a message that is not compressed.</summary>
     public static void WritePrefix(IBufferWriter<byte> body, uint length)
     {
-        var prefix = body.GetSpan(PrefixBytes);
+        WritePrefix(body.GetSpan(PrefixBytes), length);
+        body.Advance(PrefixBytes);
+    }
+
+    public static void WritePrefix(Span<byte> prefix, uint length)
+    {
         prefix[0] = 0;
         BinaryPrimitives.WriteUInt32BigEndian(prefix[1..], length);
-        body.Advance(PrefixBytes);
     }
 
     /// <summary>Ends a call: by its headers if it has sent nothing yet, else by trailers.</summary>

@@ -135,6 +135,13 @@ public sealed class ByteWriter(int capacity = 256)
         return this;
     }
 
+    /// <summary>Grows once for bytes that will follow, instead of copying at each doubling.</summary>
+    internal ByteWriter Reserve(int size)
+    {
+        GetSpan(size);
+        return this;
+    }
+
     private Span<byte> GetSpan(int size)
     {
         if (buffer.Length - length < size)

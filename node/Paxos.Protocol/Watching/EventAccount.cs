@@ -1,12 +1,10 @@
-using System.Runtime.InteropServices;
-
 namespace Paxos.Protocol.Watching;
 
 /// <summary>The memory that the replies of a stream, a connection or the whole node hold. Shared events count once in each.</summary>
 internal sealed class EventAccount(EventAccount? parent)
 {
-    // The number of references to each batch and to each buffer.
-    private readonly Dictionary<object, int> holds = [];
+    private ReferenceCounts batches;
+    private ReferenceCounts buffers;
 
     public EventAccount? Parent => parent;
 
@@ -15,7 +13,7 @@ internal sealed class EventAccount(EventAccount? parent)
     /// <summary>The lagging watches that resume when this account is no longer full.</summary>
     public LinkedList<Watch> Waiting { get; } = [];
 
-    public bool Holds(EventBatch batch) => holds.ContainsKey(batch);
+    public bool Holds(EventBatch batch) => batches.Contains(batch);
 
     /// <param name="bytes">Negative to release memory.</param>
     public void Charge(long bytes)
@@ -26,27 +24,21 @@ internal sealed class EventAccount(EventAccount? parent)
 
     public void Hold(EventBatch batch)
     {
-        if (AddReference(batch))
+        if (batches.Add(batch))
         {
             Bytes += batch.OwnBytes;
-            Bytes += batch.Buffer is { } buffer && AddReference(buffer) ? buffer.Bytes : 0;
+            Bytes += batch.Buffer is { } buffer && buffers.Add(buffer) ? buffer.Bytes : 0;
             parent?.Hold(batch);
         }
     }
 
     public void Release(EventBatch batch)
     {
-        if (RemoveReference(batch))
+        if (batches.Remove(batch))
         {
             Bytes -= batch.OwnBytes;
-            Bytes -= batch.Buffer is { } buffer && RemoveReference(buffer) ? buffer.Bytes : 0;
+            Bytes -= batch.Buffer is { } buffer && buffers.Remove(buffer) ? buffer.Bytes : 0;
             parent?.Release(batch);
         }
     }
-
-    /// <returns>Whether it is the first.</returns>
-    private bool AddReference(object held) => ++CollectionsMarshal.GetValueRefOrAddDefault(holds, held, out _) == 1;
-
-    /// <returns>Whether it was the last.</returns>
-    private bool RemoveReference(object held) => --CollectionsMarshal.GetValueRefOrNullRef(holds, held) == 0 && holds.Remove(held);
 }

@@ -138,6 +138,7 @@ public static class OperationResultCodec
 
     private static ByteWriter EncodeChanges(ChangesResult result, ByteWriter writer) =>
         writer.SignedVarint(result.Revision).SignedVarint(result.Next).Varint((ulong)result.NextOrder)
+            .Reserve((int)result.Changes.Sum(change => change.Bytes))
             .List(result.Changes, static (writer, change) => writer.KeyValue(change.Current).OptionalKeyValue(change.Previous));
 
     private static StatisticsResult DecodeStatistics(long apartBytes, ref ByteReader reader) =>

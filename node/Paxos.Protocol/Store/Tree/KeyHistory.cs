@@ -77,7 +77,8 @@ internal readonly record struct KeyHistory(VersionPages Pages, VersionIds Ids)
         var high = VersionCount - 1;
         while (low < high)
         {
-            var middle = (low + high) >>> 1;
+            // Watches look for the version before the newest, and each older one that is probed is a cache miss.
+            var middle = high == VersionCount - 1 ? high - 1 : (low + high) >>> 1;
             if (this[middle].ModRevision <= revision)
             {
                 low = middle + 1;

@@ -21,12 +21,32 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudg
     private int unflushed;
     private bool isLarge;
 
-    /// <summary>For a few bytes, which must then be counted by <see cref="Count"/>.</summary>
-    public PipeWriter Body => body;
+    // Each call to the web server's writer takes locks, so many small segments share one block of its memory.
+    private Memory<byte> block;
+    private int filled;
 
     private int Free => (isLarge ? LargeBytes : SmallBytes) - unflushed;
 
-    public void Count(int bytes) => unflushed += bytes;
+    /// <summary>Appends a few bytes, which the caller fills at once.</summary>
+    public Span<byte> Append(int bytes)
+    {
+        var target = GetSpan(least: bytes, wanted: bytes)[..bytes];
+        filled += bytes;
+        unflushed += bytes;
+        return target;
+    }
+
+    /// <summary>Passes the written bytes to the web server, which sends them with the next flush or at the end of the call.</summary>
+    public void Commit()
+    {
+        if (filled > 0)
+        {
+            body.Advance(filled);
+        }
+
+        block = default;
+        filled = 0;
+    }
 
     public ValueTask WriteAsync(Segment segment)
     {
@@ -45,6 +65,7 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudg
     {
         if (unflushed > 0)
         {
+            Commit();
             await body.FlushAsync(ended);
             unflushed = 0;
         }
@@ -84,7 +105,7 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudg
         var bytes = segment.Bytes;
         while (!bytes.IsEmpty && Free >= Base64Quantum)
         {
-            var target = body.GetSpan(Math.Min(bytes.Length, Free) >= BlockBytes ? BlockBytes : Base64Quantum);
+            var target = GetSpan(least: Base64Quantum, wanted: Math.Min(bytes.Length, Free) >= BlockBytes ? BlockBytes : Base64Quantum);
             target = target[..Math.Min(target.Length, Free)];
             var read = Math.Min(bytes.Length, target.Length);
             var written = read;
@@ -97,11 +118,22 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudg
                 bytes.Span[..read].CopyTo(target);
             }
 
-            body.Advance(written);
+            filled += written;
             unflushed += written;
             bytes = bytes[read..];
         }
 
         return segment with { Bytes = bytes };
+    }
+
+    private Span<byte> GetSpan(int least, int wanted)
+    {
+        if (block.Length - filled < least)
+        {
+            Commit();
+            block = body.GetMemory(wanted);
+        }
+
+        return block.Span[filled..];
     }
 }

@@ -12,6 +12,7 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
     private static readonly Segment Comma = new(","u8.ToArray());
     private static readonly ReadOnlyMemory<byte> EndOfEvents = "]}}\n"u8.ToArray();
 
+    private bool hasStarted;
     private bool hasEvents;
     private bool isChunked;
 
@@ -27,19 +28,20 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
     /// <param name="eventBytes">The length of all that follows before <see cref="EndAsync"/>.</param>
     public async ValueTask BeginAsync(WatchResponse head, long eventBytes)
     {
-        if (!http.Response.HasStarted)
+        if (!hasStarted && !http.Response.HasStarted)
         {
             isChunked = IsJson && ChunkedBody.TryBegin(http);
             await http.Response.StartAsync();
         }
 
+        hasStarted = true;
         hasEvents = false;
         if (!IsJson)
         {
             var headBytes = head.CalculateSize();
-            GrpcHeaders.WritePrefix(writer.Body, ResponseWriter.CheckLength(headBytes + eventBytes));
-            head.WriteTo(writer.Body);
-            writer.Count(GrpcHeaders.PrefixBytes + headBytes);
+            var messageBytes = ResponseWriter.CheckLength(headBytes + eventBytes);
+            GrpcHeaders.WritePrefix(writer.Append(GrpcHeaders.PrefixBytes), messageBytes);
+            head.WriteTo(writer.Append(headBytes));
             IsInResponse = true;
             return;
         }
@@ -72,6 +74,7 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
             await writer.WriteAsync(new(ChunkedBody.ChunkEnd));
         }
 
+        writer.Commit();
         IsInResponse = false;
     }
 
