@@ -1,10 +1,7 @@
-using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Roles;
-
 namespace Paxos.Node.EventLoop;
 
 /// <summary>Starts and stops the event loop's own thread, and the threads of the roles' disks.</summary>
-internal sealed class LoopThread(NodeHost host, HostedRoles roles, Inbox inbox, NodeMeters meters, NodeFailure failure) : IDisposable
+internal sealed class LoopThread(NodeHost host, HostedRoles roles, Inbox inbox, NodeFailure failure) : IDisposable
 {
     private readonly CancellationTokenSource stopping = new();
     private Thread? thread;
@@ -13,7 +10,7 @@ internal sealed class LoopThread(NodeHost host, HostedRoles roles, Inbox inbox, 
     {
         foreach (var hosted in roles.All)
         {
-            hosted.Disk?.Start(hosted.Role is Acceptor ? meters.AddAcceptorWrite : meters.LearnerWrites.Add);
+            hosted.Disk?.Start();
         }
 
         // The ports are open already, but no sender may run the roles before the disks' threads exist.

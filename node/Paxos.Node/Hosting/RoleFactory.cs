@@ -25,7 +25,7 @@ internal sealed class RoleFactory
     private readonly Func<string, DiskStallMonitor> newMonitor;
     private readonly bool hasRestoreSource;
     private readonly Membership membership;
-    private readonly WallClock clock;
+    private readonly NodeMeters meters;
     private readonly LocalRoles localRoles = new();
     private readonly ulong incarnation = RandomSeeds.Next() & 0xFFFF_FFFF_FFFF;
 
@@ -43,7 +43,7 @@ internal sealed class RoleFactory
     {
         this.options = options;
         this.hasRestoreSource = hasRestoreSource;
-        clock = meters.Clock;
+        this.meters = meters;
         this.timeProvider = timeProvider;
         newMonitor = folder => new DiskStallMonitor(folder, timeProvider, throttle, diskLogger);
         membership = new Membership(
@@ -116,9 +116,11 @@ internal sealed class RoleFactory
             },
             newMonitor,
             timeProvider,
-            envelopes => router.Deliver(envelopes, disk),
-            router.FlushFromDisk,
-            onFailure,
+            new JournalCallbacks(
+                envelopes => router.Deliver(envelopes, disk),
+                router.FlushFromDisk,
+                role == Role.Acceptor ? meters.AddAcceptorWrite : meters.LearnerWrites.Add,
+                onFailure),
             out var recovered);
         if (role == Role.Learner && recovered.QuarantineReason is { } damage)
         {
@@ -178,7 +180,7 @@ internal sealed class RoleFactory
         {
             LocalRoles = localRoles,
             ValueFiles = values,
-            ReadDate = clock.ReadDate,
+            ReadDate = meters.Clock.ReadDate,
         };
         var random = new Prng(RandomSeeds.Next());
         return role switch

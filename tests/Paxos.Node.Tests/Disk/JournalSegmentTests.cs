@@ -14,7 +14,7 @@ public sealed class JournalSegmentTests
     [Theory]
     [InlineData(400_000, true, false)]
     [InlineData(400_000, false, true)]
-    [InlineData(40_000, true, true)]
+    [InlineData(20_000, true, true)]
     public void Segments_for_large_groups_are_not_filled_with_zeroes_if_allocating_reserves_them(int length, bool reserves, bool isFilled)
     {
         var disk = new CrashableDisk { Reserves = reserves };
@@ -217,6 +217,27 @@ public sealed class JournalSegmentTests
 
         Assert.False(journal.IsPreparationDue);
         Assert.Equal(["prepared-0", "prepared-1", FirstSegment], disk.List());
+    }
+
+    [Fact]
+    public void Under_load_the_next_segment_is_ready_in_time_and_is_synced_once()
+    {
+        var disk = new CrashableDisk();
+        using var journal = Open(disk, Options() with { SegmentBytes = 1 << 20 }).Journal;
+        var syncs = 0;
+        disk.BeforeChange = (operation, name) => syncs += (operation, name) is ("sync", "preparing") ? 1 : 0;
+
+        for (var slot = 1; slot <= 230; slot++)
+        {
+            Append(journal, slot, 100);
+            if (journal.IsPreparationDue)
+            {
+                journal.PrepareAfterGroup();
+            }
+        }
+
+        Assert.Equal(["prepared-0", "prepared-1", FirstSegment], disk.List());
+        Assert.Equal(1, syncs);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using Paxos.Node.Disk;
 using Paxos.Node.Disk.Journals;
+using Paxos.Node.Disk.Linux;
 using Paxos.Node.Disk.Threads;
 
 namespace Paxos.Node.Tests.Disk;
@@ -17,9 +18,13 @@ public sealed class JournalThreadTests : IDisposable
     public JournalThreadTests()
     {
         journal = JournalBench.Open(disk).Journal;
+        var signal = new WakeSignal();
         writer = new JournalWriter(
-            journal, _ => { }, _ => released.Release(), () => { }, new JournalWriterOptions(), TimeProvider.System);
-        thread = new JournalThread(writer, failure =>
+            journal, _ => { }, _ => released.Release(), () => { }, new JournalWriterOptions(), TimeProvider.System)
+        {
+            OnWork = signal.Wake,
+        };
+        thread = new JournalThread(writer, signal, failure =>
         {
             failures.Add(failure);
             failed.Release();

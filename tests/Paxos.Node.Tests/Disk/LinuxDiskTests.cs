@@ -98,8 +98,12 @@ public sealed class LinuxDiskTests : IDisposable
         var disk = new LinuxDisk(mounted.Path);
         using var journal = JournalBench.Open(disk).Journal;
         var sent = new List<Envelope>();
-        var writer = new JournalWriter(journal, _ => { }, sent.AddRange, () => { }, new JournalWriterOptions(), TimeProvider.System);
-        using (var thread = new JournalThread(writer, failures.Add))
+        var signal = new WakeSignal();
+        var writer = new JournalWriter(journal, _ => { }, sent.AddRange, () => { }, new JournalWriterOptions(), TimeProvider.System)
+        {
+            OnWork = signal.Wake,
+        };
+        using (var thread = new JournalThread(writer, signal, failures.Add))
         {
             writer.Pass([JournalBench.Promise(1)], [JournalBench.Message(1)]);
             mounted.Break();

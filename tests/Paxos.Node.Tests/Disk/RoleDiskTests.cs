@@ -148,9 +148,8 @@ public sealed class RoleDiskTests : IDisposable
             new JournalOptions { SegmentBytes = 4 << 20, NextRandom = RandomSeeds.Next },
             path => new DiskStallMonitor(path, TimeProvider.System, new LogThrottle(TimeProvider.System), NullLogger.Instance),
             TimeProvider.System,
-            _ => released.Release(),
-            () => { },
-            failure => throw new InvalidOperationException("The disk failed.", failure),
+            new JournalCallbacks(
+                _ => released.Release(), () => { }, _ => { }, failure => throw new InvalidOperationException("The disk failed.", failure)),
             out recovered);
         recovered = recovered.ReadWhole();
         disk?.Start();

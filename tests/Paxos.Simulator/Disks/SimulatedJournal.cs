@@ -30,7 +30,8 @@ internal sealed class SimulatedJournal
         this.storage = storage;
 
         // A journal that is not synced is written at once: how long it gathers changes only the number of writes.
-        var options = new JournalWriterOptions { GatherBytesMax = 0 };
+        // Segments are prepared at once, so that crashes meet that work more often.
+        var options = new JournalWriterOptions { GatherBytesMax = 0, PrepareAfter = TimeSpan.Zero };
         writer = new JournalWriter(storage.Journal, WriteSuperblockRecord, Deliver, () => { }, options, new VirtualClock(world.Agenda));
     }
 

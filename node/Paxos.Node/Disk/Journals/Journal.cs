@@ -159,7 +159,7 @@ internal sealed class Journal : IDisposable
 
     /// <summary>
     /// Does one bounded step of preparing the next segment, or tries again after the disk was full; the result shows in
-    /// <see cref="SpaceError"/>. To be called between groups while <see cref="IsPreparationDue"/>, and now and then while there is no
+    /// <see cref="SpaceError"/>. To be called when idle while <see cref="IsPreparationDue"/>, and now and then while there is no
     /// space.
     /// </summary>
     /// <exception cref="DiskException">The disk fails otherwise: the process must exit.</exception>
@@ -172,10 +172,22 @@ internal sealed class Journal : IDisposable
         }
         else if (preparer.ReadyCount < SegmentsWanted)
         {
-            // Preparing begins in the middle of a segment: at twice the pace of writing it ends in time, and no group waits for long.
+            // A group that arrives meanwhile waits for one step, so a step is about as large as the groups are.
             preparer.Step(Math.Max(options.PrepareStepBytes, 2L * tail.LastGroupBytes));
         }
 
+        isUnusable = false;
+    }
+
+    /// <summary>
+    /// A step after a group, while <see cref="IsPreparationDue"/>. It is not synced, because the next group would wait for that. The
+    /// groups set its pace instead: preparing starts in the middle of a segment, and ends in time at three times their size.
+    /// </summary>
+    /// <exception cref="DiskException">The disk fails: the process must exit.</exception>
+    public void PrepareAfterGroup()
+    {
+        EnterWriting();
+        preparer.Step(3L * Math.Max(Blocks.Size, tail.LastGroupBytes), syncs: false);
         isUnusable = false;
     }
 

@@ -42,10 +42,10 @@ internal sealed class JournalWriter(
     private bool wasEssentialTried;
 
     /// <summary>Called when there is new work for the writing thread.</summary>
-    public Action? OnWork { get; set; }
+    public Action? OnWork { get; init; }
 
     /// <summary>Gets the time that each group took.</summary>
-    public Action<TimeSpan>? OnGroupWritten { get; set; }
+    public Action<TimeSpan>? OnGroupWritten { get; init; }
 
     /// <summary>How the journal is doing. Any thread may read it.</summary>
     public JournalStatistics Statistics => statistics;
@@ -115,7 +115,7 @@ internal sealed class JournalWriter(
 
             if (journal.IsPreparationDue)
             {
-                return (JournalWork.Prepare, TimeSpan.Zero);
+                return (JournalWork.Prepare, RemainingPause(lastGroupAt, options.PrepareAfter));
             }
 
             if (journal.SpaceError is null)
@@ -142,7 +142,8 @@ internal sealed class JournalWriter(
                 if (journal.IsPreparationDue)
                 {
                     // A step at a time, under load too: otherwise a group would have to wait for the whole next segment.
-                    Prepare();
+                    journal.PrepareAfterGroup();
+                    OnPrepared();
                 }
 
                 break;
@@ -230,6 +231,11 @@ internal sealed class JournalWriter(
     public void Prepare()
     {
         journal.PrepareStep();
+        OnPrepared();
+    }
+
+    private void OnPrepared()
+    {
         lastPreparationAt = timeProvider.GetTimestamp();
         isOutOfSpace = false;
         statistics = JournalStatistics.FromJournal(journal, statistics);

@@ -19,6 +19,12 @@ internal sealed record JournalWriterOptions
     public TimeSpan SealAfter { get; init; } = TimeSpan.FromMilliseconds(10);
 
     /// <summary>
+    /// How long after a group the journal counts as idle, and prepares its next segment in synced steps. Default: 100 ms, more than the
+    /// round trip between the writes of one caller in another region.
+    /// </summary>
+    public TimeSpan PrepareAfter { get; init; } = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>
     /// For how long after a group the next one gathers in a journal that is not synced. A kill loses what was gathered, and it is fetched
     /// again. Default: 50 ms.
     /// </summary>

@@ -11,7 +11,7 @@ internal sealed class SegmentPreparer : IDisposable
     private const int WriteBytes = 1024 * 1024;
 
     // With groups of this size, writing every block twice costs more than a sync that also writes the file's extents.
-    private const int LargeGroupBytes = 128 << 10;
+    private const int LargeGroupBytes = 32 << 10;
 
     private static readonly byte[] Zeroes = new byte[WriteBytes];
 
@@ -67,9 +67,10 @@ internal sealed class SegmentPreparer : IDisposable
     /// Does one step towards one more segment. A lack of space, inodes, descriptors or memory does not throw: it shows in
     /// <see cref="NoSpace"/>, and the unfinished segment is deleted, so that others can use its space.
     /// </summary>
-    /// <param name="bytes">Bytes to write and sync, as far as the segment has them.</param>
+    /// <param name="bytes">Bytes to write, as far as the segment has them.</param>
+    /// <param name="syncs">Whether to wait for the disk. The last step of a segment always does.</param>
     /// <exception cref="DiskException">The disk fails otherwise.</exception>
-    public void Step(long bytes)
+    public void Step(long bytes, bool syncs = true)
     {
         try
         {
@@ -79,8 +80,11 @@ internal sealed class SegmentPreparer : IDisposable
                 var skipsZeroes = usualGroupBytes >= LargeGroupBytes && unfinished.IsReserved;
                 var end = skipsZeroes ? options.SegmentBytes : Math.Min(options.SegmentBytes, written + bytes);
                 WriteZeroes(unfinished, skipsZeroes ? end : written, end);
-                unfinished.Sync();
                 written = end;
+                if (syncs || written == options.SegmentBytes)
+                {
+                    unfinished.Sync();
+                }
             }
             else
             {

@@ -8,18 +8,19 @@ internal sealed class JournalThread : IDisposable
 {
     private readonly JournalWriter writer;
     private readonly Action<DiskException> onFailure;
-    private readonly WakeSignal wakeSignal = new();
+    private readonly WakeSignal wakeSignal;
     private readonly Thread thread;
 
     /// <summary>A thread that does not run yet.</summary>
+    /// <param name="wakeSignal">The one that the writer's <see cref="JournalWriter.OnWork"/> wakes.</param>
     /// <param name="onFailure">
     /// Called on the thread when the disk has failed, and expected to terminate the process: what waits will never be durable.
     /// </param>
-    public JournalThread(JournalWriter writer, Action<DiskException> onFailure)
+    public JournalThread(JournalWriter writer, WakeSignal wakeSignal, Action<DiskException> onFailure)
     {
         this.writer = writer;
         this.onFailure = onFailure;
-        writer.OnWork = wakeSignal.Wake;
+        this.wakeSignal = wakeSignal;
         thread = new Thread(Run) { Name = "journal", IsBackground = true };
     }
 

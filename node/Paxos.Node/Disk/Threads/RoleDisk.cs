@@ -30,9 +30,7 @@ internal sealed class RoleDisk : IDisposable
         DiskStallMonitor journalMonitor,
         DiskStallMonitor filesMonitor,
         TimeProvider timeProvider,
-        Action<IReadOnlyList<Envelope>> deliver,
-        Action onReleased,
-        Action<DiskException> onFailure)
+        JournalCallbacks callbacks)
     {
         this.folder = folder;
         storage = recovered.Storage!;
@@ -41,9 +39,14 @@ internal sealed class RoleDisk : IDisposable
         this.filesMonitor = filesMonitor;
         this.timeProvider = timeProvider;
         Files = new MonitoredDisk(folder.Disk, filesMonitor);
+        var wakeSignal = new WakeSignal();
         writer = new JournalWriter(
-            storage.Journal, WriteSuperblockRecord, deliver, onReleased, new JournalWriterOptions(), timeProvider);
-        thread = new JournalThread(writer, onFailure);
+            storage.Journal, WriteSuperblockRecord, callbacks.Deliver, callbacks.OnReleased, new JournalWriterOptions(), timeProvider)
+        {
+            OnWork = wakeSignal.Wake,
+            OnGroupWritten = callbacks.OnGroupWritten,
+        };
+        thread = new JournalThread(writer, wakeSignal, callbacks.OnFailure);
     }
 
     /// <summary>The identity that the disk got when it was first opened.</summary>
@@ -86,9 +89,6 @@ internal sealed class RoleDisk : IDisposable
     /// <param name="owner">Whose folder it must be.</param>
     /// <param name="options">The journal's options; not synced for a log that can be fetched again from others.</param>
     /// <param name="newMonitor">Makes the monitor of one thread's calls to a folder.</param>
-    /// <param name="deliver">Takes messages that are ready to send; called on any thread.</param>
-    /// <param name="onReleased">Called on the journal's thread when it has delivered messages.</param>
-    /// <param name="onFailure">Called when the disk fails; terminates the process.</param>
     /// <returns>The open disk; null when it cannot be trusted.</returns>
     /// <exception cref="DataFolderException">The folder is another's, open elsewhere, or of a later version.</exception>
     public static RoleDisk? Open(
@@ -97,9 +97,7 @@ internal sealed class RoleDisk : IDisposable
         JournalOptions options,
         Func<string, DiskStallMonitor> newMonitor,
         TimeProvider timeProvider,
-        Action<IReadOnlyList<Envelope>> deliver,
-        Action onReleased,
-        Action<DiskException> onFailure,
+        JournalCallbacks callbacks,
         out RecoveredRole recovered)
     {
         var monitor = newMonitor(path);
@@ -114,7 +112,7 @@ internal sealed class RoleDisk : IDisposable
 
             recovered = RoleStorage.Open(new MonitoredDisk(folder.Disk, monitor), owner, options);
             opened = recovered.Storage is not null
-                ? new RoleDisk(folder, recovered, monitor, newMonitor(path), timeProvider, deliver, onReleased, onFailure)
+                ? new RoleDisk(folder, recovered, monitor, newMonitor(path), timeProvider, callbacks)
                 : null;
             return opened;
         }
@@ -128,10 +126,8 @@ internal sealed class RoleDisk : IDisposable
         }
     }
 
-    /// <param name="onGroupWritten">Gets the time that each group of the journal took.</param>
-    public void Start(Action<TimeSpan>? onGroupWritten = null)
+    public void Start()
     {
-        writer.OnGroupWritten = onGroupWritten;
         thread.Start();
         Snapshots?.Start();
         Votes?.Start();
