@@ -1,4 +1,5 @@
 using Paxos.Bench.Changing;
+using Paxos.Bench.Distance;
 using Paxos.Bench.Goals;
 using Paxos.Bench.Growing;
 using Paxos.Bench.Output;
@@ -15,26 +16,27 @@ namespace Paxos.Bench;
 internal sealed class Parts(BenchArguments arguments, TextWriter progress)
 {
     private static readonly string[] Comparing =
-        ["loads", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large"];
+        ["loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large"];
 
     private readonly OverloadParts overload = new(arguments, progress);
 
     /// <summary>The parts of the manual, in its order.</summary>
     public static IReadOnlyList<string> OfManual { get; } =
     [
-        "documented", "loads", "pods", "requests", "memory", "failover", "absence", "lists", "flood", "fan-out", "greedy", "growth",
-        "catch-up", "snapshots", "keys", "archive", "restore", "page", "usage", "large", "sizing", "acceptors", "security", "operator",
-        "stages",
+        "documented", "loads", "zones", "regions", "cloud", "pods", "requests", "memory", "failover", "absence", "lists", "flood",
+        "fan-out", "greedy", "growth", "catch-up", "snapshots", "keys", "archive", "restore", "page", "usage", "large", "sizing",
+        "acceptors", "security", "operator", "stages",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
     public async Task<string> DescribePeersAsync(string part)
     {
         var systems = Comparing.Contains(part) ? SystemsOf(part) : [];
+        var goClient = part is "loads" or "zones" or "regions" ? await GoClient.FindAsync(arguments.Client) : null;
         return (systems.Contains("etcd") ? $"; {await EtcdCluster.ReadVersionAsync(arguments.Etcd)}" : "")
             + (systems.Contains(ZooKeeperCluster.SystemName) ? $"; {ZooKeeperCluster.Version} with its C client" : "")
             + (part is "requests" or "memory" ? $"; client: {BuiltInClient.Name}" : "")
-            + (part is "loads" ? $"; client: {await (await GoClient.FindAsync(arguments.Client)).ReadNameAsync()}" : "");
+            + (goClient is not null ? $"; client: {await goClient.ReadNameAsync()}" : "");
     }
 
     /// <exception cref="NotSupportedException">The machine lacks something.</exception>
@@ -45,7 +47,12 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             case "documented":
                 return Goals(await new Documented(Seconds(10), arguments.Kills, progress).MeasureAsync());
             case "loads":
-                return await MeasureLoadsAsync();
+                return await MeasureLoadsAsync(part, place: null);
+            case "zones" or "regions":
+                return await MeasureLoadsAsync(part, part == "zones" ? Place.Zones : Place.Regions);
+            case "cloud":
+                var cloud = new CloudCosts(arguments, await GoClient.FindAsync(arguments.Client), progress);
+                return Goals(await cloud.MeasureAsync(SystemsOf(part)));
             case "pods":
                 return Tabled(await OnEachAsync(part, new Pods(progress).MeasureAsync), Pods.Tabulate);
             case "requests":
@@ -103,10 +110,11 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         {
             "requests" => [.. BenchArguments.AllSystems],
             "paired" => ["etcd", "combined", "apart", AnswerOnly.SystemName],
-            "memory" => ["etcd", "combined"],
+            "memory" or "cloud" => ["etcd", "combined"],
             _ => ["etcd", "combined", "apart"],
         };
-        var named = arguments.Systems ?? (part is "requests" or "failover" ? ["etcd", "combined", "apart"] : ["etcd", "combined"]);
+        var named = arguments.Systems
+            ?? (part is "requests" or "failover" or "zones" or "regions" ? ["etcd", "combined", "apart"] : ["etcd", "combined"]);
         string[] systems = [.. able.Intersect(named), .. arguments.Other is null ? [] : new[] { SystemStart.Other }];
         return systems is [] ? throw new NotSupportedException($"The part {part} takes some of {string.Join(", ", able)}.") : systems;
     }
@@ -161,11 +169,15 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         });
     }
 
-    private async Task<Report> MeasureLoadsAsync()
+    private async Task<Report> MeasureLoadsAsync(string part, Place? place)
     {
         var client = await GoClient.FindAsync(arguments.Client);
-        var results = await new UsualLoads(arguments, client, Seconds(3), progress).MeasureAsync(SystemsOf("loads"));
-        return new(results, LoadTable.Of(results)) { Headline = Headline.Of(results), Figures = [.. LoadTable.ToFigures(results)] };
+        var results = await new UsualLoads(arguments, client, Seconds(3), progress).MeasureAsync(SystemsOf(part), place);
+        return new(results, LoadTable.Of(results) with { Section = part })
+        {
+            Headline = place == Place.Zones ? Headline.Of(results) : null,
+            Figures = [.. LoadTable.ToFigures(results)],
+        };
     }
 
     private async Task<Report> MeasureRequestsAsync()

@@ -16,7 +16,7 @@ const (
 )
 
 var loads = map[string]func(*run) load{
-	"put": puts, "get": gets, "update": updates, "list": lists, "renew": renewals, "renew-once": renewalsOnce,
+	"put": puts, "get": gets, "update": updates, "list": lists, "renew": renewals, "renew-once": renewalsOnce, "hold": heldLeases,
 }
 
 func key(index int) string {

@@ -36,7 +36,7 @@ type run struct {
 
 func main() {
 	endpoints := flag.String("endpoints", "localhost:6001", "host:port, separated by commas")
-	name := flag.String("load", "put", "put, get, update, list, renew or renew-once")
+	name := flag.String("load", "put", "put, get, update, list, renew, renew-once or hold")
 	workers := flag.Int("workers", 1, "requests under way at once")
 	keys := flag.Int("keys", 10000, "keys that the requests are spread over")
 	valueBytes := flag.Int("value-bytes", 256, "the size of a value")

@@ -14,6 +14,8 @@ type load struct {
 	request func(worker, number int) error
 	// drain returns when the watchers have all events; nil without watchers.
 	drain func()
+	// lost counts the failures outside of requests; nil if there can be none.
+	lost func() int64
 }
 
 type outcome struct {
@@ -35,6 +37,9 @@ func measure(l load, workers int, duration time.Duration) outcome {
 	seconds := time.Since(begun).Seconds()
 	if len(times) == 0 {
 		log.Fatal("No request was answered.")
+	}
+	if l.lost != nil {
+		failed += int(l.lost())
 	}
 	sort.Float64s(times)
 	quantile := func(part float64) float64 { return times[int(part*float64(len(times)))] }

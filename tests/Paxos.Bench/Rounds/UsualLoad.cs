@@ -16,7 +16,9 @@ internal sealed record UsualLoad(string Name, string Title, double Goal, string 
         new("renew", "renewals on open streams, 256 workers", 1.3, "--load=renew --workers=256"),
         new("megabyte", "puts of 1 MB, 8 workers", 1.1, "--keys=64 --value-bytes=1000000 --workers=8"),
         new("lone", "puts, 1 worker", 1.1, "--workers=1"),
+        new("few", "puts, 16 workers", 1, "--workers=16"),
         new("put", "puts, 256 workers", 2.2, "--workers=256"),
+        new("lone-get", "linearizable gets, 1 worker", 1, "--load=get --keys=64 --workers=1"),
         new("get", "linearizable gets, 256 workers", 1.5, "--load=get --keys=2048 --workers=256"),
         new("list", "lists of 5,000 keys of 2 KiB in pages of 500, 4 workers", 1, "--load=list --keys=5000 --value-bytes=2048 --workers=4"),
     ];

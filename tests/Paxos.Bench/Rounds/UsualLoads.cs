@@ -1,3 +1,4 @@
+using Paxos.Bench.Distance;
 using Paxos.Bench.Systems;
 
 namespace Paxos.Bench.Rounds;
@@ -11,27 +12,30 @@ internal sealed record LoadSamples(UsualLoad Load, string System, List<Sample> S
 /// <summary>Sends each <see cref="UsualLoad"/> to new clusters, which take turns.</summary>
 internal sealed class UsualLoads(BenchArguments arguments, GoClient client, int seconds, TextWriter progress)
 {
-    public async Task<IReadOnlyList<LoadSamples>> MeasureAsync(IReadOnlyList<string> names)
+    /// <param name="place">Null for loopback and the disk as it is.</param>
+    public async Task<IReadOnlyList<LoadSamples>> MeasureAsync(IReadOnlyList<string> names, Place? place)
     {
         var results = new List<LoadSamples>();
-        foreach (var load in UsualLoad.All.Where(load => arguments.Loads.Contains(load.Name)))
+        foreach (var load in (place?.Loads ?? UsualLoad.All).Where(load => arguments.Loads.Contains(load.Name)))
         {
             var samples = names.ToDictionary(name => name, name => new LoadSamples(load, name, []));
             results.AddRange(samples.Values);
-            await SystemStart.WithAllAsync(names, arguments, async systems =>
-            {
-                for (var round = 0; round < arguments.Rounds; round++)
-                {
-                    foreach (var system in Sampling.InTurn(systems, round))
-                    {
-                        var sample = await client.RunAsync(system, load, seconds);
-                        samples[system.Name].Samples.Add(sample);
-                        await progress.WriteLineAsync($"Round {round + 1} of {arguments.Rounds}, {load.Title}, {system.Name}: {sample}");
-                    }
-                }
-            });
+            await SystemStart.WithAllAsync(names, arguments, systems => RunRoundsAsync(systems, load, samples), place);
         }
 
         return results;
+    }
+
+    private async Task RunRoundsAsync(IReadOnlyList<ISystem> systems, UsualLoad load, Dictionary<string, LoadSamples> samples)
+    {
+        for (var round = 0; round < arguments.Rounds; round++)
+        {
+            foreach (var system in Sampling.InTurn(systems, round))
+            {
+                var sample = await client.RunAsync(system, load, seconds);
+                samples[system.Name].Samples.Add(sample);
+                await progress.WriteLineAsync($"Round {round + 1} of {arguments.Rounds}, {load.Title}, {system.Name}: {sample}");
+            }
+        }
     }
 }

@@ -1,10 +1,13 @@
 using System.Diagnostics;
+using System.Net;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Bench.Distance;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;
+using Paxos.Processes.Slowness;
 
 namespace Paxos.Bench.Systems;
 
@@ -19,13 +22,17 @@ internal sealed class EtcdCluster : IMemberSystem
     private readonly Process[] processes;
     private readonly string[] programs;
     private readonly string[] flags;
+    private readonly Place? place;
+    private readonly DelayingProxy[] proxies;
 
-    private EtcdCluster(string[] programs, string[] flags)
+    private EtcdCluster(string[] programs, string[] flags, Place? place = null)
     {
+        this.place = place;
         this.programs = programs;
         this.flags = flags;
         clientPorts = [.. programs.Select(_ => FreePorts.Take())];
         peerPorts = [.. programs.Select(_ => FreePorts.Take())];
+        proxies = place is null ? [] : [.. peerPorts.Select(port => OpenProxy(port, place.RoundTrip))];
         processes = new Process[programs.Length];
         Members = [.. Enumerable.Range(0, programs.Length).Select(index => new Member(this, index))];
     }
@@ -42,6 +49,8 @@ internal sealed class EtcdCluster : IMemberSystem
     /// <inheritdoc/>
     public IReadOnlyList<IMember> Members { get; }
 
+    private string PeerHost => place is null ? "127.0.0.1" : SlowLinks.Host;
+
     public static async Task<string?> ReadVersionAsync(string? program)
     {
         var start = new ProcessStartInfo(program ?? EtcdPrograms.Server, "--version") { RedirectStandardOutput = true };
@@ -50,18 +59,20 @@ internal sealed class EtcdCluster : IMemberSystem
     }
 
     /// <summary>Starts them, and returns when each answers.</summary>
-    public static Task<EtcdCluster> StartAsync(string? program) => StartAsync(() => program ?? EtcdPrograms.Server);
+    public static Task<EtcdCluster> StartAsync(string? program, Place? place = null) =>
+        StartAsync(new EtcdCluster([.. Enumerable.Repeat(program ?? EtcdPrograms.Server, 3)], [], place));
 
     /// <summary>The same, with a program for each member and further flags.</summary>
     public static Task<EtcdCluster> StartAsync(Func<string> nextProgram, params string[] flags) =>
         StartAsync(members: 3, nextProgram, flags);
 
     /// <summary>The same, with any number of members.</summary>
-    public static async Task<EtcdCluster> StartAsync(int members, Func<string> nextProgram, params string[] flags)
+    public static Task<EtcdCluster> StartAsync(int members, Func<string> nextProgram, params string[] flags) =>
+        StartAsync(new EtcdCluster([.. Enumerable.Range(0, members).Select(_ => nextProgram())], flags));
+
+    private static async Task<EtcdCluster> StartAsync(EtcdCluster cluster)
     {
-        var programs = Enumerable.Range(0, members).Select(_ => nextProgram()).ToArray();
-        var cluster = new EtcdCluster(programs, flags);
-        for (var member = 0; member < members; member++)
+        for (var member = 0; member < cluster.Members.Count; member++)
         {
             cluster.Start(member, state: "new");
         }
@@ -101,6 +112,7 @@ internal sealed class EtcdCluster : IMemberSystem
             await process.WaitForExitAsync();
         }
 
+        Parallel.ForEach(proxies, proxy => proxy.Dispose());
         Directory.Delete(folder, recursive: true);
     }
 
@@ -123,21 +135,34 @@ internal sealed class EtcdCluster : IMemberSystem
     private string[] IdentityOf(int member) =>
     [
         "--name", $"member{member}", "--data-dir", Path.Combine(folder, $"member{member}"),
-        "--initial-advertise-peer-urls", $"http://127.0.0.1:{peerPorts[member]}",
-        "--initial-cluster", string.Join(',', peerPorts.Select((port, other) => $"member{other}=http://127.0.0.1:{port}")),
+        "--initial-advertise-peer-urls", $"http://{PeerHost}:{peerPorts[member]}",
+        "--initial-cluster", string.Join(',', peerPorts.Select((port, other) => $"member{other}=http://{PeerHost}:{port}")),
     ];
 
     private static Endpoint At(int port) => new("127.0.0.1", port);
 
+    private static DelayingProxy OpenProxy(int port, TimeSpan roundTrip) =>
+        new(new IPEndPoint(IPAddress.Parse(SlowLinks.Host), port), new IPEndPoint(IPAddress.Loopback, port), _ => () => roundTrip);
+
     private void Start(int member, string state)
     {
         var (client, peer) = ($"http://127.0.0.1:{clientPorts[member]}", $"http://127.0.0.1:{peerPorts[member]}");
-        processes[member] = Process.Start(new ProcessStartInfo(
+        var start = new ProcessStartInfo(
             programs[member],
             [
                 .. IdentityOf(member), "--log-level", "error", "--listen-client-urls", client, "--advertise-client-urls", client,
                 "--listen-peer-urls", peer, "--initial-cluster-state", state, .. flags,
-            ]))!;
+            ]);
+        if (place is not null)
+        {
+            start.FileName = SlowSyncs.Launcher;
+            foreach (var (name, value) in SlowSyncs.Variables(programs[member], Place.SyncDelay))
+            {
+                start.Environment[name] = value;
+            }
+        }
+
+        processes[member] = Process.Start(start)!;
     }
 
     private async Task<int> FindLeaderAsync()

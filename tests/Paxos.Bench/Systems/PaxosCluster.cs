@@ -1,8 +1,10 @@
+using Paxos.Bench.Distance;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Local;
 using Paxos.Cli.Security;
 using Paxos.Cli.Tls;
 using Paxos.Processes;
+using Paxos.Processes.Slowness;
 
 namespace Paxos.Bench.Systems;
 
@@ -12,8 +14,11 @@ internal sealed class PaxosCluster : IMemberSystem
     private const string Loopback = "127.0.0.1";
     private const string AllRoles = "proposer,acceptor,learner,client";
 
-    private PaxosCluster(string name, ProcessCluster cluster)
+    private readonly IAsyncDisposable owner;
+
+    private PaxosCluster(string name, ProcessCluster cluster, IAsyncDisposable owner)
     {
+        this.owner = owner;
         Name = name;
         Cluster = cluster;
         Settings = new ClientSettings(Cluster.Tls?.As(TlsFolder.RootUser));
@@ -70,6 +75,13 @@ internal sealed class PaxosCluster : IMemberSystem
         return StartAsync(name, new ProcessCluster(SystemStart.NewFolder(), places, settings));
     }
 
+    /// <summary>Either layout, with delayed links and syncs. Each process is a round trip away from every other.</summary>
+    public static Task<PaxosCluster> StartInAsync(Place place, string name, string program)
+    {
+        var slow = new SlowCluster(program, new SlowSetup(IsCombined: name != "apart", HasTls: false, place.RoundTrip, Place.SyncDelay));
+        return StartAsync(name, slow.Cluster, owner: slow);
+    }
+
     /// <summary>Processes with one role each.</summary>
     public static async Task<PaxosCluster> StartApartAsync(ClusterShape shape, params IReadOnlyList<string> settings) =>
         await StartAsync("apart", new ProcessCluster(await FindNodeAsync(), shape, settings));
@@ -90,22 +102,23 @@ internal sealed class PaxosCluster : IMemberSystem
     }
 
     /// <inheritdoc/>
-    public ValueTask DisposeAsync() => Cluster.DisposeAsync();
+    public ValueTask DisposeAsync() => owner.DisposeAsync();
 
     private IReadOnlyList<Endpoint> EndpointsOf(IEnumerable<ClusterNode> nodes) =>
         [.. nodes.Select(node => node.ClientPort).OfType<int>().Select(port => new Endpoint(Loopback, port) { Settings = Settings })];
 
-    private static async Task<PaxosCluster> StartAsync(string name, ProcessCluster cluster)
+    private static async Task<PaxosCluster> StartAsync(string name, ProcessCluster cluster, IAsyncDisposable? owner = null)
     {
+        owner ??= cluster;
         try
         {
             cluster.StartMissing();
             await cluster.UntilReadyAsync();
-            return new PaxosCluster(name, cluster);
+            return new PaxosCluster(name, cluster, owner);
         }
         catch (TimeoutException)
         {
-            await cluster.DisposeAsync();
+            await owner.DisposeAsync();
             throw;
         }
     }

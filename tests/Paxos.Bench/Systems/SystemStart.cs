@@ -1,3 +1,4 @@
+using Paxos.Bench.Distance;
 using Paxos.Processes;
 
 namespace Paxos.Bench.Systems;
@@ -12,9 +13,12 @@ internal static class SystemStart
     /// <param name="name">Its name.</param>
     /// <param name="otherNode">The program of <see cref="Other"/>.</param>
     /// <param name="etcd">etcd's server; null for Debian's.</param>
-    public static async Task<ISystem> RunAsync(string name, string? otherNode, string? etcd) => name switch
+    /// <param name="place">Null for loopback and the disk as it is.</param>
+    public static async Task<ISystem> RunAsync(string name, string? otherNode, string? etcd, Place? place = null) => name switch
     {
-        "etcd" => await EtcdCluster.StartAsync(etcd),
+        "etcd" => await EtcdCluster.StartAsync(etcd, place),
+        Other when place is not null => await PaxosCluster.StartInAsync(place, name, otherNode!),
+        "combined" or "apart" when place is not null => await PaxosCluster.StartInAsync(place, name, await PaxosCluster.FindNodeAsync()),
         "combined" => await PaxosCluster.StartCombinedAsync(name, await PaxosCluster.FindNodeAsync()),
         Other => await PaxosCluster.StartCombinedAsync(name, otherNode!),
         "apart" => await PaxosCluster.StartApartAsync(new ClusterShape()),
@@ -24,14 +28,15 @@ internal static class SystemStart
     };
 
     /// <summary>Starts several, and ends them when <paramref name="measure"/> is done.</summary>
-    public static async Task WithAllAsync(IEnumerable<string> names, BenchArguments arguments, Func<IReadOnlyList<ISystem>, Task> measure)
+    public static async Task WithAllAsync(
+        IEnumerable<string> names, BenchArguments arguments, Func<IReadOnlyList<ISystem>, Task> measure, Place? place = null)
     {
         var systems = new List<ISystem>();
         try
         {
             foreach (var name in names)
             {
-                systems.Add(await RunAsync(name, arguments.Other, arguments.Etcd));
+                systems.Add(await RunAsync(name, arguments.Other, arguments.Etcd, place));
             }
 
             await measure(systems);
