@@ -94,6 +94,11 @@ listenAddress: 127.0.0.1
 # disk is then lost too, so is what was trimmed. Proposers read this setting. Must be true or false.
 # trimWithFewerCopies: false
 
+# The proposers that should lead. Any other leader transfers the leadership to the first of them that has been healthy
+# for a minute. Give all proposers the same list. A list; each item must be 1 to 63 lower-case letters, digits and
+# hyphens, without a hyphen at either end. Default: none.
+# preferredLeaders:
+
 # How much memory the process may take. The store, requests and responses get shares of it. If the container's limit
 # is lower, that counts. Must be a whole number from 128 to 16777216. Default: the container's limit, or the machine's
 # memory.

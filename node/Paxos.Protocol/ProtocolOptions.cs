@@ -87,8 +87,20 @@ public sealed record ProtocolOptions
     public int InFlightSlotsMax { get; init; } = 4;
 
     /// <summary>
+    /// Where commits are slow, up to this many times as many slots are in flight, within the same bytes and <see cref="FenceSlots"/>.
+    /// Default 8: a command then waits for its batch about an eighth of a commit at most.
+    /// </summary>
+    public int PipelineDepthMax { get; init; } = 8;
+
+    /// <summary>Whether a leader forwards the votes of its own process where that saves a round trip (rule L6). Default true.</summary>
+    public bool ForwardsVotes { get; init; } = true;
+
+    /// <summary>The proposers that should lead, in order of preference (rule Q4). Default: none.</summary>
+    public IReadOnlyList<string> PreferredLeaders { get; init; } = [];
+
+    /// <summary>
     /// Before its first command, a new leader fills this many slots after those that phase 1 found with no-ops (rule C2). It is not a
-    /// setting: it must be at least the <see cref="InFlightSlotsMax"/> of every earlier leader, including adjacent versions. 32.
+    /// setting: no earlier leader, including adjacent versions, may have had more slots in flight. 32.
     /// </summary>
     public int FenceSlots { get; init; } = 32;
 

@@ -335,6 +335,12 @@ internal sealed class Counters
 
     public long RefusedResponses { get; set; }
 
+    /// <summary>Slots that a learner applied before any leader had announced them as chosen.</summary>
+    public long EarlySlots { get; set; }
+
+    /// <summary>Read indexes that named such a slot, or one that was not chosen yet.</summary>
+    public long EarlyReads { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {
@@ -356,7 +362,8 @@ internal sealed class Counters
         string[] firsts =
         [
             Properties[0].Name, nameof(AcceptorChanges), nameof(AccessChanges), nameof(Slices), nameof(QuotaChanges), nameof(ValuesRead),
-            nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), nameof(EventsJudged), nameof(CreditWaits), "",
+            nameof(SlowRequests), nameof(LeasesJudged), nameof(Restores), nameof(EventsJudged), nameof(CreditWaits),
+            nameof(EarlySlots), "",
         ];
         var expected = Properties
             .SkipWhile(property => property.Name != firsts[(int)kind])

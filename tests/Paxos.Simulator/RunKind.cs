@@ -35,4 +35,7 @@ internal enum RunKind
 
     /// <summary>Greedy, slow and vanishing callers meet the limits of a store and of a client node.</summary>
     Flow,
+
+    /// <summary>Three nodes are apart from each other, so the leader forwards its votes and has many slots in flight.</summary>
+    Distance,
 }

@@ -38,6 +38,14 @@ internal sealed record Topology(IReadOnlyList<ProcessPlan> Processes)
         _ => Together(3),
     };
 
+    /// <summary>Draws three acceptors that mostly share their processes with the other roles; now and then with a spare one.</summary>
+    public static Topology DrawDistant(Prng random) => random.Next(1, 8) switch
+    {
+        1 => new([.. Together(2).Processes, .. Plans("witness", Role.Acceptor, 1)]),
+        2 => Together(3).WithSpares(1),
+        _ => Together(3),
+    };
+
     /// <summary>The processes with a role.</summary>
     public IReadOnlyList<string> NamesOf(Role role) =>
         [.. Processes.Where(process => process.Has(role)).Select(process => process.Name)];

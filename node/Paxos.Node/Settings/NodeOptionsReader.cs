@@ -129,6 +129,7 @@ internal static class NodeOptionsReader
     {
         JoinOnly = settings.Text(SettingTable.JoinOnly) == "true",
         ReplaceAfterMilliseconds = settings.Number(SettingTable.ReplaceAfter) * 1_000,
+        PreferredLeaders = settings.Items(SettingTable.PreferredLeaders),
         HeartbeatMilliseconds = settings.Number(SettingTable.Heartbeat),
         ElectionMinimumMilliseconds = settings.Number(SettingTable.ElectionMinimum),
         ElectionMaximumMilliseconds = settings.Number(SettingTable.ElectionMaximum),

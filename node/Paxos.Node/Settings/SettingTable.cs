@@ -186,6 +186,18 @@ internal static class SettingTable
         "Whether one learner's snapshot suffices for trimming when full disks are about to stop all writes. "
         + "If that learner's disk is then lost too, so is what was trimmed. Proposers read this setting");
 
+    public static Setting PreferredLeaders { get; } = new(
+        "preferred-leaders",
+        "list of names",
+        null,
+        SettingRule.Name,
+        "The proposers that should lead. Any other leader transfers the leadership to the first of them that has been healthy for a "
+        + "minute. Give all proposers the same list")
+    {
+        IsList = true,
+        DefaultText = "none",
+    };
+
     public static Setting Memory { get; } = new(
         "memory-mebibytes",
         "MiB",
@@ -321,7 +333,7 @@ internal static class SettingTable
     [
         Name, Role, Acceptors, Peers, Data, ListenAddress, AdvertiseAddress, WebPort, ClientPorts, AdvertiseClientUrls, PeerPort,
         KeepAliveInterval, KeepAliveTimeout, ClusterId, JoinOnly, ReplaceAfter, Heartbeat, ElectionMinimum, ElectionMaximum, JournalSegment,
-        Snapshot, TrimCopies, TrimWithFewerCopies, Memory, ValueCache, Quota, QuotaCompaction, AutoCompactionMode,
+        Snapshot, TrimCopies, TrimWithFewerCopies, PreferredLeaders, Memory, ValueCache, Quota, QuotaCompaction, AutoCompactionMode,
         AutoCompactionRetention,
         WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, SlowCallTime, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
         GossipSuspicionMultiplier, .. ArchiveSettings.All, .. SecuritySettings.All, LogLevel, LogFormat, Config,

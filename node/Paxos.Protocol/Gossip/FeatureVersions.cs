@@ -23,6 +23,9 @@ public static class FeatureVersions
     /// <summary>The archive's uploader and progress in the log.</summary>
     public static readonly Version ArchiveNotes = new(0, 6, 0);
 
+    /// <summary>The votes that a leader forwards to learners.</summary>
+    public static readonly Version VoteForwarding = new(0, 6, 0);
+
     /// <summary>The messages that move the leadership to a nearer proposer.</summary>
     public static readonly Version LeaderPlacement = new(0, 6, 0);
 }

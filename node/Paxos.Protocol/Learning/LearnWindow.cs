@@ -63,14 +63,20 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
             slot = slot.Next;
         }
 
-        Watermark = Slot.Max(Watermark, learn.ChosenTo);
-        if (IsWithin(learn.ChosenTo, appliedTo))
+        AddWatermark(learn.ChosenTo, learn.Hash, appliedTo);
+        return true;
+    }
+
+    /// <summary>The batches of <see cref="Ballot"/> are chosen up to a slot, and have this hash.</summary>
+    public void AddWatermark(Slot chosenTo, ChainHash hash, Slot appliedTo)
+    {
+        Watermark = Slot.Max(Watermark, chosenTo);
+        if (IsWithin(chosenTo, appliedTo))
         {
-            watermarks[learn.ChosenTo] = learn.Hash;
+            watermarks[chosenTo] = hash;
         }
 
-        KnownChosenTo = Slot.Max(KnownChosenTo, learn.ChosenTo);
-        return true;
+        KnownChosenTo = Slot.Max(KnownChosenTo, chosenTo);
     }
 
     public void AddTrimmed(Slot slot) => KnownTrimmedTo = Slot.Max(KnownTrimmedTo, slot);

@@ -162,6 +162,8 @@ public static class MessageCodec
         VotesRequest it => writer.Byte(35).Fixed64(it.Nonce).Range(it.Slots).Byte(it.ResponsesMax),
         VotesResponse it => writer.Byte(36).Fixed64(it.Nonce).Disk(it.Acceptor).Slot(it.TrimmedTo).Range(it.Covers).Votes(it.Votes)
             .Ranges(it.Faulty).Boolean(it.IsLast).TrailingEpoch(it.PromisedEpoch),
+        ForwardedVotes it => writer.Byte(37).Ballot(it.Ballot).Disk(it.Acceptor).Slot(it.First)
+            .List(it.Hashes, static (writer, hash) => writer.Hash(hash)),
         _ => null,
     };
 
@@ -181,6 +183,7 @@ public static class MessageCodec
         {
             PromisedEpoch = reader.TrailingEpoch(),
         },
+        37 => new ForwardedVotes(reader.Ballot(), reader.Disk(), reader.Slot(), reader.List(static (ref it) => it.Hash())),
         _ => null,
     };
 

@@ -13,7 +13,7 @@ public static class MessageSenders
     {
         Role.Proposer => message is Accept or Learn or Confirm or ReadIndexResponse or Heartbeat or Rejected or Trim
             or SnapshotStatusRequest or PreElectionRequest or ProgressRequest or Prepare or NominateSuccessor
-            or RoundTripRequest or RoundTripResponse,
+            or RoundTripRequest or RoundTripResponse or ForwardedVotes,
 
         // An acceptor fetches a chosen batch to repair a damaged vote.
         Role.Acceptor => message is Accepted or Confirmed or NoSpace or Nack or Trimmed or PreElectionResponse or Promise or VotesResponse

@@ -33,6 +33,10 @@ namespace Paxos.Protocol.Messages;
 //   leader    -Trim->                    acceptors         Comparing states
 //   leader   <-Trimmed-                  acceptors [disk]    learner   -StateReport->           learners
 //
+// A write among three nodes with all roles, in addition
+//   leader    -ForwardedVotes->          learners            those of its own process, once they are durable
+//   learner  <-Accepted-                 acceptor [disk]     within one process
+//
 // Rollback detection: until enough others have responded, a started acceptor neither promises nor votes
 //   acceptor  -JournalPositionReport->   acceptors           how far its journal is durable
 //   acceptor <-JournalPositionResponse-  acceptors           the position that they remember
@@ -206,6 +210,13 @@ public sealed record NominateSuccessor(Ballot Ballot, ulong Successor) : Message
 public sealed record Learn(
     Ballot Ballot, Slot First, IReadOnlyList<Batch> Batches, Slot Base, Slot ChosenTo, ChainHash Hash) : Message;
 
+/// <summary>
+/// The durable votes of the acceptor in the leader's process, in consecutive slots (rule L6). Sent only to version 0.6.0 or later.
+/// </summary>
+/// <param name="Ballot">The leader's ballot, and that of the votes.</param>
+/// <param name="Hashes">For each slot, the <see cref="Learn.Hash"/> that a watermark there has.</param>
+public sealed record ForwardedVotes(Ballot Ballot, DiskId Acceptor, Slot First, IReadOnlyList<ChainHash> Hashes) : Message;
+
 /// <summary>Asks another learner for batches of its log.</summary>
 /// <param name="ResponsesMax">The maximum number of responses, at least 1. What does not fit into them is requested again.</param>
 public sealed record FetchRequest(SlotRange Slots, byte ResponsesMax) : Message;
@@ -319,5 +330,5 @@ public readonly record struct Confirmation(Ballot Promised, DiskId Acceptor);
 
 /// <summary>The slots up to <paramref name="Slot"/> contain every write that was acknowledged before the request.</summary>
 /// <param name="Nonce">Copied from the request.</param>
-/// <param name="Slot">The leader's watermark when the request arrived, confirmed by a phase-2 quorum (rules R1, R2).</param>
+/// <param name="Slot">The read index when the request arrived (rule R3), confirmed by a phase-2 quorum (rules R1, R2).</param>
 public sealed record ReadIndexResponse(ulong Nonce, Slot Slot) : Message;

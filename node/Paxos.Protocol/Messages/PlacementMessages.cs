@@ -18,3 +18,7 @@ public sealed record RoundTripResponse(long Milliseconds) : Message;
 /// <param name="Milliseconds">Its round trip to a quorum.</param>
 /// <param name="LeaderMilliseconds">The leader's.</param>
 public sealed record NearerProposerFound(string Name, long Milliseconds, long LeaderMilliseconds) : Event;
+
+/// <summary>A leader that is not preferred offers its leadership to a proposer that is (rule Q4).</summary>
+/// <param name="Name">That proposer.</param>
+public sealed record PreferredLeaderFound(string Name) : Event;

@@ -11,10 +11,16 @@ public sealed class LocalRoles
 {
     private Func<Confirmation?>? acceptor;
     private Func<Slot, bool>? learner;
+    private Func<bool>? tally;
+
+    /// <summary>Whether the process has a learner that needs the acceptor's votes (rule L6).</summary>
+    internal bool LearnerCountsVotes => tally?.Invoke() ?? false;
 
     internal void AddAcceptor(Func<Confirmation?> confirm) => acceptor = confirm;
 
     internal void AddLearner(Func<Slot, bool> isReadyAt) => learner = isReadyAt;
+
+    internal void AddVoteTally(Func<bool> isCounting) => tally = isCounting;
 
     /// <summary>The acceptor's confirmation (rule R2); null if the process has no acceptor, or one that may not vote.</summary>
     internal Confirmation? Confirm() => acceptor?.Invoke();

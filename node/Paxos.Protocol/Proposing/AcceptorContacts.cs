@@ -13,6 +13,10 @@ internal sealed class AcceptorContacts(BaseNode node, Configuration own, Silence
 
     public bool HasQuorumSpace => lastContacts.Length - fullDisks.Count >= own.Phase2Quorum;
 
+    public bool HaveAllSpace => fullDisks.Count == 0;
+
+    public bool AreAllInContact => responded.Count == lastContacts.Length && Enumerable.Range(0, lastContacts.Length).All(IsInContact);
+
     public bool HaveTimedOut => Enumerable.Range(0, lastContacts.Length).Count(IsInContact) < own.Phase2Quorum;
 
     /// <summary>The acceptor at <paramref name="index"/> of the configuration has responded.</summary>

@@ -20,11 +20,8 @@ internal sealed class CommandQueue(ProtocolOptions options)
 
     public int Count => waiting.Count;
 
-    /// <summary>
-    /// Whether the next batch should leave now: when at least as many commands wait as are in flight. A batch costs every node far more
-    /// than a command in it, so under load few large batches are faster than many small ones; a single command still waits for nothing.
-    /// </summary>
-    public bool IsBatchDue => waiting.Count > 0 && waiting.Count >= known.Count - waiting.Count;
+    /// <summary>About how many commands are proposed and not yet chosen; only those of sessions are tracked.</summary>
+    public int InFlightCount => known.Count - waiting.Count;
 
     /// <summary>Whether a copy of the command waits or is in flight in this leadership.</summary>
     public bool Contains(Command command) => command switch

@@ -29,7 +29,6 @@ internal sealed class Phase2(
 
     private readonly SlotMap<InFlightSlot> inFlight = new();
     private readonly LatencyEstimate commits = new(electionMilliseconds);
-    private long inFlightBytes;
     private ChainHash hash;
     private Slot reportedChosenTo = plan.Base;
 
@@ -40,6 +39,8 @@ internal sealed class Phase2(
 
     /// <summary>How many slots are proposed and above the watermark.</summary>
     public int InFlightCount => inFlight.Count;
+
+    public long InFlightBytes { get; private set; }
 
     /// <summary>Whether the oldest slot in flight has taken far longer than commits usually do here.</summary>
     public bool IsOverdue => inFlight.Find(ChosenTo.Next) is { } oldest
@@ -57,8 +58,8 @@ internal sealed class Phase2(
         foreach (var batch in batches)
         {
             Invariant.Check(slot > ChosenTo && inFlight.Find(slot) is null, $"P1: {ballot} would propose twice in slot {slot}");
-            inFlightBytes += batch.Bytes.Length;
-            var transferIntervals = Math.Min(inFlightBytes / BytesPerResendInterval, TransferIntervalsMax);
+            InFlightBytes += batch.Bytes.Length;
+            var transferIntervals = Math.Min(InFlightBytes / BytesPerResendInterval, TransferIntervalsMax);
             inFlight.Set(slot, new InFlightSlot(batch, node.Now, transferIntervals));
             slot = slot.Next;
         }
@@ -122,8 +123,38 @@ internal sealed class Phase2(
         commits.Add(entry.ProposedAt, node.Now);
         hash = hash.With(slot, entry.Batch);
         inFlight.Remove(slot);
-        inFlightBytes -= entry.Batch.Bytes.Length;
+        InFlightBytes -= entry.Batch.Bytes.Length;
         return entry.Batch;
+    }
+
+    /// <summary>
+    /// The hash at each of the consecutive slots after <paramref name="after"/> in which an acceptor has voted; null if there is none. A
+    /// change of the acceptors ends them, because its steps assume that the leader is the first to know it as chosen.
+    /// </summary>
+    public List<ChainHash>? FindVotes(int acceptor, Slot after)
+    {
+        if (inFlight.Find(after.Next)?.Votes.Contains(acceptor) != true)
+        {
+            return null;
+        }
+
+        List<ChainHash>? hashes = null;
+        var reached = hash;
+        foreach (var (slot, entry) in inFlight.From(ChosenTo.Next))
+        {
+            if (!entry.Votes.Contains(acceptor) || entry.Batch.Commands is [ReconfigurationCommand])
+            {
+                break;
+            }
+
+            reached = reached.With(slot, entry.Batch);
+            if (slot > after)
+            {
+                (hashes ??= []).Add(reached);
+            }
+        }
+
+        return hashes;
     }
 
     /// <summary>Sends learners the watermark alone.</summary>

@@ -5,7 +5,7 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Reads that wait for the leader to be confirmed (Ongaro's thesis, section 6.4, with an acceptor quorum in place of followers). A read
-/// captures the watermark when it arrives. It is released when a phase-2 quorum of acceptors has acknowledged a frame that was sent after
+/// captures its index when it arrives. It is released when a phase-2 quorum of acceptors has acknowledged a frame that was sent after
 /// the capture, because then no higher ballot had finished phase 1 before it (rule R1).
 /// </summary>
 /// <param name="quorum">How many must confirm.</param>

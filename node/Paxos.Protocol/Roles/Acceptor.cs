@@ -297,7 +297,12 @@ public sealed class Acceptor : BaseNode
 
         if (first < slot)
         {
-            Send(from, new Accepted(accept.Ballot, Disk.Id, new SlotRange(first, slot.Previous), leader.CounterFor(accept)));
+            var accepted = new Accepted(accept.Ballot, Disk.Id, new SlotRange(first, slot.Previous), leader.CounterFor(accept));
+            Send(from, accepted);
+            if (Context.LocalRoles.LearnerCountsVotes)
+            {
+                Send(Id with { Role = Role.Learner }, accepted);
+            }
         }
     }
 

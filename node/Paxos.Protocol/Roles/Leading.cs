@@ -23,6 +23,9 @@ internal sealed class Leading : ProposerState
     private readonly LearnerContacts learners;
     private readonly LeadershipTransfer transfer;
     private readonly LeaderPlacement placement;
+    private readonly LeaderPreference preference;
+    private readonly Pipeline pipeline;
+    private readonly VoteForwarding forwarding;
     private Instant nextHeartbeat;
 
     public Leading(Proposer proposer, Ballot ballot, Configuration own, RecoveryPlan plan, Instant electionBegan, EpochSwitch? kept)
@@ -43,7 +46,10 @@ internal sealed class Leading : ProposerState
         Trimming = new LogTrimming(proposer, ballot, own, learners);
         transfer = new LeadershipTransfer(proposer, ballot);
         placement = new LeaderPlacement(proposer, proposer.Damping, proposer.IsPinned);
+        preference = new LeaderPreference(proposer, proposer.Damping, proposer.IsPinned);
         Phase2 = new Phase2(proposer, ballot, own, plan, reads, Trimming, learners, proposer.Now.Since(electionBegan));
+        pipeline = new Pipeline(proposer, Phase2);
+        forwarding = new VoteForwarding(proposer, ballot, own, Phase2, acceptors);
 
         // These commands ignore the in-flight limit, so they may lie beyond the next leader's fence. Therefore they have no timestamp.
         Reconfiguration = new Reconfiguration(proposer, ballot, own, Phase2, Trimming, command => Propose(clusterTime: 0, [command]));
@@ -94,13 +100,13 @@ internal sealed class Leading : ProposerState
                 Reconfiguration.OnProgress(progress);
                 break;
             case ReadIndexRequest request when IsConfirmedWithoutRound(request):
-                Proposer.SendAtOnce(from, new ReadIndexResponse(request.Nonce, Phase2.ChosenTo));
+                Proposer.SendAtOnce(from, new ReadIndexResponse(request.Nonce, forwarding.ReadIndex));
                 break;
             case Submit submit:
                 OnSubmit(from, submit);
                 break;
             case ReadIndexRequest request:
-                reads.Add(from, request.Nonce, Phase2.ChosenTo);
+                reads.Add(from, request.Nonce, forwarding.ReadIndex);
                 break;
             default:
                 OnLeadershipMessage(from, message);
@@ -119,6 +125,7 @@ internal sealed class Leading : ProposerState
         Trimming.Tick(Phase2.ChosenTo, Reconfiguration.AwaitedTrim);
         Reconfiguration.Tick();
         transfer.Tick();
+        forwarding.Tick(pipeline.IsLatencyBound);
         if (acceptors.HaveTimedOut)
         {
             Proposer.QuorumTimeout.Observe(Proposer.QuorumTimeout.Milliseconds);
@@ -136,7 +143,7 @@ internal sealed class Leading : ProposerState
         }
         else if (!transfer.IsPending)
         {
-            TransferIfFar();
+            TransferIfMisplaced();
         }
     }
 
@@ -144,7 +151,8 @@ internal sealed class Leading : ProposerState
     {
         // C4: while nothing can be chosen no lease can be renewed, so that time must not count against it.
         clock.Advance(Proposer.Now, isRunning: Phase2.ChosenTo > Slot.None && acceptors.HasQuorumSpace && !Phase2.IsOverdue);
-        if (Queue.IsBatchDue && acceptors.HasQuorumSpace)
+        pipeline.MeasureCommit();
+        if (Queue.Count > 0 && acceptors.HasQuorumSpace)
         {
             ProposeQueued();
         }
@@ -154,6 +162,7 @@ internal sealed class Leading : ProposerState
             Phase2.ReportChosenTo();
         }
 
+        forwarding.Flush();
         placement.OnConfirmed(reads.Confirmed);
         if (reads.NeedsConfirm)
         {
@@ -170,8 +179,9 @@ internal sealed class Leading : ProposerState
             Phase2.Propose(Phase2.NextSlot, [.. Enumerable.Repeat(Batch.Noop, (int)(fencedTo.Next.Number - Phase2.NextSlot.Number))]);
         }
 
-        while (Phase2.ChosenTo >= fencedTo && Phase2.InFlightCount < Proposer.Options.InFlightSlotsMax && Queue.IsBatchDue)
+        while (Phase2.ChosenTo >= fencedTo && pipeline.IsBatchDue(Queue))
         {
+            pipeline.OnProposed(Phase2.NextSlot);
             Propose(clock.Milliseconds, Queue.TakeBatch(Proposer.Context.ReadDate?.Invoke()));
         }
     }
@@ -180,9 +190,20 @@ internal sealed class Leading : ProposerState
         Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands)]);
 
     // Once a change of the acceptors is decided, round trips are not comparable: the other proposers measure to the new acceptors.
-    private void TransferIfFar()
+    private void TransferIfMisplaced()
     {
-        if (own.Epoch == Proposer.Configuration!.Epoch && placement.Tick() is { } nearer)
+        if (own.Epoch != Proposer.Configuration!.Epoch)
+        {
+            return;
+        }
+
+        if (preference.Tick() is { } preferred)
+        {
+            Proposer.Report(preferred);
+            Proposer.Damping.OnTransfer(roundTrip: 0);
+            transfer.Start(preferred.Name);
+        }
+        else if (placement.Tick() is { } nearer)
         {
             Proposer.Report(nearer);
             Proposer.Damping.OnTransfer(nearer.LeaderMilliseconds);
@@ -224,7 +245,8 @@ internal sealed class Leading : ProposerState
             case TransferLeadership request:
                 transfer.Start(request.Target, request.IsPinned);
                 break;
-            case RoundTripResponse response:
+            case RoundTripResponse response when preference.AllowsSuccessor(from.Name):
+                preference.OnResponse(from.Name);
                 placement.OnResponse(from.Name, response);
                 break;
             case Stopping:

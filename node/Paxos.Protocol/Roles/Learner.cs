@@ -29,6 +29,7 @@ public sealed class Learner : AdoptingNode
     private readonly RestoreCoordinator restore;
     private readonly SnapshotTransfer transfer;
     private readonly ClientHandler clients;
+    private readonly LogHandler log;
     private readonly PassTimeTimer passTime;
     private IdentityRecord? identity;
     private ReconfigurationState reported = ReconfigurationState.Initial;
@@ -53,7 +54,10 @@ public sealed class Learner : AdoptingNode
         passTime = new PassTimeTimer(this, state, snapshots);
         applier = new BatchApplier(this, state, window, snapshots, restore, values, gate, clients.Subscriptions, clients.Watches);
         catchUp = new LogCatchUp(this, state, window, applier, snapshots);
+        var tally = new VoteTally(this, window);
+        log = new LogHandler(state, window, tally, applier, catchUp, leader, clients);
         context.LocalRoles.AddLearner(slot => AppliedTo >= slot && NotReadyReason.Length == 0);
+        context.LocalRoles.AddVoteTally(() => tally.IsCounting);
     }
 
     /// <summary>The last slot applied.</summary>
@@ -314,9 +318,9 @@ public sealed class Learner : AdoptingNode
                 break;
             default:
                 // A learner that diverged may hold wrong data, so it serves nothing else.
-                if (!divergence.HasDiverged)
+                if (!divergence.HasDiverged && !log.TryHandle(from, message))
                 {
-                    OnLogMessage(from, message);
+                    OnStateMessage(from, message);
                 }
 
                 break;
@@ -368,22 +372,10 @@ public sealed class Learner : AdoptingNode
         }
     }
 
-    private void OnLogMessage(NodeId from, Message message)
+    private void OnStateMessage(NodeId from, Message message)
     {
         switch (message)
         {
-            case Learn learn:
-                OnLearn(from, learn);
-                break;
-            case FetchRequest request:
-                catchUp.OnFetchRequest(from, request);
-                break;
-            case FetchResponse response:
-                catchUp.OnFetchResponse(from, response);
-                break;
-            case VotesResponse response:
-                catchUp.OnVotesResponse(from, response);
-                break;
             case ProgressRequest:
                 SendAtOnce(from, state.CreateReport(identity!.Disk));
                 break;
@@ -394,19 +386,6 @@ public sealed class Learner : AdoptingNode
             case OriginNotLoaded failed:
                 restore.OnNotLoaded(failed);
                 break;
-            case LinkLost lost:
-                leader.OnLinkLost(lost);
-                break;
-            default:
-                OnSnapshotMessage(from, message);
-                break;
-        }
-    }
-
-    private void OnSnapshotMessage(NodeId from, Message message)
-    {
-        switch (message)
-        {
             case SnapshotStatusRequest request:
                 snapshots.OnStatusRequest(from, request, identity!.Disk, transfer.NeedsSnapshot || IsFarBehind);
                 break;
@@ -454,21 +433,6 @@ public sealed class Learner : AdoptingNode
             LearnConfigurations(reported.Configurations);
             leader.ReportProgressNow(identity!.Disk);
         }
-    }
-
-    private void OnLearn(NodeId from, Learn learn)
-    {
-        if (!window.Add(learn, AppliedTo))
-        {
-            return;
-        }
-
-        if (leader.Confirm(from, learn.Ballot))
-        {
-            clients.OnLeaderChanged();
-        }
-
-        applier.Advance();
     }
 
     private void Install(RestoredState restored)

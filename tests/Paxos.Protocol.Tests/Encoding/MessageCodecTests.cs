@@ -44,6 +44,7 @@ public sealed class MessageCodecTests
         new NominateSuccessor(Round(1), 42) { IsPinned = true },
         new RoundTripRequest(),
         new RoundTripResponse(400),
+        new ForwardedVotes(new Ballot(1, 2, 3), new DiskId(4, 5), new Slot(6), [new ChainHash(7), new ChainHash(8)]),
         new Learn(Round(1), At(3), [X], At(1), At(2), new ChainHash(5)),
         new FetchRequest(Slots, 4),
         new FetchResponse(At(3), [X], true),

@@ -35,6 +35,7 @@ internal sealed class CheckerSet
             new IdentityChecker(),
             new WatermarkChecker(Votes.Log),
             new ReadIndexChecker(configurations),
+            new FreshReadChecker(counters),
             new LearnerChecker(Votes.Log),
             new LeaderChecker(counters),
             new TrimChecker(Votes.Log, counters, now, trimCopies),

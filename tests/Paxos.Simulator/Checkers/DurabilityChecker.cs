@@ -63,6 +63,10 @@ internal sealed class DurabilityChecker : Checker
             case Accepted accepted:
                 RequireAccepted(envelope.From, accepted);
                 break;
+            case ForwardedVotes forwarded:
+                var slots = new SlotRange(forwarded.First, forwarded.First.Plus((ulong)forwarded.Hashes.Count).Previous);
+                RequireAccepted(envelope.From, new Accepted(forwarded.Ballot, forwarded.Acceptor, slots, Counter: 0));
+                break;
         }
     }
 

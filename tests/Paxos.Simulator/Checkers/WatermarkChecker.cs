@@ -6,16 +6,23 @@ namespace Paxos.Simulator.Checkers;
 
 /// <summary>
 /// Checks rule L1: every watermark that a node states, and every slot that is reported as chosen or applied, is
-/// covered by durable votes of a phase-2 quorum by then.
+/// covered by durable votes of a phase-2 quorum by then. Only a read index may name a slot whose vote is merely forwarded.
 /// </summary>
 internal sealed class WatermarkChecker(ChosenBatches log) : Checker
 {
+    private readonly Dictionary<NodeId, Slot> forwardedTo = [];
+
     /// <inheritdoc/>
     public override string Name => "watermark";
 
     /// <inheritdoc/>
     public override void Sent(Envelope envelope)
     {
+        if (envelope.Message is ForwardedVotes votes)
+        {
+            forwardedTo[envelope.From] = votes.First.Plus((ulong)votes.Hashes.Count).Previous;
+        }
+
         var stated = envelope.Message switch
         {
             Accept accept => accept.ChosenTo,
@@ -29,7 +36,7 @@ internal sealed class WatermarkChecker(ChosenBatches log) : Checker
             StateReport reported => reported.AppliedTo,
             ProgressReport progress => progress.AppliedTo,
             SubscribeResponse attached => attached.AppliedTo,
-            ReadIndexResponse reported => reported.Slot,
+            ReadIndexResponse reported when reported.Slot > forwardedTo.GetValueOrDefault(envelope.From) => reported.Slot,
             _ => Slot.None,
         };
         if (stated > log.Prefix)

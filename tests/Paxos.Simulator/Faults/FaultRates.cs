@@ -30,6 +30,9 @@ internal sealed record FaultRates
     /// <summary>Mean of the exponentially distributed delay.</summary>
     public double DelayMilliseconds { get; init; } = 1;
 
+    /// <summary>What distance adds to every delay.</summary>
+    public long DistanceMilliseconds { get; init; }
+
     /// <summary>Chance that a gossip message is lost: processes are believed dead that are not.</summary>
     public double GossipDrop { get; init; }
 
@@ -220,6 +223,15 @@ internal sealed record FaultRates
         };
     }
 
+    /// <summary>Draws slow links and as few faults, because votes are forwarded only while all acceptors respond.</summary>
+    public static FaultRates DrawDistant(Prng random) => DrawChanging(random) with
+    {
+        DistanceMilliseconds = random.Next(2, 20),
+        DelayMilliseconds = random.Next(1, 10),
+        LeaderInterval = Interval(random, 0.5, 500, 2_000),
+        LeadershipTransferInterval = Interval(random, 0.5, 300, 1_500),
+    };
+
     /// <summary>Draws which faults are on, and their rates.</summary>
     public static FaultRates Draw(Prng random) => new()
     {
@@ -297,7 +309,7 @@ internal sealed record FaultRates
     }
 
     /// <summary>The time a message takes.</summary>
-    public long DrawDelayMilliseconds(Prng random) => Exponential(random, DelayMilliseconds);
+    public long DrawDelayMilliseconds(Prng random) => DistanceMilliseconds + Exponential(random, DelayMilliseconds);
 
     /// <summary>The time an fsync takes.</summary>
     public long DrawSyncMilliseconds(Prng random) =>

@@ -224,4 +224,10 @@ internal enum PlantedBug
     ConnectionTakesAllResponses,
     SmallResponseWaitsForLarge,
     VanishedRequestStaysQueued,
+
+    // Forwarded votes.
+    ReadIndexOmitsForwarded,
+    ForwardedVoteSuffices,
+    LocalVoteBeforeSync,
+    ForwardsBeforeSync,
 }

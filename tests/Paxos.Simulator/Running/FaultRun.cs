@@ -23,26 +23,34 @@ internal sealed class FaultRun : Simulation
     private readonly ValueFaults? values;
     private readonly Nemesis nemesis;
     private readonly long safetyMilliseconds;
+    private readonly bool isDistant;
 
     public FaultRun(ulong seed, RunOptions options, Trace trace)
     {
         var kind = SeedRun.KindOf(seed);
         var random = new Prng(seed);
-        var isChanging = kind == RunKind.Changing;
         var hasUsers = kind == RunKind.Users;
-        var topology = isChanging ? Topology.DrawChanging(random) : Topology.Draw(random);
-        var rates = isChanging ? FaultRates.DrawChanging(random) : DrawFaults(random);
-        rates = rates.WithoutThese(options.Without);
-        safetyMilliseconds = isChanging || hasUsers ? random.Next(5_000, 9_000) : random.Next(6_000, 14_000);
+        isDistant = kind == RunKind.Distance;
+        var topology = DrawTopology(kind, random);
+        var rates = DrawFaults(kind, random).WithoutThese(options.Without);
+        safetyMilliseconds = kind switch
+        {
+            RunKind.Distance => random.Next(2_500, 4_500),
+            RunKind.Changing or RunKind.Users => random.Next(5_000, 9_000),
+            _ => random.Next(6_000, 14_000),
+        };
         var hasValues = kind == RunKind.Values;
         var drawn = LimitMemory(DrawOptions(random, topology), seed);
         drawn = hasValues ? drawn with { Values = ValueFaults.DrawLimits(random), SweepMilliseconds = 200 } : drawn;
+
+        // The other kinds test the path that a leader takes where commits are fast, whatever delays they draw.
+        drawn = isDistant ? drawn : drawn with { ForwardsVotes = false, PipelineDepthMax = 1 };
         World = new World(random, topology, drawn, trace) { Faults = rates, HasValueFiles = hasValues };
         values = hasValues ? new ValueFaults(World) : null;
         var hasViews = kind == RunKind.Views || (hasValues && random.Chance(0.5));
         Book = new RequestBook(World) { ReadsViews = hasViews, HasUrgentWrites = hasViews, SliceTimes = hasValues ? 4 : 1 };
         var hasQuotas = kind == RunKind.Quotas;
-        var workloadRates = (isChanging, hasUsers || hasQuotas, hasValues) switch
+        var workloadRates = (kind == RunKind.Changing || isDistant, hasUsers || hasQuotas, hasValues) switch
         {
             (true, _, _) => WorkloadRates.DrawLight(random),
             (_, true, _) => WorkloadRates.DrawForUsers(random),
@@ -102,7 +110,11 @@ internal sealed class FaultRun : Simulation
         RunUntil(LearnersHaveEverything, DescribeLearners);
         RunUntil(() => GossipChecker.Disagreement(World) is null, () => GossipChecker.Disagreement(World)!);
         RunUntil(ValuesAreInOrder, () => values!.FindDisorder() ?? DescribeLearners());
-        ending.LetOneLie();
+        if (!isDistant)
+        {
+            ending.LetOneLie();
+        }
+
         if (World.Counters.Chosen == 0)
         {
             throw new ViolationException("vacuous", "nothing was chosen");
@@ -170,7 +182,19 @@ internal sealed class FaultRun : Simulation
         World.Counters.LeasesEnded += replay.LeasesEnded;
     }
 
-    private static FaultRates DrawFaults(Prng random) => random.Chance(0.05) ? FaultRates.None : FaultRates.Draw(random);
+    private static Topology DrawTopology(RunKind kind, Prng random) => kind switch
+    {
+        RunKind.Changing => Topology.DrawChanging(random),
+        RunKind.Distance => Topology.DrawDistant(random),
+        _ => Topology.Draw(random),
+    };
+
+    private static FaultRates DrawFaults(RunKind kind, Prng random) => kind switch
+    {
+        RunKind.Changing => FaultRates.DrawChanging(random),
+        RunKind.Distance => FaultRates.DrawDistant(random),
+        _ => random.Chance(0.05) ? FaultRates.None : FaultRates.Draw(random),
+    };
 
     private IReadOnlyList<HistoryEntry> CheckUsers(LogReplay replay)
     {

@@ -17,7 +17,7 @@ internal static class SeedRun
 #endif
 
     /// <summary>What the run of a seed is about.</summary>
-    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Flow, (Math.Max(1, seed) - 1) / KindSeeds);
+    public static RunKind KindOf(ulong seed) => (RunKind)Math.Min((ulong)RunKind.Distance, (Math.Max(1, seed) - 1) / KindSeeds);
 
     /// <summary>Runs a seed.</summary>
     /// <param name="seed">It decides everything.</param>

@@ -86,6 +86,8 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         NearerProposerFound nearer => new(
             Information, 1110, "{Role}: reaches a quorum of acceptors in {LeaderMilliseconds} ms, and {Name} in {Milliseconds} ms.",
             role, nearer.LeaderMilliseconds, nearer.Name, nearer.Milliseconds),
+        PreferredLeaderFound preferred => new(
+            Information, 1111, "{Role}: the preferred leader {Name} has been healthy for a minute.", role, preferred.Name),
         HandOverStarted started => new(Information, 1107, "{Role}: transfers the leadership to {Target}.", role, started.Target),
         HandOverFailed { Target: "" } => new(Warning, 1108, "{Role}: knows no other proposer to transfer the leadership to.", role),
         HandOverFailed failed => new(

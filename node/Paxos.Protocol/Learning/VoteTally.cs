@@ -1,0 +1,94 @@
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Nodes;
+
+namespace Paxos.Protocol.Learning;
+
+/// <summary>
+/// Counts the votes that the leader forwards and those of the acceptor in this process, and moves the watermark over the slots in which
+/// they are a quorum (rule L6). Nothing is repeated: after a lost message the leader's own watermark decides.
+/// </summary>
+internal sealed class VoteTally(BaseNode node, LearnWindow window)
+{
+    private readonly SlotMap<Tally> tallies = new();
+    private Ballot ballot;
+    private Slot forwardedTo;
+
+    /// <summary>Whether the current leader has forwarded votes lately. Otherwise local votes are of no use.</summary>
+    public bool IsCounting => forwardedTo > Slot.None && ballot == window.Ballot && window.Watermark < forwardedTo.Plus(SlotsMax);
+
+    // What a leader has in flight, and as much again for a watermark that is late.
+    private ulong SlotsMax => 2 * (ulong)node.Options.FenceSlots;
+
+    public void OnForwardedVotes(ForwardedVotes votes)
+    {
+        var slot = votes.First;
+        foreach (var hash in votes.Hashes)
+        {
+            if (Count(votes.Ballot, votes.Acceptor, slot) is { } tally)
+            {
+                tally.Hash = hash;
+                forwardedTo = Slot.Max(forwardedTo, slot);
+            }
+
+            slot = slot.Next;
+        }
+    }
+
+    public void OnAccepted(Accepted accepted)
+    {
+        var last = Slot.Min(accepted.Slots.Last, window.Watermark.Plus(SlotsMax));
+        for (var slot = Slot.Max(accepted.Slots.First, window.Watermark.Next); slot <= last; slot = slot.Next)
+        {
+            Count(accepted.Ballot, accepted.Acceptor, slot);
+        }
+    }
+
+    public void AdvanceWatermark(Slot appliedTo)
+    {
+        if (tallies.Count == 0 || ballot != window.Ballot)
+        {
+            return;
+        }
+
+        // Only a forwarded vote has a hash, so the leader's read index covers every slot that is decided here (rule R3).
+        while (tallies.Find(window.Watermark.Next) is { IsQuorum: true, Hash: { } hash })
+        {
+            window.AddWatermark(window.Watermark.Next, hash, appliedTo);
+        }
+
+        tallies.RemoveTo(window.Watermark);
+    }
+
+    // Returns null if the vote does not count.
+    private Tally? Count(Ballot voted, DiskId acceptor, Slot slot)
+    {
+        if (ballot != window.Ballot)
+        {
+            ballot = window.Ballot;
+            forwardedTo = Slot.None;
+            tallies.Clear();
+        }
+
+        if (voted != ballot || slot <= window.Watermark || slot > window.Watermark.Plus(SlotsMax)
+            || node.Configurations!.Find(voted.Epoch) is not { } configuration || !configuration.Contains(acceptor))
+        {
+            return null;
+        }
+
+        var tally = tallies.Find(slot) ?? new Tally();
+        tally.Voters = tally.Voters.With(configuration.IndexOf(acceptor));
+        tally.IsQuorum = tally.Voters.Count >= configuration.Phase2Quorum;
+        tallies.Set(slot, tally);
+        return tally;
+    }
+
+    private sealed class Tally
+    {
+        public AcceptorSet Voters { get; set; }
+
+        public bool IsQuorum { get; set; }
+
+        public ChainHash? Hash { get; set; }
+    }
+}

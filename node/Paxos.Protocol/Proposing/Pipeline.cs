@@ -1,0 +1,67 @@
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Nodes;
+using Paxos.Protocol.Scheduling;
+
+namespace Paxos.Protocol.Proposing;
+
+/// <summary>
+/// Decides when the leader proposes its next batch. A batch costs every node far more CPU time than a command in it, so where commits are
+/// fast, few large batches are best. Where a commit mostly waits for links and disks, more and smaller ones keep commands from queueing.
+/// </summary>
+internal sealed class Pipeline(BaseNode node, Phase2 phase2)
+{
+    // Batches that follow each other more closely than this cost more CPU time than they save waiting.
+    private const long BatchIntervalMilliseconds = 4;
+    private const int AveragedCommits = 8;
+
+    private readonly FastestAnswer fastest = new();
+    private (Slot Slot, Instant ProposedAt)? timed;
+    private Instant lastProposal;
+
+    // How much longer than the shortest one the recent commits took, because processors or disks were busy.
+    private double queueingMilliseconds;
+
+    /// <summary>Whether commits take a millisecond or more, and spend it mostly on links and syncs rather than in queues.</summary>
+    public bool IsLatencyBound => queueingMilliseconds < CommitMilliseconds;
+
+    // The shortest recent commit. Load does not raise it, so it shows what links and disks take.
+    private long CommitMilliseconds => (long)fastest.Latency.TotalMilliseconds;
+
+    // How many batches a steady load has in flight. Where they queue, more of them would only lengthen the queues.
+    private long Depth =>
+        Math.Clamp(CommitMilliseconds / Math.Max(BatchIntervalMilliseconds, (long)queueingMilliseconds), 1, node.Options.PipelineDepthMax);
+
+    // C2: the next leader's fence must cover every slot in flight.
+    private bool HasFreeSlot => phase2.InFlightCount < node.Options.InFlightSlotsMax
+        || (phase2.InFlightCount < Math.Min(Depth * node.Options.InFlightSlotsMax, node.Options.FenceSlots)
+            && phase2.InFlightBytes < (node.Options.InFlightSlotsMax - 1L) * node.Options.BatchBytesMax);
+
+    /// <summary>Whether enough commands wait, or have waited long enough. With nothing in flight, a single one is enough.</summary>
+    public bool IsBatchDue(CommandQueue queue)
+    {
+        var isLargeEnough = queue.Count * Depth >= queue.InFlightCount;
+        var hasWaited = Depth > 1 && node.Now.Since(lastProposal) * Depth >= CommitMilliseconds;
+        return queue.Count > 0 && HasFreeSlot && (isLargeEnough || hasWaited);
+    }
+
+    public void OnProposed(Slot slot)
+    {
+        lastProposal = node.Now;
+        timed ??= (slot, node.Now);
+    }
+
+    /// <summary>Called at a flush, because only then is the clock exact.</summary>
+    public void MeasureCommit()
+    {
+        if (timed is { } commit && commit.Slot <= phase2.ChosenTo)
+        {
+            timed = null;
+            var took = node.Now.Since(commit.ProposedAt);
+            fastest.Add(TimeSpan.FromMilliseconds(took), TimeSpan.FromMilliseconds(node.Now.Milliseconds));
+
+            // The sample is capped, so that a single stall changes little.
+            var queued = Math.Min(took - CommitMilliseconds, 2 * CommitMilliseconds);
+            queueingMilliseconds += (queued - queueingMilliseconds) / AveragedCommits;
+        }
+    }
+}
