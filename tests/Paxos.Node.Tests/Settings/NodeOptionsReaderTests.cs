@@ -153,6 +153,10 @@ public sealed class NodeOptionsReaderTests
         Assert.Equal(expected, Valid($"--name p1 --role proposer --acceptors {Acceptors}{given}").Protocol.TrimsWithFewerCopiesWhenFull);
 
     [Fact]
+    public void Preferred_leaders_keep_their_order() => Assert.Equal(
+        ["p3", "p1"], Valid($"--name p1 --role proposer --acceptors {Acceptors} --preferred-leaders p3,p1").Protocol.PreferredLeaders);
+
+    [Fact]
     public void An_IPv6_address_is_in_brackets_before_a_port()
     {
         var options = Valid("--name p1 --role proposer --acceptors a1=[::1]:1 --listen-address [::] --advertise-address ::1");
