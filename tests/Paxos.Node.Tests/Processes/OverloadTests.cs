@@ -46,6 +46,28 @@ public sealed class OverloadTests
     }
 
     [Fact]
+    public async Task Hundreds_of_renewals_on_one_stream_do_not_wait_for_each_others_commits()
+    {
+        const int Renewals = 500;
+        await using var cluster = await StartAsync();
+        var leases = new Lease.LeaseClient(cluster.Clients[0].Channel);
+        var lease = await leases.LeaseGrantAsync(new LeaseGrantRequest { TTL = 3_600 });
+        using var stream = leases.LeaseKeepAlive();
+
+        cluster["learner1"].Pause();
+        for (var sent = 0; sent < Renewals; sent++)
+        {
+            await stream.RequestStream.WriteAsync(new LeaseKeepAliveRequest { ID = lease.ID });
+        }
+
+        await cluster.UntilAsync("all are pending", async () => (await cluster.LookAsync(cluster["client1"])).PendingRequests >= Renewals);
+        cluster["learner1"].Resume();
+        await stream.RequestStream.CompleteAsync();
+
+        Assert.Equal(Renewals, await stream.ResponseStream.ReadAllAsync().CountAsync(response => response.TTL == lease.TTL));
+    }
+
+    [Fact]
     public async Task Client_node_survives_many_times_its_memory_in_requests_and_stores_none_that_it_refuses()
     {
         await using var cluster = await StartAsync("memoryMebibytes: 256");

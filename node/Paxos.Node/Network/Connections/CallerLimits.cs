@@ -68,17 +68,16 @@ internal sealed partial class CallerLimits(MemoryShares shares, NodeMeters meter
     /// <param name="account">A feature of the connection; null on a port that is not counted.</param>
     /// <param name="what">In the plural, for the refusal.</param>
     /// <returns>Why it is refused; null if it is charged.</returns>
-    public string? Charge(CallerAccount? account, long bytes, string what)
+    public string? Charge(CallerAccount? account, long bytes, string what) =>
+        TryCharge(account, bytes) ? null : Refuse(what, account!.Address);
+
+    /// <summary>Like <see cref="Charge"/>, for memory that the caller can do without. A failure is neither logged nor counted.</summary>
+    public bool TryCharge(CallerAccount? account, long bytes)
     {
         lock (gate)
         {
-            if (account is null || budget.TryCharge(account, bytes))
-            {
-                return null;
-            }
+            return account is null || budget.TryCharge(account, bytes);
         }
-
-        return Refuse(what, account.Address);
     }
 
     public void Release(CallerAccount? account, long bytes)

@@ -1,18 +1,17 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Disk.Linux;
+using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's Lease service.</summary>
-internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) : Protos.Etcd.Lease.LeaseBase
+internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders, CallerLimits limits) : Protos.Etcd.Lease.LeaseBase
 {
-    /// <summary>Renewals in flight per stream. They go through the log, where they share a batch. Responses keep their order.</summary>
-    public const int RenewalsMax = 100;
-
     /// <summary>A random id of 63 bits, never 0. It is almost certainly unused; otherwise the store refuses the lease.</summary>
     public static long CreateId() => (long)(RandomSeeds.Next() >> 1) | 1;
 
@@ -39,7 +38,7 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         // A caller reads only after a renewal. If the stream ends between two, .NET's client takes that for its own cancellation.
         return leaders.RunAsync(
             context,
-            ended => RenewAllAsync(Credentials.Of(context), requestStream, responseStream, ended),
+            ended => RenewAllAsync(context, requestStream, responseStream, ended),
             endsWithConnection: context is not HttpCallContext);
     }
 
@@ -66,13 +65,15 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         return response;
     }
 
-    // The renewals before the last request, or before an invalid one, are all served.
+    // The renewals before the last request, or before an invalid one, are all served. Responses keep their order.
     private async Task RenewAllAsync(
-        Credentials credentials,
+        ServerCallContext context,
         IAsyncStreamReader<LeaseKeepAliveRequest> requests,
         IServerStreamWriter<LeaseKeepAliveResponse> responses,
         CancellationToken ended)
     {
+        var credentials = Credentials.Of(context);
+        using var window = new RenewalWindow(limits, context.GetHttpContext().Features.Get<CallerAccount>());
         using var reading = CancellationTokenSource.CreateLinkedTokenSource(ended);
         var renewals = new Queue<Task<LeaseKeepAliveResponse>>();
         var next = requests.MoveNext(reading.Token);
@@ -80,7 +81,14 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders) :
         {
             while (!ended.IsCancellationRequested)
             {
-                if (renewals.Count > 0 && (renewals.Count == RenewalsMax || !next.IsCompletedSuccessfully || !await next))
+                if (renewals.TryPeek(out var oldest) && !next.IsCompleted)
+                {
+                    // A renewal that arrives meanwhile must not wait for the commit of an earlier one.
+                    await Task.WhenAny(oldest, next);
+                }
+
+                if (oldest is not null
+                    && (oldest.IsCompleted || !next.IsCompletedSuccessfully || !await next || !window.TryAdmit(renewals.Count)))
                 {
                     await responses.WriteAsync(await renewals.Dequeue(), ended);
                 }
