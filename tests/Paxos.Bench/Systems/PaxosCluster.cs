@@ -79,7 +79,7 @@ internal sealed class PaxosCluster : IMemberSystem
     public static Task<PaxosCluster> StartInAsync(Place place, string name, string program)
     {
         var slow = new SlowCluster(program, new SlowSetup(IsCombined: name != "apart", HasTls: false, place.RoundTrip, Place.SyncDelay));
-        return StartAsync(name, slow.Cluster, owner: slow);
+        return StartAsync(name, slow.Cluster, slow);
     }
 
     /// <summary>Processes with one role each.</summary>
@@ -107,9 +107,9 @@ internal sealed class PaxosCluster : IMemberSystem
     private IReadOnlyList<Endpoint> EndpointsOf(IEnumerable<ClusterNode> nodes) =>
         [.. nodes.Select(node => node.ClientPort).OfType<int>().Select(port => new Endpoint(Loopback, port) { Settings = Settings })];
 
-    private static async Task<PaxosCluster> StartAsync(string name, ProcessCluster cluster, IAsyncDisposable? owner = null)
+    private static async Task<PaxosCluster> StartAsync(string name, ProcessCluster cluster, SlowCluster? slow = null)
     {
-        owner ??= cluster;
+        var owner = (IAsyncDisposable?)slow ?? cluster;
         try
         {
             cluster.StartMissing();
