@@ -32,7 +32,7 @@ public sealed class BoltReader
 
         if (meta.Pages < 0 || meta.Pages > file.Length / meta.PageBytes)
         {
-            throw new InvalidDataException($"it is cut off after {file.Length / meta.PageBytes} of {meta.Pages} pages");
+            throw new InvalidDataException($"it is truncated after {file.Length / meta.PageBytes} of {meta.Pages} pages");
         }
 
         this.file = file.Slice(0, meta.Pages * meta.PageBytes);

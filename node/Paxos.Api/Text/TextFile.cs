@@ -59,7 +59,7 @@ public static class TextFile
         return new TextError(
             lines.Count(character => character == '\n') + 1,
             lines.Length - lines.LastIndexOf('\n'),
-            $"The byte 0x{value:X2} is no {encoding.WebName.ToUpperInvariant()} text. {Advice}{hint}");
+            $"The byte 0x{value:X2} is not valid {encoding.WebName.ToUpperInvariant()} text. {Advice}{hint}");
     }
 
     private static string NormalizeLineEnds(string text) =>

@@ -87,7 +87,7 @@ public sealed class DocumentParser(TextReader text)
 
         if (++nodes > NodesMax)
         {
-            throw new YamlException(start, start, $"a text must not have more than {NodesMax} values.");
+            throw new YamlException(start, start, $"a document must not have more than {NodesMax} values.");
         }
 
         if (parser.TryConsume<AnchorAlias>(out var alias))

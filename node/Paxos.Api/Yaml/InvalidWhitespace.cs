@@ -24,7 +24,7 @@ internal static partial class InvalidWhitespace
         var found = Suspect().Match(lines[number]);
         var place = new Mark(0, number + 1, found.Index + 1);
         var what = found.Value == "\t" ? "a tab" : "a no-break space (U+00A0)";
-        return new YamlException(place, place, $"here is {what}, where YAML allows only spaces. Replace it.");
+        return new YamlException(place, place, $"found {what} where YAML allows only spaces. Replace it.");
     }
 
     // In the indentation, and after the colon of a name or the hyphen of an item. The bounds keep long lines cheap.

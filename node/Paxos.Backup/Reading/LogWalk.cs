@@ -8,7 +8,7 @@ namespace Paxos.Backup.Reading;
 public sealed record LogGap(SlotRange Slots, bool IsLoss)
 {
     public string Describe(HistoryId history, DateTimeOffset after) => IsLoss
-        ? $"The object of the slots {Slots} is missing or damaged in {history.Folder}log/."
+        ? $"The log segment for slots {Slots} is missing or damaged in {history.Folder}log/."
         : $"The learners could not archive the slots {Slots}, after {Moment.Format(after)}, and began a new chain.";
 }
 

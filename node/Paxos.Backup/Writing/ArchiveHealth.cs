@@ -45,7 +45,7 @@ public sealed record ArchiveHealth(
     public bool IsHealthy => Condition == ArchiveCondition.Healthy;
 
     /// <summary>Evaluates the health. This is a pure function.</summary>
-    public static ArchiveHealth Judge(
+    public static ArchiveHealth Evaluate(
         ArchiveProgress progress, LearnerPosition? position, TimeSpan lag, ArchiveOptions options, DateTimeOffset now)
     {
         var record = progress.Record;
@@ -77,7 +77,7 @@ public sealed record ArchiveHealth(
         { Obstacle: not "" } it => it.Obstacle,
         { Tail.IsDamaged: true } => $"An object of the archive is missing or damaged. {DescribeMissingBase(progress)}",
         { Tail: { NeedsBase: true, Base: not null } } => $"Some of the log could not be archived. {DescribeMissingBase(progress)}",
-        _ when lag > options.LagMax => $"The archive lacks the last {(long)lag.TotalSeconds} s: uploads are too slow, or no learner "
+        _ when lag > options.LagMax => $"Archiving lags by {(long)lag.TotalSeconds} s: uploads are too slow, or no learner "
             + "uploads. Check the network, the learners' logs, and archive-mebibytes-per-second.",
         { Tail: { Base: { } newest } tail } when tail.Date - newest.Date > 2 * options.BaseInterval =>
             $"A backup is overdue: the newest is {newest.Title}. Look at the log of {progress.Record.Uploader}.",
@@ -99,7 +99,7 @@ public sealed record ArchiveHealth(
             (VerificationState.Overdue, $"The last verification was at {Moment.Format(it.Date)}. Run 'paxosctl backup verify'."),
         { Verified: { IsGood: true } it } => (VerificationState.Good, $"The archive was verified at {Moment.Format(it.Date)}."),
         { Verified: { } it } => (VerificationState.Good, $"The verification of {Moment.Format(it.Date)} found damage that the newest "
-            + "backup does not need. 'paxosctl backup list' shows the times that are lost."),
+            + "backup does not need. 'paxosctl backup list' shows which times can be restored."),
         _ when age > VerificationAgeMax =>
             (VerificationState.Overdue, "The archive is over a month old, and was never verified. Run 'paxosctl backup verify'."),
         _ => (VerificationState.None, "The archive has not been verified yet."),

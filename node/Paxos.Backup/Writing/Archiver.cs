@@ -85,11 +85,11 @@ public sealed class Archiver : IDisposable
     }
 
     /// <summary>Evaluates the health of archiving. Any thread may call it.</summary>
-    public ArchiveHealth JudgeHealth()
+    public ArchiveHealth EvaluateHealth()
     {
         var progress = Progress;
         var lag = Uptime - arrivals.Find(progress.Record.Tail.End.Next) ?? TimeSpan.Zero;
-        return ArchiveHealth.Judge(progress, position, lag, context.Options, context.Time.GetUtcNow());
+        return ArchiveHealth.Evaluate(progress, position, lag, context.Options, context.Time.GetUtcNow());
     }
 
     /// <summary>Requests a base backup that includes a slot. Any thread may call it.</summary>

@@ -51,7 +51,7 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
             && statistics.Alarms.Any(alarm => alarm.Kind == AlarmKind.StoreFull);
         var own = constant with
         {
-            // In whole mebibytes, as the other nodes get it.
+            // Rounded to MiB, so that this node uses the same figure as it gossips.
             DiskBytes = space.CapacityBytes >> 20 << 20,
             HasAlarm = hasAlarm,
             IsBeyondMemory = hasAlarm && learner!.Store.IndexBytes > constant.Memory?.Bytes,

@@ -41,7 +41,7 @@ internal sealed class LearnerSpace
         learner.MayProposeValueSeparation = mayKeepApart;
     }
 
-    /// <summary>Called once a second, likewise.</summary>
+    /// <summary>Updates <see cref="CapacityBytes"/>. Called once a second on the event loop.</summary>
     public void MeasureDisk(Learner learner)
     {
         var left = learner.Headroom?.WritableBytes / DiskPerStoreByte;

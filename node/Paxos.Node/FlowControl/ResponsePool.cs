@@ -17,7 +17,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
 
     public long ConnectionBytesMax => memory.ConnectionBytesMax;
 
-    /// <summary>Whether somebody waits, or was lately refused.</summary>
+    /// <summary>Whether a response is waiting for memory, or was recently refused.</summary>
     public bool IsShort
     {
         get
@@ -46,7 +46,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Waits while those who hold the memory make progress; null if they do not, or the time is up.</summary>
+    /// <summary>Waits for memory; null on a timeout, or if the responses that hold it have stalled.</summary>
     public async Task<Grant?> TakeAsync(ResponseReservation response, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var granted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

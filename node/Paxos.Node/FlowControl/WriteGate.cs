@@ -32,7 +32,7 @@ internal sealed class WriteGate(TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Gives the control an input under the lock.</summary>
+    /// <summary>Updates the <see cref="WriteControl"/> under the lock.</summary>
     public void Update(Action<WriteControl> input)
     {
         lock (gate)
@@ -62,7 +62,7 @@ internal sealed class WriteGate(TimeProvider timeProvider)
         }
     }
 
-    /// <summary>The write has its response, or nobody waits for it any more.</summary>
+    /// <summary>Records that a write has completed or was abandoned.</summary>
     public void End(long bytes) => Interlocked.Add(ref ended, bytes);
 
     public SizeCheck BeginCheck() => Read(it => it.Credit.BeginCheck(Interlocked.Read(ref ended)));
@@ -92,7 +92,7 @@ internal sealed class WriteGate(TimeProvider timeProvider)
         await ((Task)decision.Task).WaitAsync(deadline, timeProvider, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-        // The lock decides between credit and giving up, so that no credit is taken for a write that has left.
+        // Granting and timing out both happen under the lock, so an abandoned write never takes credit.
         lock (gate)
         {
             if (control.Credit.TryWithdraw(write))

@@ -74,7 +74,7 @@ public sealed class AcceptorDisk
 
             if (IsRemoved)
             {
-                return $"this disk was removed and is no member of {node.Configuration}; it may be deleted when paxosctl acceptors "
+                return $"this disk was removed and is not a member of {node.Configuration}; it may be deleted when paxosctl acceptors "
                     + "says complete, and joins again only with an empty data folder";
             }
 
@@ -113,7 +113,7 @@ public sealed class AcceptorDisk
     private string AdmissionReason => formation.ForeignConfiguration switch
     {
         null => "this disk is blank and may only join a formed cluster; none of the configured acceptors has reported one",
-        var cluster => $"this disk is no member of cluster {cluster.ClusterId:x16} and does not vote; {DescribeRemedy(cluster)}",
+        var cluster => $"this disk is not a member of cluster {cluster.ClusterId:x16} and does not vote; {DescribeRemedy(cluster)}",
     };
 
     /// <summary>

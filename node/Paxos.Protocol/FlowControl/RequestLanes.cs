@@ -102,7 +102,7 @@ public sealed class RequestLanes
 
     /// <summary>Admits a write or a read. Its <see cref="ILaneRequest.Since"/> must be the current time.</summary>
     /// <param name="isAlone">Whether its connection has no other request.</param>
-    /// <param name="isNodeFull">Whether only the reserved places are left.</param>
+    /// <param name="isNodeFull">Whether only the capacity reserved for urgent requests is left.</param>
     public Arrival Add(ILaneRequest added, RequestKind kind, RequestClass given, bool isAlone, bool isNodeFull)
     {
         var own = given == RequestClass.Bulk && isAlone && added.Bytes <= LightBytesMax ? RequestClass.Light : given;

@@ -89,7 +89,7 @@ public sealed class RequestMemory(long bytesMax, int streamsMax)
         return true;
     }
 
-    /// <summary>Sets the bytes that a call holds without waiting for them; false if they do not fit.</summary>
+    /// <summary>Resizes a call's reservation without waiting; false if it does not fit.</summary>
     public bool TryResize(RequestReservation call, long bytes)
     {
         var more = bytes - call.SmallBytes;

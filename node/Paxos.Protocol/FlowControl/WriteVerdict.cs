@@ -6,7 +6,7 @@ namespace Paxos.Protocol.FlowControl;
 public sealed record WriteVerdict(LimitKind Limit, string Node, string Reason)
 {
     private const string AlarmReason =
-        "the store is full (alarm NOSPACE); compact old revisions or delete keys, then end the alarm with paxosctl alarm disarm";
+        "the store is full (alarm NOSPACE); compact old revisions or delete keys, then clear the alarm with paxosctl alarm disarm";
 
     /// <summary>No limit is reached.</summary>
     public static WriteVerdict Taken { get; } = new(LimitKind.None, "", "");

@@ -43,7 +43,7 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
 
             if (failure.Length > 0)
             {
-                return $"cannot load the state to begin from: {failure}";
+                return $"cannot load the restore source: {failure}";
             }
 
             if (!HasSource)

@@ -25,7 +25,7 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
         }
 
         return names.FirstOrDefault(name => names.Count(other => other == name) > 1) is { } twice
-            ? new(ChangeRule.ValidNames, $"Each acceptor is named once, and {twice} is named more often. Remove the repetition.")
+            ? new(ChangeRule.ValidNames, $"The acceptor {twice} is named more than once. Remove the duplicate.")
             : null;
     }
 
@@ -38,7 +38,7 @@ internal sealed class ChangeGuards(BaseNode node, Configuration own, AcceptorPro
     {
         if (replaced.FirstOrDefault(name => own.Find(name) is null || !names.Contains(name)) is { } stranger)
         {
-            return new(ChangeRule.ValidNames, $"Only a member that stays can be replaced, and {stranger} is none. The acceptors are "
+            return new(ChangeRule.ValidNames, $"{stranger} cannot be replaced, because it is not a remaining member. The acceptors are "
                 + $"{Join(own.Acceptors)}: name one of them, or add {stranger}.");
         }
 

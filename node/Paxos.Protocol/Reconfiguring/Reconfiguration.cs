@@ -180,7 +180,7 @@ internal sealed class Reconfiguration
     private ChangeRefusal? Take(ExpectMembers expected)
     {
         var refusal = appliedTo < unsettledTo || expected.Version != applied.Expected.Version + 1
-            ? new ChangeRefusal(ChangeRule.OneAtATime, "Another change of the members came first. Read them again, and repeat this one.")
+            ? new ChangeRefusal(ChangeRule.OneAtATime, "The members were changed concurrently. List them again, and retry.")
             : guards.CheckVersions();
         if (refusal is null)
         {

@@ -144,7 +144,7 @@ public sealed class Client : AdoptingNode
         }
         else if (!HasCapacityFor(request))
         {
-            routes.Fail(request, ClientResponseKind.Overloaded, $"{PendingCount} requests wait at {Context.Name}");
+            routes.Fail(request, ClientResponseKind.Overloaded, $"{PendingCount} requests are pending at {Context.Name}");
         }
         else if (request.Kind == RequestKind.Write)
         {

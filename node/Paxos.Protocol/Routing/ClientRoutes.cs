@@ -17,7 +17,7 @@ internal sealed class ClientRoutes(BaseNode node)
     public string Description => node.NotReadyReason is { Length: > 0 } reason ? reason : $"leader {Leader}, learner {Learner}";
 
     /// <summary>The error text for a request that has timed out.</summary>
-    public string TimeOutReason => $"no answer in time; {Description}";
+    public string TimeOutReason => $"no response in time; {Description}";
 
     // Mixed into each request id, because ids restart at 1 with the process, and a learner may respond to an earlier process.
     private ulong RequestIdMask =>

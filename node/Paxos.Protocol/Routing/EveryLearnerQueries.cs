@@ -20,7 +20,7 @@ internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
         var learners = node.Membership.AliveWith(Role.Learner);
         if (queries.Count >= CountMax)
         {
-            var reason = $"{queries.Count} requests to all learners wait at {node.Context.Name}";
+            var reason = $"{queries.Count} requests to all learners are pending at {node.Context.Name}";
             routes.Fail(request, ClientResponseKind.Overloaded, reason);
         }
         else if (node.Configuration is null || learners.Count == 0)
@@ -62,7 +62,7 @@ internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
             if (node.Now.HasReached(query.Deadline))
             {
                 queries.Remove(requestId);
-                routes.Fail(query.Request, ClientResponseKind.Unavailable, $"no answer in time from {string.Join(", ", unanswered)}");
+                routes.Fail(query.Request, ClientResponseKind.Unavailable, $"no response in time from {string.Join(", ", unanswered)}");
             }
             else
             {

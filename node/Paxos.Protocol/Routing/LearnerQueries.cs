@@ -32,7 +32,7 @@ internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
     {
         if (watches.Count >= node.Options.WatchesMax)
         {
-            routes.Fail(request, ClientResponseKind.Overloaded, $"{watches.Count} watches wait at {node.Context.Name}");
+            routes.Fail(request, ClientResponseKind.Overloaded, $"{watches.Count} watches are pending at {node.Context.Name}");
             return;
         }
 

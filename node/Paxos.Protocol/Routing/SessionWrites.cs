@@ -174,7 +174,7 @@ internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSe
             session.Pending.Remove(sequence, out _);
             var (kind, text) = reason == RejectionReason.NoSpace
                 ? (ClientResponseKind.NoSpace, "too few acceptors have space on their disks")
-                : (ClientResponseKind.Overloaded, $"too many commands wait at {routes.Leader}");
+                : (ClientResponseKind.Overloaded, $"too many writes are queued at {routes.Leader}");
             Fail(write, kind, text);
         }
     }

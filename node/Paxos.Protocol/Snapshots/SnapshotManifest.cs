@@ -108,7 +108,7 @@ public sealed class SnapshotManifest
         if (stated != found)
         {
             throw new EncodingException(
-                $"A snapshot's manifest of {source.Length} bytes is damaged or cut short: it states the hash {stated} and has {found}.");
+                $"A snapshot's manifest of {source.Length} bytes is damaged or truncated: it states the hash {stated} and has {found}.");
         }
 
         if (format > ApartFormat)
@@ -143,7 +143,7 @@ public sealed class SnapshotManifest
         if (chunk.Bytes.Length != ChunkLength(index))
         {
             throw new EncodingException(
-                $"Chunk {index} of the snapshot {Id} must have {ChunkLength(index)} bytes. It has {chunk.Bytes.Length}: it is cut short.");
+                $"Chunk {index} of the snapshot {Id} must have {ChunkLength(index)} bytes. It has {chunk.Bytes.Length}: it is truncated.");
         }
 
         if (chunk.Hash != Chunks[index])

@@ -33,13 +33,13 @@ public sealed class ArchiveHealthTests : IDisposable
         damaged[^1] ^= 1;
         learner.Verify(objects.Open());
         var states = new List<(bool, VerificationState)>();
-        objects.AfterCall = () => states.Add((archiver.JudgeHealth().IsHealthy, archiver.JudgeHealth().Verification));
+        objects.AfterCall = () => states.Add((archiver.EvaluateHealth().IsHealthy, archiver.EvaluateHealth().Verification));
 
         learner.Write(25, archiver);
 
         Assert.Contains((false, VerificationState.Damaged), states);
         Assert.Equal((true, VerificationState.Good), states[^1]);
-        Assert.Contains("found damage", archiver.JudgeHealth().VerificationSentence, StringComparison.Ordinal);
+        Assert.Contains("found damage", archiver.EvaluateHealth().VerificationSentence, StringComparison.Ordinal);
         Assert.True(RestorePlan.ListChains(objects.Open(), null)[^1].From > ScriptedLearner.Start.AddSeconds(45));
 
         damaged[^1] ^= 1;
@@ -83,6 +83,6 @@ public sealed class ArchiveHealthTests : IDisposable
     {
         learner.Wait(time);
         learner.Write(25, archiver);
-        return archiver.JudgeHealth().Verification;
+        return archiver.EvaluateHealth().Verification;
     }
 }

@@ -82,7 +82,7 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
         // The log has the failure before the node's status does.
         await cluster.UntilAsync("learner1 says why it is not ready", async () =>
             await cluster["learner1"].ObstacleAsync() is { } reason
-            && reason.Contains("cannot load the state to begin from", StringComparison.Ordinal));
+            && reason.Contains("cannot load the restore source", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -62,7 +62,7 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
 
         await AssertRefusedAsync([], "is not a snapshot");
         await AssertRefusedAsync(new byte[3 * Page], "is not a snapshot");
-        await AssertRefusedAsync(file[..Branch], "cut off after 5 of 7 pages");
+        await AssertRefusedAsync(file[..Branch], "truncated after 5 of 7 pages");
         await AssertRefusedAsync(file, "add --skip-hash-check");
         await AssertRefusedAsync([.. file, .. new byte[32]], "its hash does not match");
         await AssertRefusedAsync(WithHash(Legacy(keys: 2)), "does not fit those before it");

@@ -181,7 +181,7 @@ public sealed class StoreServiceTests
 
         Assert.Equal(
             (StatusCode.ResourceExhausted,
-                "The cluster serves reads only: the store is full (alarm NOSPACE); compact old revisions or delete keys, then end the "
+                "The cluster serves reads only: the store is full (alarm NOSPACE); compact old revisions or delete keys, then clear the "
                 + "alarm with paxosctl alarm disarm. Nothing was stored."),
             (status.StatusCode, status.Detail));
     }

@@ -109,8 +109,8 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output)
 
         await AssertRefusedAsync("ValidNames", "this change leaves 0", admin.ChangeAsync(0, []));
         await AssertRefusedAsync("ValidNames", "One is \"Ä 4\"", admin.ChangeAsync(0, ["Ä 4"]));
-        await AssertRefusedAsync("ValidNames", "acceptor1 is named more often", admin.ChangeAsync(0, [.. Three, "acceptor1"]));
-        await AssertRefusedAsync("ValidNames", "acceptor4 is none", admin.ChangeAsync(0, Three, ["acceptor4"]));
+        await AssertRefusedAsync("ValidNames", "acceptor1 is named more than once", admin.ChangeAsync(0, [.. Three, "acceptor1"]));
+        await AssertRefusedAsync("ValidNames", "acceptor4 cannot be", admin.ChangeAsync(0, Three, ["acceptor4"]));
         await AssertRefusedAsync("ChangesSomething", "acceptor3 already", admin.ChangeAsync(0, Three));
         await AssertRefusedAsync("BlankDisk", "no acceptor named acceptor4 answers", admin.ChangeAsync(0, moved));
         await AssertRefusedAsync("BlankDisk", "acceptor3 still votes", admin.ChangeAsync(0, Three, ["acceptor3"]));

@@ -29,7 +29,7 @@ public sealed class AcceptorDiskTests(TenNodes ten)
             Assert.Equal("Blank", facts.DiskState);
             Assert.Equal(0, facts.Votes);
             Assert.Equal($"Blank: {facts.Reason}", await emptied.ObstacleAsync());
-            Assert.Contains("this disk is no member of cluster", facts.Reason, StringComparison.Ordinal);
+            Assert.Contains("this disk is not a member of cluster", facts.Reason, StringComparison.Ordinal);
         }
         finally
         {

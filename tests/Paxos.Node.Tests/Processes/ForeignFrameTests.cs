@@ -26,7 +26,7 @@ public sealed class ForeignFrameTests(TenNodes ten)
         var facts = (await acceptor.LookAsync())!;
         Assert.Equal(
             (StatusCode.FailedPrecondition,
-                $"This node belongs to cluster {facts.ClusterId}. The frame of 'stranger' is of cluster 00000000deadbeef."),
+                $"This node belongs to cluster {facts.ClusterId}. Sender 'stranger' belongs to cluster 00000000deadbeef."),
             (status.StatusCode, status.Detail));
         Assert.Contains(status.Detail, acceptor.Log, StringComparison.Ordinal);
         Assert.True(facts.Promised.Round < ulong.MaxValue);

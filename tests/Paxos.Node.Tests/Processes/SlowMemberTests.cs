@@ -29,12 +29,12 @@ public sealed class SlowMemberTests
             $"(?m)^{far.Name} .* {Slow}$",
             $@"slow disk on .*{slowDisk.Name} \(sync ",
             "slow links? .*to the leader",
-            "is being stretched; set election-minimum-milliseconds to ");
+            "is being extended automatically; set election-minimum-milliseconds to ");
         await cluster.UntilAsync("the log warns", () => Task.FromResult(Regex.IsMatch(far.Log, "warn: .*The cluster .*; slow ")));
 
         slow.Links.SetFar(far, TimeSpan.Zero);
 
-        await UntilShownAsync(cluster, $@"(?m)^{far.Name} .* (-|\d\d?(\.\d+)?ms)$", "The cluster serves(?!.*(slow link|stretched))");
+        await UntilShownAsync(cluster, $@"(?m)^{far.Name} .* (-|\d\d?(\.\d+)?ms)$", "The cluster serves(?!.*(slow link|extended))");
     }
 
     [LongFact]

@@ -39,7 +39,7 @@ public sealed class UsageTests : IAsyncLifetime, IAsyncDisposable
         var refusal = await Assert.ThrowsAsync<RpcException>(async () => await new KV.KVClient(cluster.Clients[1].Channel).PutAsync(put));
 
         Assert.Equal(new Status(StatusCode.ResourceExhausted, "etcdserver: mvcc: database space exceeded"), refusal.Status);
-        await AssertRunsAsync(1, "The prefix \"app/\" has no room", "put", "app/more", new string('v', 1_000));
+        await AssertRunsAsync(1, "The prefix \"app/\" has no capacity", "put", "app/more", new string('v', 1_000));
         await AssertRunsAsync(0, "OK", "put", "other/\u001b[31m", new string('v', 1_000));
         await AssertRunsAsync(0, @"(?s)3.2 KiB +0 B +app/big/\n.*other/\\x1b\[31m'\n2 .*total", "du", "--depth", "2");
         await AssertRunsAsync(0, "(?s)127.0.0.1.*app/big/", "top");

@@ -38,8 +38,8 @@ public sealed class SpellingTests : IDisposable
     }
 
     [Theory]
-    [InlineData("\twebPort: 1\n", "line 84, column 1: this is not YAML: here is a tab")]
-    [InlineData("webPort:\u00A01\n\n\npeerPort: 2\n", "line 84, column 9: this is not YAML: here is a no-break space")]
+    [InlineData("\twebPort: 1\n", "line 84, column 1: this is not YAML: found a tab")]
+    [InlineData("webPort:\u00A01\n\n\npeerPort: 2\n", "line 84, column 9: this is not YAML: found a no-break space")]
     [InlineData("\u00A0webPort: 1\n", "Unknown key '<no-break space>webPort'")]
     [InlineData("name: c2\n", "line 84, column 1: 'name' must be given once")]
     [InlineData("maxTxnOps: 1.5\n", "It is \"1.5\"")]

@@ -33,12 +33,12 @@ public sealed class TextFileTests
         Assert.Equal(read, Read(Encoding.UTF8.GetBytes(written)));
 
     [Theory]
-    [InlineData("a: 1\r\nb: Divis\u00E3o", 2, 9, "The byte 0xE3 is no UTF-8 text. Save the file as UTF-8.", "Windows-1252")]
-    [InlineData("\u0093a\u0094", 1, 1, "The byte 0x93 is no UTF-8 text.", "Windows-1252")]
-    [InlineData("last\u00E7", 1, 5, "The byte 0xE7 is no UTF-8 text.", "Windows-1252")]
-    [InlineData("abc\0def", 1, 4, "The byte 0x00 is no UTF-8 text. Save the file as UTF-8.", "")]
-    [InlineData("\u00FF\u00FEa\0\n\0\0\u00D8b\0", 2, 1, "The byte 0x00 is no UTF-16 text. Save the file as UTF-8.", "")]
-    [InlineData("a\0b\0c", 1, 3, "The byte 0x63 is no UTF-16 text.", "")]
+    [InlineData("a: 1\r\nb: Divis\u00E3o", 2, 9, "The byte 0xE3 is not valid UTF-8 text. Save the file as UTF-8.", "Windows-1252")]
+    [InlineData("\u0093a\u0094", 1, 1, "The byte 0x93 is not valid UTF-8 text.", "Windows-1252")]
+    [InlineData("last\u00E7", 1, 5, "The byte 0xE7 is not valid UTF-8 text.", "Windows-1252")]
+    [InlineData("abc\0def", 1, 4, "The byte 0x00 is not valid UTF-8 text. Save the file as UTF-8.", "")]
+    [InlineData("\u00FF\u00FEa\0\n\0\0\u00D8b\0", 2, 1, "The byte 0x00 is not valid UTF-16 text. Save the file as UTF-8.", "")]
+    [InlineData("a\0b\0c", 1, 3, "The byte 0x63 is not valid UTF-16 text.", "")]
     public void Bytes_that_are_no_text_are_rejected_with_their_place(string bytes, int line, int column, string text, string hint)
     {
         var isText = TextFile.TryRead(Encoding.Latin1.GetBytes(bytes), out var read, out var fault);

@@ -11,8 +11,8 @@ public sealed class ChangeGuardScenarios
 {
     [Theory]
     [InlineData("", "", ChangeRule.ValidNames, "leaves 0")]
-    [InlineData("acceptor1,spare1,spare1", "", ChangeRule.ValidNames, "spare1 is named more often")]
-    [InlineData(First, "spare1", ChangeRule.ValidNames, "spare1 is none")]
+    [InlineData("acceptor1,spare1,spare1", "", ChangeRule.ValidNames, "spare1 is named more than once")]
+    [InlineData(First, "spare1", ChangeRule.ValidNames, "spare1 cannot be")]
     [InlineData("acceptor3,acceptor2,acceptor1", "", ChangeRule.ChangesSomething, "already")]
     [InlineData("acceptor1,acceptor2,nobody", "", ChangeRule.BlankDisk, "no acceptor named nobody")]
     [InlineData("acceptor1,acceptor2,learner1", "", ChangeRule.BlankDisk, "no acceptor named learner1")]

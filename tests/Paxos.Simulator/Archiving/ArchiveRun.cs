@@ -81,7 +81,7 @@ internal sealed class ArchiveRun : ISeededRun
             var chosen = cluster.ChosenTo;
             RunUntil($"an archive beyond slot {chosen}", () =>
                 cluster.Learners.TrueForAll(it => it.CurrentSince < world.Now && it.Archiver?.Progress.Tail is { Base: not null } tail
-                    && tail.End > chosen && it.Archiver.JudgeHealth().IsHealthy)
+                    && tail.End > chosen && it.Archiver.EvaluateHealth().IsHealthy)
                 && cluster.Learners.Count(it => it.Archiver!.Progress.IsUploader) == 1);
         }
 
@@ -95,7 +95,7 @@ internal sealed class ArchiveRun : ISeededRun
             if (world.Now > limit)
             {
                 var states = world.Clusters.Where(cluster => cluster.EndedAt is null).SelectMany(cluster => cluster.Learners)
-                    .Select(it => $"{it.Title} follows {it.Archiver?.Progress.Record.Uploader}: {it.Archiver?.JudgeHealth().Sentence}");
+                    .Select(it => $"{it.Title} follows {it.Archiver?.Progress.Record.Uploader}: {it.Archiver?.EvaluateHealth().Sentence}");
                 throw new ViolationException("archive-progress", $"waited {SettleSecondsMax} s for {what}. {string.Join(' ', states)}");
             }
         }

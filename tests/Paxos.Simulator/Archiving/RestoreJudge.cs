@@ -147,7 +147,7 @@ internal sealed class RestoreJudge(ArchiveWorld world)
     private void CheckHealth(ModelCluster cluster, ModelLearner learner)
     {
         var due = world.Now - (long)world.Options.LagMax.TotalMilliseconds - SlackMilliseconds;
-        if (learner.Archiver?.JudgeHealth() is not { IsHealthy: true } || learner.CurrentSince > due || RevisionAt(cluster, due) <= 1)
+        if (learner.Archiver?.EvaluateHealth() is not { IsHealthy: true } || learner.CurrentSince > due || RevisionAt(cluster, due) <= 1)
         {
             return;
         }

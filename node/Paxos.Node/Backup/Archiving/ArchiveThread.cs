@@ -63,7 +63,7 @@ internal sealed partial class ArchiveThread(NodeOptions options, EventLog events
         }
 
         var url = options.Archive!.Access.Location.ToString();
-        var archive = ArchiveStatus.Of(url, archiver.Progress, archiver.Position, archiver.JudgeHealth());
+        var archive = ArchiveStatus.Of(url, archiver.Progress, archiver.Position, archiver.EvaluateHealth());
         string[] warnings =
         [
             archive.NeedsAttention ? archive.Sentence : "",

@@ -89,7 +89,7 @@ internal sealed class EtcdStore(
 
     private FailedResult? CheckLearners(FailedResult beyond) =>
         FindOlderMembers(FeatureVersions.FullLimits).FirstOrDefault(member => member.Roles.Contains("learner")) is { } older
-        ? new FailedResult(StoreError.Malformed, $"{beyond.Message} For more, upgrade {older.Name} from version {older.Version}.")
+        ? new FailedResult(StoreError.Malformed, $"{beyond.Message} To raise the limit, upgrade {older.Name} from version {older.Version}.")
         : null;
 
     private sealed record CachedCluster(NodeStatus Status, EtcdCluster Cluster);

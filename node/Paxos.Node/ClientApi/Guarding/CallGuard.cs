@@ -54,7 +54,7 @@ internal sealed class CallGuard(
         if (!CallRules.ByMethod.TryGetValue(method.FullName, out var rule))
         {
             throw new RpcException(new Status(
-                StatusCode.PermissionDenied, $"No rule says who may call {method.FullName}, so nobody may. Report this as a bug."));
+                StatusCode.PermissionDenied, $"{method.FullName} has no access rule, so it is denied. Report this as a bug."));
         }
 
         if (Passes(method))

@@ -15,7 +15,7 @@ internal sealed class JsonStreamReader<TMessage>(PipeReader body, MessageDescrip
 
     private TMessage? current;
 
-    public TMessage Current => current ?? throw new InvalidOperationException("MoveNext has given no message.");
+    public TMessage Current => current ?? throw new InvalidOperationException("MoveNext has not read a message.");
 
     public async Task<bool> MoveNext(CancellationToken cancellationToken)
     {
@@ -37,7 +37,7 @@ internal sealed class JsonStreamReader<TMessage>(PipeReader body, MessageDescrip
                 {
                     throw new RpcException(new Status(
                         StatusCode.InvalidArgument,
-                        $"A message of a stream has at most {StreamMessageBytesMax} bytes. This one has more."));
+                        $"A stream's message exceeds the limit of {StreamMessageBytesMax} bytes."));
                 }
             }
             finally

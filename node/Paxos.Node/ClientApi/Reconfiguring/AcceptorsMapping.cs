@@ -35,7 +35,7 @@ internal static class AcceptorsMapping
         {
             if (member.Id == 0 || list.Members.Count(other => other.Id == member.Id) > 1 || !AreUrls(member.PeerUrls))
             {
-                throw Invalid($"An expected member needs an id of its own above 0, and 1 to {UrlsMax} URLs such as http://host:7000. "
+                throw Invalid($"A member to be added needs a unique id above 0, and 1 to {UrlsMax} URLs such as http://host:7000. "
                     + $"Correct the member {member.Id:x}.");
             }
 

@@ -24,7 +24,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, TimeProvider ti
     /// <summary>A node that has found no leader after this time is not starting but cut off, and callers should go elsewhere.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(10);
 
-    private const string InboxFull = "this node's inbox is full";
+    private const string InboxFull = "this node's receive queue is full";
 
     // A write may wait for a full pipeline, for the opening of its session and for a superblock before its own batch is synced.
     private const int AllowedWriteTimes = 4;

@@ -141,7 +141,7 @@ internal class StoreGateway(
         else if (result is FailedResult { Error: StoreError.PrefixFull } full)
         {
             // In the audit, because the rest of the log names no keys.
-            audit.RecordRefusal(credentials, new Status(StatusCode.ResourceExhausted, full.Message), operation);
+            audit.RecordRefusal(credentials, new Status(StatusCode.ResourceExhausted, StoreErrorText.Of(full)), operation);
         }
 
         return result;
@@ -290,7 +290,7 @@ internal class StoreGateway(
             var ending = requests.Health?.State >= ClusterHealthState.ReadsOnly
                 ? ClientResponseKind.Unavailable
                 : ClientResponseKind.Overloaded;
-            return new(NotSent, ending, default, "earlier writes have reserved the store's free capacity");
+            return new(NotSent, ending, default, "writes in flight have reserved the store's free capacity");
         }
 
         return await requests.SendAsync(operation, kind, LeftOf(deadline, start), requester, cancellationToken);
@@ -337,13 +337,14 @@ internal class StoreGateway(
     private TimeSpan LeftOf(TimeSpan deadline, long start) =>
         TimeSpan.FromMilliseconds(Math.Max(1, (deadline - timeProvider.GetElapsedTime(start)).TotalMilliseconds));
 
-    private Status StatusOf(FailedResult failed) => CallerStatus.Find(failed) ?? conventions.FailureStatus(failed);
+    private Status StatusOf(FailedResult failed) =>
+        CallerStatus.Find(failed) ?? conventions.FailureStatus(failed with { Message = StoreErrorText.Of(failed) });
 
     private RpcException ToException(FailedResult failed) => failed.Error switch
     {
         StoreError.QuotaExceeded => ToException(StatusOf(failed), failed.Message),
         StoreError.Corrupt => ToException(StatusOf(failed), HealthEvaluator.CorruptSentence),
-        StoreError.PrefixFull => new(StatusOf(failed), new Metadata { { GrpcHeaders.RefusalTrailer, failed.Message } }),
+        StoreError.PrefixFull => new(StatusOf(failed), new Metadata { { GrpcHeaders.RefusalTrailer, StoreErrorText.Of(failed) } }),
         _ => new(StatusOf(failed)),
     };
 

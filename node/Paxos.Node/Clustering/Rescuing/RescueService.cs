@@ -42,7 +42,7 @@ internal sealed class RescueService(
         var nodes = await Task.WhenAll(holders.Select(
             async name => new Inspection(name, learners.Contains(name), await TryInspectAsync(name, context.CancellationToken))));
         return RescuePlanner.Plan(nodes) ?? throw Refusal(
-            $"{status.Current.Name} reaches no acceptor or learner that belongs to a cluster. Start all nodes whose disks are left, or "
+            $"{status.Current.Name} reaches no acceptor or learner that belongs to a cluster. Start all nodes with intact disks, or "
             + "give a learner's peer port as --endpoints.");
     }
 
@@ -182,7 +182,7 @@ internal sealed class RescueService(
         catch (PeerRefusedException refusal) when (!refusal.IsOtherNode)
         {
             // Expired certificates look like a lost quorum, and a rescue would give up the votes on healthy disks.
-            throw Refusal($"{name} may not be lost. Correct the certificates, or stop that process. {refusal.Status.Detail}");
+            throw Refusal($"{name} may still be running. Correct the certificates, or stop that process. {refusal.Status.Detail}");
         }
         catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
         {

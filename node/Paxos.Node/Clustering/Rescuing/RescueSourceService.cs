@@ -20,7 +20,7 @@ internal sealed class RescueSourceService(RoleReader reader) : RescueSource.Resc
         if (votes is not null)
         {
             response.Votes = Encode(await votes.WaitAsync(context.CancellationToken) ?? throw new RpcException(
-                new Status(StatusCode.ResourceExhausted, "Too many requests wait for this acceptor's journal. Try again.")));
+                new Status(StatusCode.ResourceExhausted, "Too many reads of this acceptor's journal are pending. Try again.")));
         }
 
         return response;

@@ -7,7 +7,7 @@ namespace Paxos.Node.FlowControl.Admission;
 /// <summary>Waits for a request's body to arrive in the web server's pipe, without consuming it.</summary>
 internal sealed class ArrivingBody(PipeReader body)
 {
-    /// <summary>Whether a message of gRPC is compressed, and its length.</summary>
+    /// <summary>The size of a gRPC message's prefix: the compression flag and the length.</summary>
     public const int PrefixBytes = 5;
 
     private long examined;
@@ -45,7 +45,7 @@ internal sealed class ArrivingBody(PipeReader body)
             }
         }
 
-        // A tick that found no read must not cancel the handler's.
+        // Clears a cancellation that hit no pending read, or it would cancel the handler's first read.
         if (tick.IsCancellationRequested && body.TryRead(out var last))
         {
             body.AdvanceTo(last.Buffer.Start, last.Buffer.GetPosition(examined));
@@ -54,7 +54,7 @@ internal sealed class ArrivingBody(PipeReader body)
         return isOver && SmallBytes is not null;
     }
 
-    /// <summary>Waits until so many bytes are there, or the body has ended.</summary>
+    /// <summary>Waits until <paramref name="length"/> bytes have arrived, or the body has ended.</summary>
     /// <returns>Whether it has ended.</returns>
     /// <exception cref="Grpc.Core.RpcException">The caller is too slow.</exception>
     public async Task<bool> FillAsync(long length, ReceiveDeadline clock)

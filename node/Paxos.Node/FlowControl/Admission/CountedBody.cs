@@ -7,7 +7,7 @@ namespace Paxos.Node.FlowControl.Admission;
 
 /// <summary>Reads the requests of a stream, such as a watch, and charges partly received messages to the request budget.</summary>
 /// <param name="isOpenEnded">
-/// Whether callers usually end the stream by cancelling it. That reads as its end then, so that no exception passes through all its layers.
+/// Whether callers usually close the stream by cancelling it. A cancellation then reads as end of stream, because exceptions are slow.
 /// </param>
 internal sealed class CountedBody(
     HttpContext http, bool isOpenEnded, CallReservation reservation, RequestBudget budget, TimeProvider timeProvider)

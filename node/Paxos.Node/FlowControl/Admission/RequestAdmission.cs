@@ -91,7 +91,7 @@ internal sealed class RequestAdmission(RequestBudget budget, SlowCallLog slowCal
         _ => RequestClass.Bulk,
     };
 
-    // One timer serves all requests that begin within its time. Threads that race here make one more.
+    // One timer is shared by all requests that start in its interval. A race only creates an extra timer.
     private CancellationToken NextTick() =>
         tick.IsCancellationRequested ? tick = new CancellationTokenSource(ReceiveDeadline.CheckInterval, timeProvider).Token : tick;
 

@@ -5,7 +5,7 @@ using Paxos.Protocol.FlowControl;
 
 namespace Paxos.Node.FlowControl.Admission;
 
-/// <summary>What one call holds of the <see cref="RequestBudget"/>, whose lock guards it.</summary>
+/// <summary>One call's reservation in the <see cref="RequestBudget"/>. The budget's lock guards it.</summary>
 internal sealed class CallReservation(RequestBudget budget, CallerConnection connection, RequestClass requestClass)
     : RequestReservation(requestClass), IDisposable
 {
@@ -31,8 +31,8 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
     public static readonly Status TooManyRequests = new(StatusCode.ResourceExhausted, "etcdserver: too many requests");
 
     /// <summary>
-    /// Large requests of one connection that wait. The web server opens a connection's window when half of it is read, so more unread
-    /// bytes would stop the requests that have a reservation.
+    /// The most queued large requests per connection. The web server reopens a connection's HTTP/2 window when half of it is read, so more
+    /// unread bytes would block the requests that have a reservation.
     /// </summary>
     public const int UnreadMax = (NodePorts.ConnectionWindowBytes / 2 / NodePorts.CallWindowBytes) - 2;
 
@@ -77,7 +77,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Sets the bytes that a call holds without waiting for them.</summary>
+    /// <summary>Resizes a call's reservation, without waiting for memory.</summary>
     /// <exception cref="RpcException">There is no memory.</exception>
     public void Resize(CallReservation reservation, long bytes)
     {
@@ -136,7 +136,7 @@ internal sealed class RequestBudget(long bytesMax, TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Gives back all that a call holds.</summary>
+    /// <summary>Releases a call's reservation.</summary>
     public void Leave(CallReservation reservation)
     {
         lock (gate)

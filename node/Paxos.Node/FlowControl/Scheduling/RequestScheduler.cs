@@ -45,10 +45,10 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
 
     private TimeSpan Now => timeProvider.GetElapsedTime(startedAt);
 
-    /// <param name="isNodeFull">Whether only the reserved places are left.</param>
+    /// <param name="isNodeFull">Whether only the capacity reserved for urgent requests is left.</param>
     public Arrival Add(ScheduledRequest added, bool isNodeFull)
     {
-        // Watches wait for changes, not for the node.
+        // Watches are long polls, so they bypass the queue.
         var kind = added.Request.Kind;
         var (connection, _, given) = added.Requester;
         if (kind > RequestKind.SerializableRead)

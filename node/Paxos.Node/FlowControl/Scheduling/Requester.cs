@@ -40,7 +40,7 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
             RequestClass.Liveness,
         DeleteRangeOperation or CompactOperation or AlarmOperation => RequestClass.Cleanup,
 
-        // Kubernetes deletes by a transaction that reads the key otherwise.
+        // Kubernetes deletes with a transaction whose failure branch reads the key.
         TransactionOperation { Then: [DeleteRangeOperation], Else: [] or [RangeOperation] } => RequestClass.Cleanup,
         _ => RequestClass.Bulk,
     };

@@ -24,7 +24,7 @@ internal sealed class AdminService(INodeStatusSource status, LeadershipTransfer 
         {
             throw Rejection(
                 StatusCode.FailedPrecondition,
-                $"{status.Current.Name} does not lead. The leader is {status.Current.Leader ?? "not known"}.");
+                $"{status.Current.Name} is not the leader. The leader is {status.Current.Leader ?? "not known"}.");
         }
 
         var target = await leadership.TransferAsync(request.Target, request.Pin, context.CancellationToken);

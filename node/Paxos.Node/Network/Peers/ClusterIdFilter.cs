@@ -30,5 +30,5 @@ internal sealed class ClusterIdFilter
 
     public FrameException Rejection(Frame frame) => new(
         StatusCode.FailedPrecondition,
-        $"This node belongs to cluster {Volatile.Read(ref own):x16}. The frame of '{frame.Sender}' is of cluster {frame.ClusterId:x16}.");
+        $"This node belongs to cluster {Volatile.Read(ref own):x16}. Sender '{frame.Sender}' belongs to cluster {frame.ClusterId:x16}.");
 }

@@ -331,7 +331,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     private partial void LogRefused(string peer, string reason, long suppressed);
 
     [LoggerMessage(
-        2004, LogLevel.Warning, "{Peer} at {Address} refuses this node's frames with {Status}: {Detail} ({Suppressed} more not logged.)")]
+        2004, LogLevel.Warning, "{Peer} at {Address} rejects this node's messages with {Status}: {Detail} ({Suppressed} more not logged.)")]
     private partial void LogRejected(string peer, string address, StatusCode status, string detail, long suppressed);
 
     /// <param name="Shown">This node's certificate at that time.</param>

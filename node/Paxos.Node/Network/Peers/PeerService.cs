@@ -172,7 +172,7 @@ internal sealed partial class PeerService(
         {
             throw new FrameException(
                 StatusCode.FailedPrecondition,
-                $"An address that should lead to another node leads to '{self.Name}' itself, at {self.PeerAddress}.");
+                $"Another node's address points to '{self.Name}' itself, at {self.PeerAddress}.");
         }
 
         // Its cluster looks for another node at this address, which that node had before.
@@ -204,10 +204,10 @@ internal sealed partial class PeerService(
         }
     }
 
-    [LoggerMessage(2101, LogLevel.Warning, "Refused a frame of {Sender} from {Peer}: {Reason} ({Suppressed} more not logged.)")]
+    [LoggerMessage(2101, LogLevel.Warning, "Rejected messages of {Sender} from {Peer}: {Reason} ({Suppressed} more not logged.)")]
     private partial void LogRejected(string sender, string peer, string reason, long suppressed);
 
     [LoggerMessage(
-        2102, LogLevel.Warning, "The inbox is full: {Count} messages of {Sender} were lost. ({Suppressed} more not logged.)")]
+        2102, LogLevel.Warning, "The receive queue is full: dropped {Count} messages from {Sender}. ({Suppressed} more not logged.)")]
     private partial void LogOverflow(int count, string sender, long suppressed);
 }

@@ -40,7 +40,7 @@ internal sealed class SenderCheck(RemoteIdentity caller, string cluster, string 
 
     private FrameException Refuse(string claim)
     {
-        var sentence = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. The frame claims to be from {claim}. "
+        var sentence = $"The certificate of {from} has {NodeUri.Describe(caller.Uris)}. The message claims to be from {claim}. "
             + "Give each node a certificate with its own name and roles.";
         audit.Refuse(caller.Subject ?? from, from, $"frame of {claim}", sentence);
         return new FrameException(StatusCode.PermissionDenied, AuditLog.Escape(sentence));

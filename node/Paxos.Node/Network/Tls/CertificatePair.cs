@@ -72,7 +72,7 @@ internal sealed class CertificatePair(
             }
 
             throw new TlsFileException($"{key.File} is not the RSA or ECDSA key of '{leaf.Subject}', the first certificate in {File}. "
-                + "Give the two files that were made together.");
+                + "Use a matching certificate and key.");
         }
     }
 }

@@ -59,6 +59,6 @@ internal sealed class FileContent(SettingFile file, byte[] bytes, string? failur
         var begun = text.AsSpan().Count("-----BEGIN CERTIFICATE-----");
         return begun > 0 && begun == certificates.Count
             ? certificates
-            : throw new TlsFileException($"{file} must have {Expected}. {(begun == 0 ? "It has none" : "One is cut off or damaged")}.");
+            : throw new TlsFileException($"{file} must have {Expected}. {(begun == 0 ? "It has none" : "One is truncated or damaged")}.");
     }
 }

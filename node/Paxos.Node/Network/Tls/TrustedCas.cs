@@ -47,12 +47,12 @@ internal sealed class TrustedCas(SettingFile file, RevocationList? revoked) : Wa
                 RefusalReason.Untrusted,
                 $"{name} is issued by '{leaf.Issuer}', and not signed by a CA of {File.Setting}"
                 + $"{(chain.Faults == X509ChainStatusFlags.PartialChain ? "" : $" ({chain.Faults})")}. "
-                + "Use one that is, with its intermediates, or add its CA to that file.");
+                + "Use a trusted certificate with its intermediates, or add its CA to that file.");
         }
 
         if (chain.Faults.HasFlag(X509ChainStatusFlags.NotValidForUsage))
         {
-            return new TlsRefusal(RefusalReason.Usage, $"{name} lacks the extended key usage {usage.FriendlyName}. Issue it with that.");
+            return new TlsRefusal(RefusalReason.Usage, $"{name} lacks the extended key usage {usage.FriendlyName}. Reissue it.");
         }
 
         return FindRevoked(chain.Certificates.Select(CertificateId.Of)) ?? (now is null ? null : chain.Certificates

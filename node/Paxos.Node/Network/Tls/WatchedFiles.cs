@@ -76,7 +76,7 @@ internal abstract class WatchedFiles(IReadOnlyList<SettingFile> files)
         }
         catch (Exception failure) when (failure is CryptographicException or AsnContentException or NotSupportedException)
         {
-            throw new TlsFileException($"{File} is damaged, or of another kind. Replace it. ({failure.Message})");
+            throw new TlsFileException($"{File} is damaged, or has the wrong format. Replace it. ({failure.Message})");
         }
     }
 }

@@ -22,13 +22,13 @@ internal static class EtcdMetrics
         WritePeers(text, status, meters.Peers);
         if (status.Acceptor is not null)
         {
-            text.Histogram("etcd_disk_wal_fsync_duration_seconds", "Writing and syncing a group of votes.").Samples(meters.AcceptorWrites);
+            text.Histogram("etcd_disk_wal_fsync_duration_seconds", "Journal write and fsync latency.").Samples(meters.AcceptorWrites);
         }
 
         if (status.Learner is { } learner)
         {
             WriteStore(text, learner, learner.Operations);
-            text.Histogram("etcd_disk_backend_commit_duration_seconds", "Writing applied batches to the learner's log, without a sync.")
+            text.Histogram("etcd_disk_backend_commit_duration_seconds", "Latency of a write to the learner's log, without fsync.")
                 .Samples(meters.LearnerWrites);
         }
 
@@ -43,14 +43,14 @@ internal static class EtcdMetrics
 
     private static void WriteServer(PrometheusText text, NodeStatus status, NodeMeters meters)
     {
-        text.Gauge("etcd_server_version", "The version of etcd whose API this is.").Sample(1, ("server_version", EtcdVersion.Server));
-        text.Gauge("etcd_cluster_version", "Its major and minor version.").Sample(1, ("cluster_version", EtcdVersion.Minor));
+        text.Gauge("etcd_server_version", "The etcd API version that is served.").Sample(1, ("server_version", EtcdVersion.Server));
+        text.Gauge("etcd_cluster_version", "The major and minor etcd API version.").Sample(1, ("cluster_version", EtcdVersion.Minor));
         text.Gauge("etcd_server_id", "The member's id.").Sample(1, ("server_id", $"{status.MemberIdOf(status.Name):x}"));
         text.Gauge("etcd_server_has_leader", "1 while this node knows a leader.", status.Leader is null ? 0 : 1);
         text.Gauge("etcd_server_is_leader", "1 while this node leads.", status.Leader == status.Name ? 1 : 0);
         text.Gauge("etcd_server_is_learner", "1 while this member waits for its promotion.", status.AwaitsPromotion ? 1 : 0);
         text.Counter("etcd_server_leader_changes_seen_total", "Leader changes that this node has seen.", meters.LeaderChanges.Value);
-        text.Gauge("etcd_server_proposals_committed_total", "Slots known to be chosen; each holds a batch.", status.ChosenSlot);
+        text.Gauge("etcd_server_proposals_committed_total", "Committed log slots; each holds a batch.", status.ChosenSlot);
         text.Gauge("etcd_server_proposals_applied_total", "Slots known to be applied.", status.AppliedSlot);
         text.Gauge(
             "etcd_server_quota_backend_bytes",
@@ -61,7 +61,7 @@ internal static class EtcdMetrics
     private static void WriteStore(PrometheusText text, LearnerStatus learner, OperationCounts operations)
     {
         text.Gauge("etcd_mvcc_db_total_size_in_bytes", "Bytes of the store, as the quota counts them.", learner.StoreBytes);
-        text.Gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "The same, because the store does not fragment.", learner.StoreBytes);
+        text.Gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Equals the total size: the store does not fragment.", learner.StoreBytes);
         text.Gauge("etcd_debugging_mvcc_keys_total", "Keys at the newest revision.", learner.Keys);
         text.Gauge("etcd_debugging_mvcc_current_revision", "The store's revision.", learner.Revision);
         text.Gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction.", learner.CompactRevision);
@@ -116,7 +116,7 @@ internal static class EtcdMetrics
             }
         }
 
-        text.Histogram("grpc_server_handling_seconds", "How long those calls took.");
+        text.Histogram("grpc_server_handling_seconds", "Latency of calls of etcd's API.");
         foreach (var call in calls.Where(call => call.Started.Value > 0))
         {
             text.Samples(call.Durations, LabelsOf(call.Method));

@@ -38,12 +38,12 @@ internal static class MetricsPage
             ("roles", string.Join(',', status.Roles)),
             ("version", status.Version),
             ("cluster_id", status.ClusterId));
-        text.Gauge("paxos_ready", "1 when the node can do its role's work.", Flag(status.Ready));
+        text.Gauge("paxos_ready", "1 when the node is ready.", Flag(status.Ready));
         text.Gauge("paxos_condition", "1 for the condition that the node is in, 0 for all others.")
             .StateSet("condition", Enum.GetValues<NodeCondition>(), status.Condition);
         text.Gauge("paxos_service_state", "1 for the cluster's service state as this node evaluates it, 0 for the others.")
             .StateSet("state", Enum.GetValues<ClusterHealthState>(), status.Service.State);
-        text.Gauge("paxos_service_may_fail", "How many nodes of any kind may fail at once.", status.Service.MayFail);
+        text.Gauge("paxos_service_may_fail", "How many node failures the cluster tolerates.", status.Service.MayFail);
         text.Gauge("paxos_write_limit", "1 for the limit that refuses writes, with the node that has it; None while they are accepted.");
         foreach (var limit in Enum.GetValues<LimitKind>())
         {
@@ -63,14 +63,14 @@ internal static class MetricsPage
             "paxos_clock_offset_seconds",
             "How far this node's clock is ahead of the median of all; 0 within half a second.",
             Seconds(status.ClockOffsetMilliseconds));
-        text.Gauge("paxos_epoch", "The epoch of the configuration.", status.Epoch);
+        text.Gauge("paxos_epoch", "The version of the set of acceptors.", status.Epoch);
         text.Gauge("paxos_acceptors", "The number of acceptors in the configuration.", status.Acceptors.Count);
         text.Gauge(
             "paxos_acceptors_changing",
             "1 on the leader while a change of the acceptors is not complete.",
             Flag(status.Proposer?.ChangesAcceptors == true));
         text.Gauge("paxos_ballot_round", "The round of the highest ballot known.", NodeStatus.RoundOf(status.Ballot));
-        text.Gauge("paxos_chosen_slot", "The last slot up to which all are known to be chosen.", status.ChosenSlot);
+        text.Gauge("paxos_chosen_slot", "The commit index: all slots up to it are chosen.", status.ChosenSlot);
         text.Gauge("paxos_applied_slot", "The last slot known to be applied.", status.AppliedSlot);
     }
 
@@ -125,7 +125,7 @@ internal static class MetricsPage
             text.Gauge("paxos_acceptor_disk_full_in_seconds", "Estimated time until the disk is full, while trimming is blocked.", left);
         }
 
-        text.Counter("paxos_acceptor_journal_groups_total", "Groups written, one fsync each.", acceptor.JournalGroups);
+        text.Counter("paxos_acceptor_journal_groups_total", "Group commits, one fsync each.", acceptor.JournalGroups);
         text.Gauge("paxos_acceptor_fsync_last_seconds", "How long the newest fsync took.", Seconds(acceptor.FsyncLastMs));
         text.Gauge(
             "paxos_acceptor_fsync_under_way_seconds",
@@ -145,11 +145,11 @@ internal static class MetricsPage
             "1 while the recovery point (RPO) is within twice the archive interval.", Flag(archive.Healthy));
         text.Gauge("paxos_archive_uploads", "1 on the learner that uploads.", Flag(archive.Uploads));
         text.Gauge("paxos_archive_slot", "The slot up to which the archive has every write.", archive.ArchivedSlot);
-        text.Gauge("paxos_archive_lag_seconds", "The age of the oldest slot that it lacks.", Seconds(archive.LagMilliseconds));
+        text.Gauge("paxos_archive_lag_seconds", "The age of the oldest unarchived write.", Seconds(archive.LagMilliseconds));
         text.Gauge("paxos_archive_backup_time_seconds", "The date of the newest backup; 0 without one.", UnixTime(archive.BackupAt));
-        text.Gauge("paxos_archive_verified_time_seconds", "When it was last verified; 0 if never.", UnixTime(archive.VerifiedAt));
+        text.Gauge("paxos_archive_verified_time_seconds", "The last verification's time; 0 if never.", UnixTime(archive.VerifiedAt));
         text.Gauge("paxos_archive_damaged", "1 while the newest state needs an object that is damaged or missing.", Flag(archive.Damaged));
-        text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or came to no result.", Flag(archive.IsVerificationMissing));
+        text.Gauge("paxos_archive_unverified", "1 if a verification is overdue or did not complete.", Flag(archive.IsVerificationMissing));
         text.Counter("paxos_archive_uploaded_bytes_total", "Bytes that this learner has uploaded.", archive.UploadedBytes);
         text.Counter("paxos_archive_gaps_total", "Gaps, damage and new timelines that this learner has encountered.", archive.Gaps);
 
@@ -166,9 +166,9 @@ internal static class MetricsPage
         text.Gauge("paxos_learner_applied_slot", "The last slot that it applied.", learner.AppliedTo);
         text.Gauge("paxos_learner_chosen_slot", "The last slot that it knows to be chosen.", learner.ChosenTo);
         text.Gauge("paxos_learner_revision", "The store's revision.", learner.Revision);
-        text.Gauge("paxos_learner_compact_revision", "The revision up to which old versions are gone.", learner.CompactRevision);
+        text.Gauge("paxos_learner_compact_revision", "The revision of the last compaction.", learner.CompactRevision);
         text.Gauge("paxos_learner_keys", "Keys at the newest revision.", learner.Keys);
-        text.Gauge("paxos_learner_sessions", "Client sessions that the replicated state remembers.", learner.Sessions);
+        text.Gauge("paxos_learner_sessions", "Client sessions in the replicated state.", learner.Sessions);
         text.Gauge(
             "paxos_learner_lease_overdue_seconds",
             "How long a lease's expiry is overdue by the learner's clock while cluster time is stalled.",
@@ -187,7 +187,7 @@ internal static class MetricsPage
     {
         text.Gauge("paxos_learner_value_bytes", "Bytes of separated values, which are stored in value files.", values.Bytes);
         text.Gauge("paxos_learner_value_cached_bytes", "Bytes of separated values that are cached in memory.", values.CachedBytes);
-        text.Gauge("paxos_learner_value_file_bytes", "Bytes of its value files, with dead values.", values.Files.FileBytes);
+        text.Gauge("paxos_learner_value_file_bytes", "Bytes of its value files, including garbage.", values.Files.FileBytes);
         text.Gauge("paxos_learner_values_missing", "Values that are damaged, or have not come from another learner yet.", values.Missing);
         text.Gauge(
             "paxos_learner_values_lost", "Missing values that no running learner has.", values.Files.AreMissingLost ? values.Missing : 0);
@@ -251,8 +251,8 @@ internal static class MetricsPage
         WritePairs("paxos_certificate_start_timestamp_seconds",
             "When the certificate became valid.", pair => pair.NotBefore.ToUnixTimeSeconds());
         WritePairs("paxos_certificate_end_timestamp_seconds", "When the certificate expires.", pair => pair.NotAfter.ToUnixTimeSeconds());
-        WritePairs("paxos_certificate_refused", "1 while a changed file is not in use.", pair => Flag(pair.Refused is not null));
-        text.Gauge("paxos_connections", "Open connections, with those dialled to other nodes.");
+        WritePairs("paxos_certificate_refused", "1 while a changed file fails to load.", pair => Flag(pair.Refused is not null));
+        text.Gauge("paxos_connections", "Open connections, including outgoing ones to other nodes.");
         foreach (var (port, plain) in tls.PlainConnections)
         {
             text.Sample(plain, ("port", port), ("tls", "no")).Sample(tls.TlsConnections[port], ("port", port), ("tls", "yes"));
@@ -267,7 +267,7 @@ internal static class MetricsPage
 
     private static void WriteTelemetry(PrometheusText text, LogRing logs, EventCounters events)
     {
-        text.Counter("paxos_events_total", "What the protocol reported, by type.");
+        text.Counter("paxos_events_total", "Protocol events, by type.");
         foreach (var count in events.Read())
         {
             text.Sample(count.Count, ("event", count.Name), ("level", count.Level.ToString()));
@@ -292,7 +292,7 @@ internal static class MetricsPage
         text.Gauge("paxos_memory_limit_bytes", "Memory that the process may take; the label says what sets it.")
             .Sample(memory.LimitBytes, ("source", memory.Source.ToString()));
         text.Gauge("paxos_memory_heap_limit_bytes", "The part of the memory limit for the managed heap.", memory.HeapLimitBytes);
-        text.Gauge("paxos_memory_heap_bytes", "What the heap held after the last full collection.", memory.HeapBytes);
+        text.Gauge("paxos_memory_heap_bytes", "Heap size after the last full garbage collection.", memory.HeapBytes);
         if (memory.Callers is { } callers)
         {
             text.Gauge("paxos_memory_caller_bytes", "Memory charged to client connections, streams and watches.", callers.Bytes);
@@ -302,7 +302,7 @@ internal static class MetricsPage
 
         if (status.Learner is not null)
         {
-            text.Gauge("paxos_learner_store_room_bytes", "How large a store its memory holds.", memory.StoreRoomBytes);
+            text.Gauge("paxos_learner_store_room_bytes", "The largest store that fits in memory.", memory.StoreRoomBytes);
         }
 
         if (status.Client is not null)

@@ -142,7 +142,7 @@ internal sealed class WebEndpoints
             await WriteErrorAsync(
                 context,
                 StatusCodes.Status503ServiceUnavailable,
-                $"This node serves at most {logs.SubscriptionsMax} log streams at a time, and as many are open. "
+                $"This node serves at most {logs.SubscriptionsMax} log streams at a time, and all are in use. "
                     + "Close one, or read /logs.");
             return;
         }
@@ -168,7 +168,7 @@ internal sealed class WebEndpoints
                 StatusCodes.Status503ServiceUnavailable,
                 PageGuard.IsAnonymous(context)
                     ? "stuck"
-                    : $"The node's loop must report every {(long)options.ReportAgeMax.TotalSeconds} s. "
+                    : $"The event loop must report every {(long)options.ReportAgeMax.TotalSeconds} s. "
                         + $"Its last report is {(long)age.TotalSeconds} s old.");
     }
 

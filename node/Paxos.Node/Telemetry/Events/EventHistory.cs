@@ -56,7 +56,7 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
                 Add($"epoch {next.Epoch}", $"the acceptors are {names}", isUnique: true);
                 break;
             case SnapshotReady { IsFetched: true }:
-                Add($"snapshot {node}", $"{node} caught up by a snapshot");
+                Add($"snapshot {node}", $"{node} caught up from a snapshot");
                 break;
             default:
                 if (DescribeFault(roleEvent) is { } text)

@@ -35,13 +35,13 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             Critical, 1007, "{Role}: belongs to cluster {Expected:x16}, and {From} belongs to cluster {Found:x16}. It is refused.",
             role, wrong.Expected, wrong.From, wrong.Found),
         ForeignFrameDropped frame => new(
-            Warning, 1008, "{Role}: dropped a frame of {From} from cluster {ClusterId:x16}, epoch {Epoch}. ({Suppressed} more not logged.)",
+            Warning, 1008, "{Role}: dropped data from {From} of cluster {ClusterId:x16}, epoch {Epoch}. ({Suppressed} more not logged.)",
             role, frame.From, frame.ClusterId, frame.Epoch),
         ForbiddenMessageDropped dropped => new(
-            Warning, 1012, "{Role}: dropped {Kind} of {From}, whose role never sends that message. ({Suppressed} more not logged.)",
+            Warning, 1012, "{Role}: dropped {Kind} from {From}, whose role never sends that message. ({Suppressed} more not logged.)",
             role, dropped.Kind, dropped.From),
         AcceptorChangeProposed change => new(
-            Information, 1009, "{Role}: proposes the acceptors {Configuration}, because {Why}.", role, change.Next, change.Reason),
+            Information, 1009, "{Role}: proposing new acceptors {Configuration}, because {Why}.", role, change.Next, change.Reason),
         ConfigurationLearned learned => new(Information, 1010, "{Role}: the acceptors are {Configuration}.", role, learned.Configuration),
         AcceptorChangeCompleted change => new(
             Information, 1011, "{Role}: the change to {Configuration} is complete; no other disk is needed.", role, change.Configuration),
@@ -51,7 +51,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     private static EventMessage? ForValues(NodeId role, Event roleEvent) => roleEvent switch
     {
         ValuesGoApart apart => new(
-            Information, 1601, "{Role}: moves {Count} large values, {Mebibytes} MiB, into value files, which only 0.5.0 and later read.",
+            Information, 1601, "{Role}: moving {Count} large values, {Mebibytes} MiB, into value files, which only 0.5.0 and later read.",
             role, apart.Count, apart.Bytes >> 20),
         ValuesDamaged damaged => new(
             Warning, 1602,
@@ -71,11 +71,11 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     private static EventMessage? ForElection(NodeId role, Event roleEvent) => roleEvent switch
     {
         PreElectionStarted started => new(
-            Debug, 1101, "{Role}: starts a pre-vote: {Why}.", role, started.Reason),
+            Debug, 1101, "{Role}: starting a pre-vote: {Why}.", role, started.Reason),
         PrepareStarted prepare => new(
-            Debug, 1102, "{Role}: prepares ballot {Ballot} from slot {From}.", role, prepare.Ballot, prepare.From),
+            Debug, 1102, "{Role}: starting an election with ballot {Ballot} from slot {From}.", role, prepare.Ballot, prepare.From),
         PrepareWaits waits => new(
-            Warning, 1103, "{Role}: ballot {Ballot} waits: too few undamaged promises cover slot {Slot}.", role, waits.Ballot, waits.Slot),
+            Warning, 1103, "{Role}: election {Ballot} stalls: too few intact copies of slot {Slot}.", role, waits.Ballot, waits.Slot),
         LeadershipWon won => new(
             Information, 1104,
             "{Role}: leads at ballot {Ballot}, base slot {Base}, recovered to {RecoveredTo}, after {ElectionMilliseconds} ms.",
@@ -105,9 +105,9 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         VotesDamaged damaged => new(
             Warning, 1210, "{Role}: {Count} of the slots {Slots} are damaged on its disk. Repairing them from learners; check the disk.",
             role, damaged.Count, damaged.Slots),
-        VotesNotRead failed => new(Warning, 1211, "{Role}: cannot read its votes just now, and tries again: {Reason}", role, failed.Reason),
+        VotesNotRead failed => new(Warning, 1211, "{Role}: cannot read its journal; retrying: {Reason}", role, failed.Reason),
         CatchUpStarted started => new(
-            Debug, 1202, "{Role}: misses slots {Slots} and requests them from {Source}.", role, started.Slots, started.Source),
+            Debug, 1202, "{Role}: fetching the missing slots {Slots} from {Source}.", role, started.Slots, started.Source),
         CaughtUp caught => new(Debug, 1203, "{Role}: has caught up to slot {AppliedTo}.", role, caught.AppliedTo),
         LearnerHashMismatch mismatch => new(
             Warning, 1204,
@@ -117,7 +117,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         SessionLost lost => new(Warning, 1205, "{Role}: session {Session} {Change}.", role, lost.Session, "has expired"),
         LearnerChosen chosen => new(
             Information, 1206, "{Role}: reads from learner {Learner} from now on. ({Untold} more not logged.)", role, chosen.Learner),
-        LeaderFound found => new(Information, 1207, "{Role}: sends its commands to {Leader}.", role, found.Leader),
+        LeaderFound found => new(Information, 1207, "{Role}: forwarding writes to the leader {Leader}.", role, found.Leader),
         _ => null,
     };
 
@@ -125,19 +125,19 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     {
         MemberJoined joined => new(
             Information, 1301, "Member {Name} ({Roles}) joined at {Address}.", joined.Name, joined.Roles, joined.PeerAddress),
-        MemberSuspected member => new(Information, 1302, "Member {Name} is suspected by {Accuser}.", member.Name, member.Accuser),
+        MemberSuspected member => new(Information, 1302, "Member {Name} may be down, reports {Accuser}.", member.Name, member.Accuser),
         MemberCleared member => new(
             Information, 1303, "Member {Name} refuted the suspicion at incarnation {Incarnation}.", member.Name, member.IncarnationNumber),
         MemberDied died => new(Warning, 1304, "Member {Name} was declared dead by {Accuser}.", died.Name, died.Accuser),
         MemberReturned member => new(
             Information, 1305, "Member {Name} is back at incarnation {Incarnation}.", member.Name, member.IncarnationNumber),
         MemberRestarted member => new(
-            Information, 1306, "Member {Name} was started again as {BootNonce:x}.", member.Name, member.IncarnationId),
+            Information, 1306, "Member {Name} restarted with incarnation id {BootNonce:x}.", member.Name, member.IncarnationId),
         MemberLeft left => new(Information, 1307, "Member {Name} left.", left.Name),
         MemberForgotten member => new(Information, 1308,
             "Member {Name} has been gone for a long time and was dropped from the member list.", member.Name),
         SelfRefuted refuted => new(
-            Debug, 1309, "Refuted that this node is {Claimed}, as {Accuser} said, at incarnation {Incarnation}.",
+            Debug, 1309, "This node was reported as {Claimed} by {Accuser}, and refuted that at incarnation {Incarnation}.",
             refuted.ClaimedState, refuted.Accuser, refuted.IncarnationNumber),
         NameConflict conflict => new(
             Critical, 1310, "Two nodes are named {Name}: at {Elder} and, younger, at {Younger}. Stop or rename one of them.",
@@ -147,9 +147,9 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
 
     private static EventMessage? ForSnapshot(NodeId role, Event roleEvent) => roleEvent switch
     {
-        VotesTrimmed trimmed => new(Information, 1401, "{Role}: deleted its votes up to slot {Slot}.", role, trimmed.TrimmedTo),
+        VotesTrimmed trimmed => new(Information, 1401, "{Role}: trimmed its journal up to slot {Slot}.", role, trimmed.TrimmedTo),
         TrimRefused trim => new(
-            Warning, 1402, "{Role}: {From} requested to delete votes up to slot {TrimTo}, beyond the watermark {ChosenTo}. It keeps them.",
+            Warning, 1402, "{Role}: {From} requested to delete votes up to slot {TrimTo}, past the commit index {ChosenTo}. It keeps them.",
             role, trim.From, trim.TrimTo, trim.ChosenTo),
         TrimBlocked { WaitsFor.Length: > 0 } blocked => new(
             Warning, 1403, "{Role}: trim blocked by {WaitsFor}: acceptors keep every vote after slot {TrimTo}, and their disks fill until "
@@ -161,13 +161,13 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
                 + "{Copies} of {Wanted} learners hold. Make a backup, and start the missing learner.",
             role, trim.TrimTo, trim.Copies, trim.Wanted),
         SnapshotReady ready => new(
-            Information, 1405, "{Role}: holds the snapshot {Snapshot} durably, {Chunks} chunks, {How}.",
+            Information, 1405, "{Role}: saved the snapshot {Snapshot}, {Chunks} chunks, {How}.",
             role, ready.Snapshot, ready.Chunks, ready.IsFetched ? "fetched" : "made"),
         SnapshotFailed failed => new(
             Warning, 1406, "{Role}: could not write a snapshot of slot {Slot} and keeps the last good one: {Reason} It tries again.",
             role, failed.Slot, failed.Reason),
         SnapshotFetchStarted fetch => new(
-            Information, 1407, "{Role}: fetches the snapshot {Snapshot}, {Chunks} chunks, from {Source}.",
+            Information, 1407, "{Role}: fetching the snapshot {Snapshot}, {Chunks} chunks, from {Source}.",
             role, fetch.Snapshot, fetch.Chunks, fetch.Source),
         SnapshotRefused refused => new(
             Warning, 1408, "{Role}: refused a snapshot of {Source}: {Reason} It looks for another.", role, refused.Source, refused.Reason),

@@ -204,7 +204,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
 
         await mixed.UntilLoggedAsync(client, sentence);
         await mixed.UntilLoggedAsync(acceptor, "If it accepts TLS only, acceptor1 needs peer-cert-file");
-        await UntilPrintedAsync(mixed, $"may not be lost. Correct the certificates, or stop that process. {sentence}", "rescue", "plan");
+        await UntilPrintedAsync(mixed, $"be running. Correct the certificates, or stop that process. {sentence}", "rescue", "plan");
         await UntilPrintedAsync(mixed, $"No link: {sentence}", "nodes");
     }
 

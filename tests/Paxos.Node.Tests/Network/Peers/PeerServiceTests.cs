@@ -137,7 +137,7 @@ public sealed class PeerServiceTests
 
         Assert.Equal(StatusCode.FailedPrecondition, status.StatusCode);
         Assert.Equal(
-            "This node belongs to cluster 000000000000000a. The frame of 'p1' is of cluster 000000000000000b.", status.Detail);
+            "This node belongs to cluster 000000000000000a. Sender 'p1' belongs to cluster 000000000000000b.", status.Detail);
         Assert.Equal(0, port.Inbox.Count);
     }
 

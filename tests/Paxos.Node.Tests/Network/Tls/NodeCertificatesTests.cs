@@ -35,7 +35,7 @@ public sealed class NodeCertificatesTests : IDisposable
     [InlineData("server.key", "must have a private key in PEM")]
     [InlineData("server.crt", "must have certificates in PEM")]
     [InlineData("server.crt", "lacks the extended key usage serverAuth")]
-    [InlineData("clients.crt", "cut off or damaged")]
+    [InlineData("clients.crt", "truncated or damaged")]
     [InlineData("clients.crt", "at most 1048576 bytes")]
     [InlineData("clients.crl", "must have a CRL")]
     [InlineData("peer.crt", "paxos://paxos/client/n1. It has paxos://paxos/acceptor/n2")]

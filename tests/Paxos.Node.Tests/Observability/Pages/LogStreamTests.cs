@@ -102,7 +102,7 @@ public sealed class LogStreamTests : IDisposable
             Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
             Assert.Equal(TimeSpan.FromSeconds(5), refused.Headers.RetryAfter?.Delta);
             Assert.Equal(
-                "This node serves at most 1 log streams at a time, and as many are open. Close one, or read /logs.\n",
+                "This node serves at most 1 log streams at a time, and all are in use. Close one, or read /logs.\n",
                 await refused.Content.ReadAsStringAsync());
         }
 

@@ -162,7 +162,7 @@ public sealed class WebEndpointsTests
 
         clock.Advance(TimeSpan.FromSeconds(31));
         Assert.Equal(
-            "The node's loop must report every 30 s. Its last report is 31 s old.\n",
+            "The event loop must report every 30 s. Its last report is 31 s old.\n",
             (await GetAsync(host, "/healthz")).Body);
     }
 

@@ -83,7 +83,7 @@ public sealed class HealthEvaluatorTests
     [InlineData(
         "learner1",
         "StoreFull",
-        "serves reads only: the store is full (alarm NOSPACE); compact old revisions or delete keys, then end the alarm with "
+        "serves reads only: the store is full (alarm NOSPACE); compact old revisions or delete keys, then clear the alarm with "
             + "paxosctl alarm disarm")]
     [InlineData(
         "learner1",

@@ -13,8 +13,8 @@ internal readonly record struct Segment(ReadOnlyMemory<byte> Bytes, bool NeedsBa
 }
 
 /// <summary>
-/// Events as they are sent, made once for all streams. Long keys and values stay where they are, so a large event exists once however
-/// many callers are in the middle of it. The libraries' encoders would make a whole copy for each.
+/// Watch events in wire format, encoded once for all streams. Long keys and values are referenced, not copied, so a large event is in
+/// memory once however many watchers are receiving it. The libraries' encoders would copy it for each.
 /// </summary>
 internal sealed record EncodedEvents(Segment[] Segments)
 {
@@ -22,7 +22,7 @@ internal sealed record EncodedEvents(Segment[] Segments)
 
     public static EncodedEvents Of(EventBatch batch, bool isJson)
     {
-        // Streams that race here only do the work twice.
+        // No lock: at worst, two streams encode the same events.
         var forms = (EncodedEvents?[])(batch.Encoded ??= new EncodedEvents?[2]);
         return forms[isJson ? 1 : 0] ??= Of(batch.Changes, isJson);
     }
@@ -47,7 +47,7 @@ internal sealed record EncodedEvents(Segment[] Segments)
     }
 }
 
-/// <summary>Gathers the segments of some events, without an await in between.</summary>
+/// <summary>Collects the segments of encoded events. It must not be used across an await.</summary>
 internal sealed class SegmentBuilder(bool isJson)
 {
     private const int SpareBytesMax = 512 << 10;

@@ -3,7 +3,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>A change as an <c>Event</c> in the form of <see cref="JsonMessages"/>.</summary>
+/// <summary>Encodes a change as a JSON <c>Event</c>, in the same form as <see cref="JsonMessages"/>.</summary>
 internal static class JsonEvents
 {
     private const int DigitsMax = 20;
@@ -48,7 +48,7 @@ internal static class JsonEvents
         }
     }
 
-    // Every field is a string, so this also ends the one before.
+    // Every value is a JSON string, so this also writes the closing quote of the previous one.
     private static void BeginField(SegmentBuilder builder, ReadOnlySpan<byte> name)
     {
         builder.Write("\",\""u8);

@@ -1,18 +1,18 @@
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
 /// <summary>
-/// Bounds the large pieces of events in the web server's buffers, and paces the streams while there are many. Thousands that wrote at once
-/// would pass each step to the socket in lockstep, with more buffers than any pool keeps. May be used from any thread.
+/// Limits how many large chunks of watch events are in the web server's buffers, and paces the streams when there are many. Thousands of
+/// streams writing at once would need more buffers than the pools keep. Thread-safe.
 /// </summary>
 internal sealed class PieceBudget : IDisposable
 {
-    // Each is in the buffers of its stream, of TLS and of the socket, so together they take up to 6 MB.
+    // Each piece is buffered three times (stream, TLS and socket), so together they take up to 6 MB.
     private const int LargePiecesMax = 32;
 
     private readonly SemaphoreSlim turnstile = new(Environment.ProcessorCount);
     private int largePieces;
 
-    /// <summary>Waits until a stream may write its next piece. It never waits for another stream's caller.</summary>
+    /// <summary>Waits until a stream may write its next piece. A slow watcher never blocks another stream here.</summary>
     /// <returns>Whether the piece may be large; <see cref="ReleaseLarge"/> must follow then.</returns>
     public ValueTask<bool> AcquireAsync() => TryTake(LargePiecesMax / 4) ? new(true) : QueueAsync();
 
@@ -20,7 +20,7 @@ internal sealed class PieceBudget : IDisposable
 
     public void Dispose() => turnstile.Dispose();
 
-    // A few streams pass for each round of the thread pool's queue, so earlier pieces and other calls go first.
+    // Only a few streams proceed per pass through the thread pool's queue, so earlier pieces and other calls run first.
     private async ValueTask<bool> QueueAsync()
     {
         await turnstile.WaitAsync();

@@ -5,8 +5,8 @@ using System.Runtime.CompilerServices;
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
 /// <summary>
-/// Hands bytes to the web server in pieces, each after the caller has taken the one before. So the server's buffers hold a small piece for
-/// each stream, which is a part of the stream's cost, and large pieces only within a budget.
+/// Writes a response in pieces, each after the previous one was flushed. So the web server buffers only one small piece per stream, which
+/// is charged to the stream, and large pieces only within the <see cref="PieceBudget"/>.
 /// </summary>
 internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudget budget, CancellationToken ended) : IDisposable
 {
@@ -14,7 +14,7 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudg
     private const int SmallBytes = 8_000;
     private const int LargeBytes = 65_000;
 
-    // A frame of HTTP/2 and a record of TLS.
+    // The size of an HTTP/2 frame and of a TLS record.
     private const int BlockBytes = 16 << 10;
     private const int Base64Quantum = 4;
 

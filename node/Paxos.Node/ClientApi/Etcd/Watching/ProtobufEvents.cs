@@ -5,7 +5,7 @@ using Pair = Paxos.Node.Protos.Etcd.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>A change as an element of <c>WatchResponse.events</c> in protocol buffers.</summary>
+/// <summary>Encodes a change as a protobuf element of <c>WatchResponse.events</c>.</summary>
 internal static class ProtobufEvents
 {
     private const int FieldBytesMax = 11;
@@ -23,7 +23,7 @@ internal static class ProtobufEvents
         }
     }
 
-    /// <summary>The change in an encoded <c>Event</c>.</summary>
+    /// <summary>Decodes the change in an <c>Event</c>.</summary>
     public static Change Parse(ReadOnlySpan<byte> bytes)
     {
         var parsed = Event.Parser.ParseFrom(bytes);

@@ -3,13 +3,13 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>Splits large responses for callers that cannot receive them as a whole.</summary>
+/// <summary>Splits large responses into fragments, for watches created with etcd's <c>fragment</c> option.</summary>
 internal static class WatchFragments
 {
     /// <summary>Bytes of a part, unless it is a single event. As in etcd, this is the limit for requests.</summary>
     public const int BytesMax = NodePorts.RequestBytesMax;
 
-    // More than the fields of a response beside its events.
+    // An upper bound on the size of a response without its events.
     private const int HeadBytes = 128;
 
     /// <summary>The events of each part, in order.</summary>

@@ -6,7 +6,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>What stands around the events of each response: a message of gRPC, or a line of JSON in a chunk of its own.</summary>
+/// <summary>Writes the framing around each response's events: a gRPC message, or a JSON line in its own HTTP chunk.</summary>
 internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
 {
     private static readonly Segment Comma = new(","u8.ToArray());
@@ -18,7 +18,7 @@ internal sealed class WatchFraming(HttpContext http, PieceWriter writer)
 
     public bool IsJson { get; } = !ResponseWriter.IsGrpc(http);
 
-    /// <summary>Whether a response is written in part, so that no status can follow.</summary>
+    /// <summary>Whether a response is partly written, in which case no error status can be sent.</summary>
     public bool IsInResponse { get; private set; }
 
     /// <summary>The bytes between two parts of a response's events.</summary>

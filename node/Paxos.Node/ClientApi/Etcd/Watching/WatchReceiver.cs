@@ -26,6 +26,17 @@ internal sealed class WatchReceiver(WatchStream stream, Credentials credentials,
         }
     }
 
+    // Returns etcd's reason for rejecting the watch, or null.
+    private static string? Validate(WatchCreateRequest request)
+    {
+        if (request.StartRevision < 0)
+        {
+            return EtcdStatus.Compacted.Detail;
+        }
+
+        return Math.Max(request.Key.Length, request.RangeEnd.Length) > StoreLimits.EntryBytesMax ? EtcdStatus.RequestTooLarge.Detail : null;
+    }
+
     // etcd ignores requests that it does not know.
     private WatchCommand? ToCommand(WatchRequest request) => request.RequestUnionCase switch
     {
@@ -38,10 +49,7 @@ internal sealed class WatchReceiver(WatchStream stream, Credentials credentials,
     private WatchCommand ToCommand(WatchCreateRequest request)
     {
         var bytes = CallerLimits.WatchBytes + request.Key.Length + request.RangeEnd.Length;
-        var refusal = request.StartRevision < 0 ? EtcdStatus.Compacted.Detail
-            : Math.Max(request.Key.Length, request.RangeEnd.Length) > StoreLimits.EntryBytesMax ? EtcdStatus.RequestTooLarge.Detail
-            : limits.Charge(account, bytes, "watches");
-        if (refusal is not null)
+        if ((Validate(request) ?? limits.Charge(account, bytes, "watches")) is { } refusal)
         {
             return new RejectWatch(refusal);
         }

@@ -15,7 +15,7 @@ namespace Paxos.Node.ClientApi.Etcd.Watching;
 /// <summary>The <see cref="CreateWatch.Caller"/> of a watch, with what its connection was charged for it.</summary>
 internal sealed record WatchOwner(Credentials Credentials, CallerAccount? Account = null, long Bytes = 0);
 
-/// <summary>Gives the node's <see cref="WatchHub"/> a lock, a clock and the store. May be used from any thread.</summary>
+/// <summary>A thread-safe wrapper of the node's <see cref="WatchHub"/>, which runs its timers and its store queries.</summary>
 internal sealed class WatchRegistry : IWatchHost, IDisposable
 {
     private readonly Lock gate = new();
@@ -30,7 +30,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
     private readonly long startedAt;
     private Instant? timerAt;
 
-    // What the present step has caused. It is done outside the lock, which the senders that it wakes need at once.
+    // The current step's side effects. They run outside the lock, because the senders that they wake need it at once.
     private List<WatchQuery>? queries;
     private List<(WatchStream Stream, SessionSignal Signal)>? signals;
 
@@ -79,7 +79,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
             }
             catch (Exception bug)
             {
-                // Otherwise watches would be silent for ever.
+                // After an unexpected exception, watches would otherwise stall forever.
                 failure.ExitForBug(bug);
                 throw;
             }
@@ -138,7 +138,7 @@ internal sealed class WatchRegistry : IWatchHost, IDisposable
         var timeout = TimeSpan.FromMilliseconds(query.TimeoutMilliseconds);
         var asking = store.TryRunAsync(credentials, query.Operation, query.Kind, timeout, CancellationToken.None);
 
-        // A learner in this process may answer at once, and each answer causes the next query: without yielding, the stack would grow.
+        // A local learner may respond synchronously, and each response starts the next query: without yielding, the stack would grow.
         await ((Task)asking).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         if (asking.Exception?.InnerException is { } bug and not (RpcException or ObjectDisposedException))
         {

@@ -6,15 +6,15 @@ using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>The replies to watches in etcd's form.</summary>
+/// <summary>Converts watch replies to etcd's <c>WatchResponse</c>.</summary>
 internal static class WatchResponses
 {
-    /// <summary>The status that ends the stream in the place of a reply; null if the reply is sent.</summary>
+    /// <summary>The error that closes the stream instead of this reply; null if the reply is sent.</summary>
     public static Status? FindFailure(WatchReply reply) => reply switch
     {
         { Kind: WatchReplyKind.Unavailable } => EtcdStatus.Timeout,
 
-        // It began while nobody had to log in. Go's client gives up a cancelled watch, but resumes a broken stream after a login.
+        // The watch predates authentication. Go's client abandons a cancelled watch, but resumes a broken stream after a login.
         { Kind: WatchReplyKind.Denied, Refusal.Error: StoreError.NoCaller or StoreError.InvalidToken } => EtcdStatus.LoginNeeded,
         _ => null,
     };
@@ -31,7 +31,7 @@ internal static class WatchResponses
             Canceled = isCompacted || reply.Kind is WatchReplyKind.Rejected or WatchReplyKind.Cancelled or WatchReplyKind.Denied,
             CompactRevision = isCompacted ? reply.Revision : 0,
 
-            // A status as Go prints it, which is how etcd's clients recognise a refused caller in a watch.
+            // Formatted as Go prints a status, because etcd's clients recognise a watch's authentication error by that text.
             CancelReason = CallerStatus.Find(reply.Refusal) is { } status
                 ? $"rpc error: code = {status.StatusCode} desc = {status.Detail}"
                 : reply.Reason,

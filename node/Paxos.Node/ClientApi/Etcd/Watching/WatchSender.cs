@@ -11,7 +11,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
 {
     private readonly WatchFraming framing = new(context.GetHttpContext(), writer);
 
-    /// <summary>Sends until the stream ends. Responses that wait together leave together.</summary>
+    /// <summary>Sends until the stream ends. Responses that are ready together are flushed together.</summary>
     public async Task SendAsync(CancellationToken ended)
     {
         try
@@ -78,7 +78,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         }
     }
 
-    // These events are not shared, so each is encoded only when it is sent. The response's length takes a pass of its own.
+    // These events are not shared, so each is encoded only when it is sent. A first pass computes the response's length.
     private async Task SendEachAsync(WatchResponse head, Func<IAsyncEnumerable<Change>> read)
     {
         long length = -framing.SeparatorBytes;
@@ -97,7 +97,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         await framing.EndAsync();
     }
 
-    /// <returns>False if nothing was sent, because the revision cannot be read now. The watch finds out why with its next read.</returns>
+    /// <returns>False if nothing was sent, because the revision cannot be read now. The watch's next read reports why.</returns>
     private async Task<bool> TryStreamAsync(WatchReply reply, WatchResponse head, CancellationToken ended)
     {
         var credentials = ((WatchOwner)reply.Request.Caller).Credentials;
@@ -120,7 +120,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
         }
         catch (RpcException lost) when (lost.StatusCode == StatusCode.OutOfRange)
         {
-            // The stream's other watches must resume. This one then learns that it is compacted.
+            // Closes the stream so that the client resumes its watches. This one then gets the compaction error.
             throw new RpcException(new Status(StatusCode.Unavailable, "etcdserver: a revision was compacted while it was being sent"));
         }
 

@@ -5,7 +5,7 @@ using Paxos.Protocol.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 
-/// <summary>A <see cref="WatchSession"/> for two tasks: one submits commands, and one takes replies. Dispose it after both.</summary>
+/// <summary>Shares a <see cref="WatchSession"/> between a receiving and a sending task. Dispose it after both have finished.</summary>
 internal sealed class WatchStream : IDisposable
 {
     private readonly WatchRegistry registry;
@@ -16,7 +16,7 @@ internal sealed class WatchStream : IDisposable
     private readonly TaskCompletionSource evicted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationToken ended;
 
-    /// <param name="ended">Ends both waits, without an exception: one would cost more than all else in a short stream.</param>
+    /// <param name="ended">Cancels both waits without throwing, because an exception would dominate the cost of a short stream.</param>
     public WatchStream(WatchRegistry registry, Credentials credentials, CancellationToken ended)
     {
         this.registry = registry;

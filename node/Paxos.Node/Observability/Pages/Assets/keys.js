@@ -35,7 +35,7 @@ function renderTree({ rows = [], next }) {
   draw(
     'tree', pathOf('keys'),
     ...rows.map((row) => groupLink('keys', row, 'row', row.kind !== undefined && build('span', 'soft', plural(Number(row.keys), 'key', 'keys')))),
-    rows.length === 0 && remark(filter('find') ? 'No name has that text.' : 'No keys here.'),
+    rows.length === 0 && remark(filter('find') ? 'No key name contains that text.' : 'No keys here.'),
     next !== undefined && link(addressWith({ from: nameOf(next) }), 'more', 'Next keys'));
 }
 

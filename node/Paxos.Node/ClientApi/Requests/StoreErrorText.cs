@@ -1,0 +1,22 @@
+using Paxos.Protocol.Store;
+
+namespace Paxos.Node.ClientApi.Requests;
+
+/// <summary>
+/// The text of a store error for callers. The store's own texts cannot be improved: sessions cache the results of writes, so the texts
+/// are part of the snapshot hashes that learners of different versions compare.
+/// </summary>
+internal static class StoreErrorText
+{
+    public static string Of(FailedResult failed) => failed.Error switch
+    {
+        StoreError.ResultForgotten => "The request was applied, but its response was lost and was too large to be cached for a retry.",
+        StoreError.PrefixFull => failed.Message.Replace("\" has no room for", "\" has no capacity for", StringComparison.Ordinal),
+        StoreError.Compacted => failed.Message.Replace("for those before are", "because earlier ones are", StringComparison.Ordinal),
+        StoreError.AccessLimit => failed.Message.Replace("They would be", "This change would make it", StringComparison.Ordinal),
+        _ => failed.Message
+            .Replace("and this one has as many", "and that limit is reached", StringComparison.Ordinal)
+            .Replace("A store goes on from a revision from", "The revision to advance to must be from", StringComparison.Ordinal)
+            .Replace("a key or a lease that no store can have had", "an invalid key or lease", StringComparison.Ordinal),
+    };
+}
