@@ -10,6 +10,9 @@ internal sealed class NodeFacts(JsonObject document)
     /// <summary>Its condition.</summary>
     public string Condition => (string)document["condition"]!;
 
+    /// <summary>When the node made this status.</summary>
+    public DateTimeOffset ReportedAt => (DateTimeOffset)document["reportedAt"]!;
+
     /// <summary>Why it is not ready.</summary>
     public string Reason => (string)document["reason"]!;
 

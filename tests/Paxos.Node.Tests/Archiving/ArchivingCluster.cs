@@ -23,6 +23,10 @@ internal static class ArchivingCluster
     {
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
         var learner = cluster.Of("learner")[0];
+
+        // A node's status may be a second old, and would then name a slot before the last writes.
+        var now = DateTimeOffset.UtcNow;
+        await cluster.UntilAsync("the status is current", async () => (await cluster.Of("client")[0].LookAsync())?.ReportedAt > now);
         var status = await cluster.ControlAsync("endpoint", "status", "-w", "json");
         var slot = (ulong)JsonNode.Parse(status.Output)![0]!["Status"]!["raftIndex"]!;
         await cluster.UntilAsync($"the archive has slot {slot}", async () =>
