@@ -47,12 +47,13 @@ internal static class ClientApiServices
         return services.AddEtcd(options);
     }
 
-    /// <summary>Serves small key-value calls before routing, which would cost more than they do.</summary>
-    public static void UseKvFastPath(this WebApplication app, NodeOptions options)
+    /// <summary>Serves small key-value calls and lease renewals before routing, which would cost more than they do.</summary>
+    public static void UseFastPaths(this WebApplication app, NodeOptions options)
     {
         if (options.Roles.Contains(Role.Client))
         {
             app.Use(ActivatorUtilities.CreateInstance<KvFastPath>(app.Services).Wrap);
+            app.Use(ActivatorUtilities.CreateInstance<KeepAliveFastPath>(app.Services).Wrap);
         }
     }
 

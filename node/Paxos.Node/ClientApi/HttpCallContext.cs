@@ -9,6 +9,12 @@ internal sealed class HttpCallContext(HttpContext http, DateTime deadline) : Ser
     // GetHttpContext() looks for the request under this key.
     private const string HttpContextKey = "__HttpContext";
 
+    /// <summary>Whether the call came through the JSON gateway.</summary>
+    public bool IsJson { get; init; }
+
+    /// <summary>Cancels the call, in place of the request's own token.</summary>
+    public CancellationToken? Cancellation { get; init; }
+
     private HttpContext Http => http;
 
     protected override string MethodCore => http.Request.Path;
@@ -21,7 +27,7 @@ internal sealed class HttpCallContext(HttpContext http, DateTime deadline) : Ser
 
     protected override Metadata RequestHeadersCore => field ??= [];
 
-    protected override CancellationToken CancellationTokenCore => http.RequestAborted;
+    protected override CancellationToken CancellationTokenCore => Cancellation ?? http.RequestAborted;
 
     protected override Metadata ResponseTrailersCore => field ??= [];
 

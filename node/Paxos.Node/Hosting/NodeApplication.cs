@@ -195,7 +195,7 @@ internal static partial class NodeApplication
 
     private static void MapEndpoints(WebApplication app, NodeOptions options)
     {
-        app.UseKvFastPath(options);
+        app.UseFastPaths(options);
 
         // Every service lives as long as the process, so no request needs a scope of its own.
         app.Use((context, next) =>

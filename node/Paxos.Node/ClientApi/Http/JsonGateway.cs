@@ -180,7 +180,7 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
         http.Response.ContentType = "application/json";
         try
         {
-            await call(new HttpCallContext(http, DateTime.MaxValue));
+            await call(new HttpCallContext(http, DateTime.MaxValue) { IsJson = true });
             code = StatusCode.OK;
             await ChunkedBody.EndAsync(http, last: string.Empty);
         }

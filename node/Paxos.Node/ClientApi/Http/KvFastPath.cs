@@ -51,7 +51,8 @@ internal sealed class KvFastPath(
         // A stream pays for gRPC's handler only once.
     }
 
-    private static bool IsUsual(HttpContext http) =>
+    /// <summary>Whether a request is plain gRPC, on a port that serves it.</summary>
+    public static bool IsUsual(HttpContext http) =>
         http.Request is { Method: "POST", Protocol: "HTTP/2", ContentType: GrpcHeaders.ContentType or $"{GrpcHeaders.ContentType}+proto" }
         && http.Features.Get<NodeListener>()?.Serves(PortServices.Grpc) != false && GrpcHeaders.CheckTimeout(http) is null;
 
@@ -87,8 +88,8 @@ internal sealed class KvFastPath(
         }
     }
 
-    // Nothing is flushed, so headers, message and trailers leave together when the request ends.
-    private static void Write(HttpResponse response, IMessage message)
+    /// <summary>Writes a message without flushing, so that headers, message and trailers can leave together.</summary>
+    public static void Write(HttpResponse response, IMessage message)
     {
         var body = response.BodyWriter;
         var length = message.CalculateSize();

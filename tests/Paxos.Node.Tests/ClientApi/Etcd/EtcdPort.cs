@@ -129,7 +129,7 @@ internal sealed class EtcdPort : IAsyncDisposable
         services.AddSingleton(MemoryShares.For(new MemoryLimit(options!.MemoryBytes ?? (1L << 30), MemorySource.Setting), options.Roles));
         replace(services);
         var app = builder.Build();
-        app.Use(ActivatorUtilities.CreateInstance<KvFastPath>(app.Services).Wrap);
+        app.UseFastPaths(options);
         app.UseRouting();
         app.MapEtcd(new ServedPorts());
         app.MapGrpcService<StoreService>();

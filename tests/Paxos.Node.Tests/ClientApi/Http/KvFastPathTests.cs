@@ -3,6 +3,9 @@ using System.IO.Compression;
 using System.Net;
 using Google.Protobuf;
 using Grpc.Core;
+using Grpc.Net.Client;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.DependencyInjection;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -11,6 +14,7 @@ namespace Paxos.Node.Tests.ClientApi.Http;
 /// <summary>Calls written byte by byte: a caller must not be able to tell whether the fast path or gRPC's handler has responded.</summary>
 public sealed class KvFastPathTests
 {
+    private const string KeepAlive = "Lease/LeaseKeepAlive";
     private const string Usual = "application/grpc";
 
     // gRPC's handler takes any suffix, and the fast path does not.
@@ -74,6 +78,63 @@ public sealed class KvFastPathTests
             line.Contains(text, StringComparison.Ordinal) && line.Contains("grpc_method=\"Put\"", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("", "0")]
+    [InlineData("00000000020807", "0")]
+    [InlineData("00000000020807" + "0000000000" + "00000000020808", "0")]
+    [InlineData("000000", "13")]
+    [InlineData("00000000020807" + "000000000208", "13")]
+    [InlineData("01000000020807", "13")]
+    [InlineData("02000000020807", "2")]
+    [InlineData("00000000020807" + "0000000002FFFF", "2")]
+    [InlineData("007FFFFFFF", "8")]
+    public async Task Both_ways_give_renewals_the_same_responses_and_status_code(string hex, string status)
+    {
+        await using var port = await EtcdPort.StartAsync();
+        await port.Lease.LeaseGrantAsync(new LeaseGrantRequest { ID = 7, TTL = 600 });
+
+        var fast = await CallAsync(port, Usual, Convert.FromHexString(hex), partBytes: 3, KeepAlive);
+        var ordinary = await CallAsync(port, Unusual, Convert.FromHexString(hex), int.MaxValue, KeepAlive);
+
+        Assert.Equal((status, status, ordinary.Body), (ordinary.Status, fast.Status, fast.Body));
+
+        // Only the error texts differ, which shows that the fast path was taken.
+        Assert.Equal(status == "0", fast.Message == ordinary.Message);
+    }
+
+    [Fact]
+    public async Task A_stream_of_renewals_may_idle_and_exceed_the_size_of_a_request()
+    {
+        await using var port = await EtcdPort.StartAsync(services => services.PostConfigure<KestrelServerOptions>(kestrel =>
+        {
+            kestrel.Limits.MaxRequestBodySize = 10;
+            kestrel.Limits.MinRequestBodyDataRate = new MinDataRate(1_000, TimeSpan.FromSeconds(1.1));
+        }));
+        using var stream = port.Lease.LeaseKeepAlive();
+
+        foreach (var seconds in new[] { 0, 3.5, 0 })
+        {
+            await Task.Delay(TimeSpan.FromSeconds(seconds));
+            await stream.RequestStream.WriteAsync(new LeaseKeepAliveRequest { ID = 7 });
+            Assert.True(await stream.ResponseStream.MoveNext());
+        }
+    }
+
+    [Fact]
+    public async Task The_server_closes_a_stream_of_renewals_at_its_deadline()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        using var limit = new CancellationTokenSource(TimeLimits.Process);
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        http.DefaultRequestHeaders.Add("grpc-timeout", "200m");
+        using var channel = GrpcChannel.ForAddress(port.Address, new GrpcChannelOptions { HttpClient = http });
+        using var stream = new Lease.LeaseClient(channel).LeaseKeepAlive(cancellationToken: limit.Token);
+
+        var failure = await Assert.ThrowsAsync<RpcException>(stream.ResponseStream.MoveNext);
+
+        Assert.Equal(StatusCode.DeadlineExceeded, failure.StatusCode);
+    }
+
     private static byte[] BodyOf(string name) => name switch
     {
         "whole" => Frame(Put),
@@ -109,16 +170,20 @@ public sealed class KvFastPathTests
     }
 
     private static async Task<(string Status, string Message, string Body)> CallAsync(
-        EtcdPort port, string contentType, byte[] body, int partBytes)
+        EtcdPort port, string contentType, byte[] body, int partBytes, string method = "KV/Put")
     {
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
-        using var request = new HttpRequestMessage(HttpMethod.Post, $"{port.Address}/etcdserverpb.KV/Put")
+        using var request = new HttpRequestMessage(HttpMethod.Post, $"{port.Address}/etcdserverpb.{method}")
         {
             Version = HttpVersion.Version20,
             VersionPolicy = HttpVersionPolicy.RequestVersionExact,
-            Headers = { { "grpc-encoding", "gzip" } },
             Content = new PartedContent(body, partBytes) { Headers = { { "content-type", contentType } } },
         };
+        if (method != KeepAlive)
+        {
+            request.Headers.Add("grpc-encoding", "gzip");
+        }
+
         using var response = await http.SendAsync(request);
         var headers = response.Headers.Concat(response.TrailingHeaders).ToDictionary(
             header => header.Key, header => header.Value.Single(), StringComparer.OrdinalIgnoreCase);

@@ -39,7 +39,7 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders, C
         return leaders.RunAsync(
             context,
             ended => RenewAllAsync(context, requestStream, responseStream, ended),
-            endsWithConnection: context is not HttpCallContext);
+            endsWithConnection: context is not HttpCallContext { IsJson: true });
     }
 
     public override async Task<LeaseTimeToLiveResponse> LeaseTimeToLive(LeaseTimeToLiveRequest request, ServerCallContext context)
@@ -73,7 +73,7 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders, C
         CancellationToken ended)
     {
         var credentials = Credentials.Of(context);
-        using var window = new RenewalWindow(limits, context.GetHttpContext().Features.Get<CallerAccount>());
+        using var window = new RenewalWindow(limits, HttpCallContext.RequestOf(context).Features.Get<CallerAccount>());
         using var reading = CancellationTokenSource.CreateLinkedTokenSource(ended);
         var renewals = new Queue<Task<LeaseKeepAliveResponse>>();
         var next = requests.MoveNext(reading.Token);
