@@ -25,6 +25,13 @@ public sealed class ResponseBudgetTests
 
     private readonly FakeTimeProvider clock = new();
 
+    [Theory]
+    [InlineData(0, 6)]
+    [InlineData(10, 20)]
+    [InlineData(3_000, 48)]
+    public void Prefetching_follows_the_round_trip_within_bounds(int milliseconds, int slices) =>
+        Assert.Equal(slices, ResponseBudget.SlicesAhead(TimeSpan.FromMilliseconds(milliseconds)));
+
     [Fact]
     public async Task A_connection_that_does_not_read_is_refused_more_responses_and_others_are_served()
     {

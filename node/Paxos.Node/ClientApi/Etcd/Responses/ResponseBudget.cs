@@ -23,8 +23,12 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     /// </summary>
     public const int SmallResponseBytesMax = 32 << 10;
 
-    /// <summary>Slices that a response prefetches while memory is plentiful, to hide the round trip to a learner.</summary>
-    public const int AheadMax = 6;
+    // Slices that a response prefetches while memory is plentiful. The maximum fits into the HTTP/2 window between nodes.
+    private const int AheadMin = 6;
+    private const int AheadMax = 48;
+
+    // Above this total, responses prefetch only the minimum, or their slices would overflow the learner's send queue.
+    private const long DeepPrefetchBytesMax = 4 << 20;
 
     // One slice is being written, the web server has its copy, and one is requested.
     private const int StreamingBytes = 3 * SliceBytes;
@@ -54,11 +58,14 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
         new Status(StatusCode.Unavailable, $"{RequestBudget.TooManyRequests.Detail}: {reason}"),
         new Metadata { { GrpcHeaders.ServiceTrailer, reason } });
 
+    /// <summary>The slices to prefetch so that the round trip to the learner is hidden: two per millisecond, about 160 MB/s.</summary>
+    public static int SlicesAhead(TimeSpan roundTrip) => (int)Math.Clamp(2 * roundTrip.TotalMilliseconds, AheadMin, AheadMax);
+
     /// <summary>Waits for the memory of a streamed response.</summary>
     /// <param name="responseBytes">Null if it is not known.</param>
     /// <exception cref="RpcException">No memory became available.</exception>
     public async Task<StreamingReservation> ReserveStreamedAsync(
-        HttpContext http, long? responseBytes, TimeSpan timeout, CancellationToken cancellationToken)
+        HttpContext http, long? responseBytes, TimeSpan roundTrip, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
         var size = responseBytes ?? long.MaxValue;
@@ -66,7 +73,8 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
             new ResponseReservation(CallerConnection.Of(http).Number, size, size <= SliceBytes ? SliceBytes + size : StreamingBytes);
         var memory = await streamed.TakeAsync(wanted, timeout, cancellationToken) ?? throw RefuseRead(Shortage);
         var held = new StreamingReservation { Memory = memory };
-        while (held.Ahead < AheadMax && held.Ahead * SliceBytes < size && held.Memory.TryExtend(SliceBytes))
+        var ahead = streamed.UsedBytes < DeepPrefetchBytesMax ? SlicesAhead(roundTrip) : AheadMin;
+        while (held.Ahead < ahead && held.Ahead * SliceBytes < size && held.Memory.TryExtend(SliceBytes))
         {
             held.Ahead++;
         }

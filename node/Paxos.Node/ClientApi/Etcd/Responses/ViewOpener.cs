@@ -1,13 +1,15 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
+using Paxos.Node.Telemetry;
+using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 
 /// <summary>Opens views on learners to stream large responses, within the memory budget. Thread-safe.</summary>
-internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget)
+internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeStatusSource status, NodeMeters meters)
 {
     /// <summary>How often in a row a view may be gone before the call fails. Each learner that fails closes it once.</summary>
     public const int AttemptsMax = 4;
@@ -33,8 +35,9 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget)
         StreamingReservation? reservation = null;
         try
         {
+            var roundTrip = meters.RoundTripTo(status.Last.Client?.Learner ?? string.Empty);
             reservation = await budget.ReserveStreamedAsync(
-                context.GetHttpContext(), ResponseSizes.BytesOf(opened), store.DeadlineOf(context), cancellationToken);
+                context.GetHttpContext(), ResponseSizes.BytesOf(opened), roundTrip, store.DeadlineOf(context), cancellationToken);
             var view = first;
             first = null;
             var source = await MeasureAsync(credentials, scans, view, cancellationToken);
