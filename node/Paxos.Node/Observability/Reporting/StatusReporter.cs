@@ -185,7 +185,15 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         journalGrowth.Add(now.Milliseconds, acceptor.JournalBytes);
         var isBlocked = membership.Members.Any(
             member => ClusterFacts.IsRunning(member) && ReportedCondition.Find(member, ReportedCondition.TrimBlocked) is not null);
-        return isBlocked && disk is not null ? journalGrowth.FindTimeLeft(now.Milliseconds, disk.FreeBytes) : null;
+        if (!isBlocked || disk is null)
+        {
+            return null;
+        }
+
+        var free = current.Learner is { SnapshotBytes: var snapshot }
+            ? JournalGrowth.FreeBesideLearner(disk.FreeBytes, ownLearner!.Headroom?.WritableBytes, snapshot, options.JournalSegmentBytes)
+            : disk.FreeBytes;
+        return free > 0 ? journalGrowth.FindTimeLeft(now.Milliseconds, free) : TimeSpan.Zero;
     }
 
     private string FormatConditions(RoleFacts facts, NodeCondition condition)

@@ -28,6 +28,14 @@ internal sealed class JournalGrowth
         }
     }
 
+    /// <summary>
+    /// The free space that the journal can use on a disk that it shares with a learner. Writes stop when the learner's reserve is reached,
+    /// long before the disk is full, and the journal takes a whole segment at a time.
+    /// </summary>
+    /// <param name="writableBytes">The free space beyond the learner's reserve; null without key-value separation.</param>
+    public static long FreeBesideLearner(long freeBytes, long? writableBytes, long snapshotBytes, long segmentBytes) =>
+        Math.Min(freeBytes, writableBytes ?? (freeBytes - (2 * snapshotBytes) - segmentBytes)) - segmentBytes;
+
     /// <summary>The time until the free bytes are used, at most a year; null if the journal has not grown since it was trimmed.</summary>
     public TimeSpan? FindTimeLeft(long nowMilliseconds, long freeBytes) => sizes is [var first, .., var last]
         ? TimeSpan.FromMilliseconds(Math.Min(

@@ -32,6 +32,14 @@ public sealed class JournalGrowthTests
         Assert.Null(growth.FindTimeLeft(20_000, freeBytes: 1));
     }
 
+    [Theory]
+    [InlineData(700L, 636)]
+    [InlineData(10L, -54)]
+    [InlineData(5_000L, 936)]
+    [InlineData(null, 832)]
+    public void A_learners_reserve_is_not_free_for_the_journal(long? writable, long expected) =>
+        Assert.Equal(expected, JournalGrowth.FreeBesideLearner(freeBytes: 1_000, writable, snapshotBytes: 20, segmentBytes: 64));
+
     private void Grow(long fromSecond, long toSecond, Func<long, long> bytesAt)
     {
         for (var second = fromSecond; second <= toSecond; second++)
