@@ -5,6 +5,7 @@ using Paxos.Node.Disk.Storage;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
+using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
@@ -181,6 +182,7 @@ internal sealed class RoleFactory
             LocalRoles = localRoles,
             ValueFiles = values,
             ReadDate = meters.Clock.ReadDate,
+            ReadLearnerRoundTrip = member => LearnerRoundTrip.Find(member, meters),
         };
         var random = new Prng(RandomSeeds.Next());
         return role switch

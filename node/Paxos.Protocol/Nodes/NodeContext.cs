@@ -27,6 +27,12 @@ public sealed record NodeContext(
     /// <summary>Gives a leader the <see cref="CommitDate"/> of each batch; null for batches without one. No decision uses it.</summary>
     public Func<CommitDate>? ReadDate { get; init; }
 
+    /// <summary>
+    /// The recent round trip to a member's learner, measured by the host because ticks are too coarse for it. It returns null if that is
+    /// unknown or the learner is not ready. Without it, a client node chooses its learner by name alone.
+    /// </summary>
+    public Func<Gossip.Member, TimeSpan?>? ReadLearnerRoundTrip { get; init; }
+
     /// <summary>The other nodes with a role that gossip believes to be alive.</summary>
     public IReadOnlyList<NodeId> OthersWith(Role role) =>
     [

@@ -6,21 +6,26 @@ namespace Paxos.Protocol.Routing;
 /// <summary>
 /// Chooses the learner that serves a client node, subscribes to it, and replaces it when it falls silent: by the next one in the order of
 /// names, so that the client nodes of a lost learner do not all move to the same one. It returns to the learner of its own process, whose
-/// responses need no network, as soon as that can serve.
+/// responses need no network, as soon as that can serve. Otherwise it moves to the <see cref="NearestLearner"/>.
 /// </summary>
 internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSessions sessions, LearnerQueries queries)
 {
+    private readonly NearestLearner nearest = new(node.Context);
     private ulong generation;
     private Instant lastContact;
     private Instant nextSubscribe;
 
-    /// <summary>Replaces a silent learner, and repeats the subscription when that is due.</summary>
+    /// <summary>Replaces a silent or distant learner, and repeats the subscription when that is due.</summary>
     public void Tick()
     {
         var timeout = node.Options.LearnerSwitchMilliseconds + (2 * node.Membership.RoundTripTo(routes.Learner));
         if (routes.Learner.Length == 0 || node.Now.Since(lastContact) >= timeout)
         {
             Choose();
+        }
+        else if (nearest.FindNearer(routes.Learner, node.Now) is [_, ..] nearer)
+        {
+            MoveTo(First(nearer));
         }
 
         if (routes.Learner.Length > 0 && node.Now.HasReached(nextSubscribe))
@@ -55,6 +60,7 @@ internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSe
     /// <summary>Chooses a learner: at first the one in this process, if there is one.</summary>
     public void Choose()
     {
+        nearest.OnFailed(routes.Learner, node.Now);
         var alive = node.Membership.AliveWith(Role.Learner);
         if (alive.Count > 0)
         {

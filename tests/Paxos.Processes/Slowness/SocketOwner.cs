@@ -22,11 +22,24 @@ internal static class SocketOwner
             .ToHashSet();
         try
         {
-            return new DirectoryInfo($"/proc/{processId}/fd").EnumerateFileSystemInfos().Any(file => links.Contains(file.LinkTarget ?? ""));
+            return new DirectoryInfo($"/proc/{processId}/fd").EnumerateFileSystemInfos().Any(file => links.Contains(TargetOf(file)));
         }
         catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
         {
             return false;
+        }
+    }
+
+    // Another descriptor that is closed meanwhile must not end the search.
+    private static string TargetOf(FileSystemInfo descriptor)
+    {
+        try
+        {
+            return descriptor.LinkTarget ?? "";
+        }
+        catch (IOException)
+        {
+            return "";
         }
     }
 

@@ -204,6 +204,9 @@ public sealed class Membership
     /// <summary>The events since the last call, in order.</summary>
     public IReadOnlyList<Event> TakeEvents() => updates.TakeEvents();
 
+    /// <summary>Sends a member an extra ping at the next tick, to measure the round trip.</summary>
+    internal void RequestPing(string name) => prober.RequestPing(name);
+
     /// <returns>Whether there was a response, which contains this process's incarnation.</returns>
     private bool Handle(string from, GossipMessage message)
     {

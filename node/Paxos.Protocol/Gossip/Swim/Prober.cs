@@ -37,6 +37,8 @@ internal sealed class Prober(MemberTable table, Outbox outbox, LocalHealth healt
         }
     }
 
+    public void RequestPing(string name) => roundTrips.Request(name);
+
     /// <summary>Advances time.</summary>
     /// <returns>The member whose probe failed just now; null when none did.</returns>
     public string? Tick(Instant now)

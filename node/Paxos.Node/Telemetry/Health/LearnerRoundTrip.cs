@@ -1,0 +1,17 @@
+using Paxos.Node.Telemetry.Metering;
+using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
+
+namespace Paxos.Node.Telemetry.Health;
+
+/// <summary>The measurement by which a client node chooses the nearest learner.</summary>
+internal static class LearnerRoundTrip
+{
+    /// <summary>The recent round trip to a member; null if none was measured, or gossip says that its learner cannot serve.</summary>
+    public static TimeSpan? Find(Member member, NodeMeters meters)
+    {
+        var isReady = member.Hints.Leader.Length > 0
+            && !ReportedCondition.Parse(member.Hints.Condition).Any(condition => condition.BlockedRoles(member.Roles).Has(Role.Learner));
+        return isReady && meters.RoundTripTo(member.Name) is { Ticks: > 0 } roundTrip ? roundTrip : null;
+    }
+}
