@@ -5,6 +5,7 @@ using Paxos.Backup.Storage;
 using Paxos.Cli.Archives;
 using Paxos.Cli.Bench;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Etcdctl;
 using Paxos.Cli.Etcdctl.Checks;
 using Paxos.Cli.Etcdctl.Endpoints;
@@ -24,7 +25,6 @@ using Paxos.Cli.Shell;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Swarm;
 using Paxos.Cli.Tls;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli;
 
@@ -68,7 +68,7 @@ internal sealed class Paxosctl
             root.Add(option);
         }
 
-        var binder = new VerbBinder(environment, globals, new EndpointResolver(environment, globals, new LocalDiscovery(environment)));
+        var binder = new CommandBinder(environment, globals, new EndpointResolver(environment, globals, new LocalDiscovery(environment)));
         Command[] commands =
         [
             WriteCommand.Create(binder),
@@ -104,7 +104,7 @@ internal sealed class Paxosctl
             UserCommand.Create(binder),
             RoleCommand.Create(binder),
             MirrorCommand.Create(binder),
-            CheckVerb.Create(binder),
+            CheckCommand.Create(binder),
             BenchCommand.Create(binder),
         ];
         Array.ForEach(commands, root.Add);
@@ -113,9 +113,9 @@ internal sealed class Paxosctl
         [
             new TlsCommand([.. LocalLayout.Documented.Select(node => node.Name)]).Create(offline),
             LocalCommand.Create(offline),
-            SwarmVerb.Create(offline),
-            OperatorVerb.Create(offline),
-            PluginVerb.Create(offline),
+            SwarmCommand.Create(offline),
+            OperatorCommands.Create(offline),
+            PluginCommand.Create(offline),
             CompletionCommand.Create(offline),
             CreateVersionCommand(),
             CreateHelpCommand(),
@@ -275,7 +275,7 @@ internal sealed class Paxosctl
     {
         var commands = parsed.CommandResult.Command.Subcommands.Select(command => command.Name).ToList();
         return commands.Count > 0 && parsed.UnmatchedTokens is [var word, ..]
-            ? $"Unknown verb '{word}'.{WordSuggestion.Suggest(word, commands)} The verbs are {string.Join(", ", commands)}."
+            ? $"Unknown command '{word}'.{WordSuggestion.Suggest(word, commands)} The commands are {string.Join(", ", commands)}."
             : parsed.Errors[0].Message;
     }
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;

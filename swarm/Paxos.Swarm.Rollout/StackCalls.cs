@@ -1,8 +1,8 @@
 using System.Diagnostics;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Quotas;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;

@@ -1,5 +1,5 @@
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;

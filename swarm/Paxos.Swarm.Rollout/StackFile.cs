@@ -1,4 +1,4 @@
-using Paxos.Cli.Verbs;
+using Paxos.Cli.Commands;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 

@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Text;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Tls;
-using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 

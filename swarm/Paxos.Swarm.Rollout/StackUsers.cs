@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
-using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;

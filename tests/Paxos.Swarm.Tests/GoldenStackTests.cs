@@ -46,7 +46,7 @@ public sealed class GoldenStackTests
     {
         var cluster = new StackCase("everything").Read();
 
-        // A stack with TLS has random keys, so TlsVerbTests has those fields. The other layout has a case of its own.
+        // A stack with TLS has random keys, so TlsCommandTests has those fields. The other layout has a case of its own.
         var forgotten = PaxosCluster.Schema.Leaves().Where(leaf => leaf.Path.Contains('.', StringComparison.Ordinal))
             .Where(leaf => leaf.Path.Split('.')[1] is not ("tls" or "auth" or "layout"))
             .Where(leaf => !Excluded.Any(path => leaf.Path.EndsWith(path, StringComparison.Ordinal)))

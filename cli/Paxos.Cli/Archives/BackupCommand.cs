@@ -3,11 +3,11 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Archives;
@@ -15,7 +15,7 @@ namespace Paxos.Cli.Archives;
 /// <summary><c>backup now|list|verify</c>, and the commands of <see cref="RestoreCommands"/>. Only <c>now</c> needs a cluster.</summary>
 internal static class BackupCommand
 {
-    public static Command Create(VerbBinder binder) => new("backup", "Manages backups in the archive, and point-in-time recovery.")
+    public static Command Create(CommandBinder binder) => new("backup", "Manages backups in the archive, and point-in-time recovery.")
     {
         CreateNow(binder),
         CreateList(binder),
@@ -24,7 +24,7 @@ internal static class BackupCommand
         RestoreCommands.CreateExport(binder),
     };
 
-    private static Command CreateNow(VerbBinder binder)
+    private static Command CreateNow(CommandBinder binder)
     {
         var wait = new Option<bool>("--wait") { Description = "Waits until the backup is in the archive." };
         var reinitialize = new Option<bool>("--reinitialize") { Description = "Reinitializes the archive in a folder that was emptied." };
@@ -67,7 +67,7 @@ internal static class BackupCommand
         });
     }
 
-    private static Command CreateList(VerbBinder binder)
+    private static Command CreateList(CommandBinder binder)
     {
         var cluster = PointArguments.CreateCluster();
         var command = new Command("list", "Lists the backups, and the time ranges that can be restored.") { cluster };
@@ -81,7 +81,7 @@ internal static class BackupCommand
         });
     }
 
-    private static Command CreateVerify(VerbBinder binder)
+    private static Command CreateVerify(CommandBinder binder)
     {
         var name = new Argument<string?>("NAME") { Description = "One backup; default: everything.", Arity = ArgumentArity.ZeroOrOne };
         var cluster = PointArguments.CreateCluster();

@@ -5,9 +5,9 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Store;
 using Slot = Paxos.Protocol.Log.Slot;
@@ -27,7 +27,7 @@ internal sealed class HistoryCommand(KeySelection keys, int limit)
     private readonly List<(long After, long Last)> archived = [];
     private long count;
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var limit = TypedOptions.Number("--limit", "How many of the newest changes are shown.", 1, 1_000_000, 1_000);
         var since = new Option<string?>("--since") { Description = "Reads the archive from about this time on.", HelpName = "MOMENT" };

@@ -4,10 +4,10 @@ using System.Text.Json.Nodes;
 using Paxos.Backup.Etcd;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Yaml;
 
@@ -16,7 +16,7 @@ namespace Paxos.Cli.Archives;
 /// <summary><c>backup restore</c> and <c>backup export</c>. Both rebuild the state locally, and neither touches a cluster.</summary>
 internal static class RestoreCommands
 {
-    public static Command CreateRestore(VerbBinder binder)
+    public static Command CreateRestore(CommandBinder binder)
     {
         var target = new Option<string?>("--target") { Description = "A new file for the learners' settings.", HelpName = "FILE" };
         var command = new Command("restore", "Tests a restore locally, and prints the settings that restore a new cluster from it.")
@@ -64,7 +64,7 @@ internal static class RestoreCommands
         });
     }
 
-    public static Command CreateExport(VerbBinder binder)
+    public static Command CreateExport(CommandBinder binder)
     {
         var file = new Argument<string>("FILE") { Description = "The new file." };
         var command = new Command("export", "Writes a recovery point as a snapshot file, which etcd's tools read.") { file };

@@ -1,9 +1,9 @@
 using Grpc.Core;
 using Paxos.Api.Backups;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Inspecting;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 

@@ -4,9 +4,9 @@ using Google.Protobuf;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Store.Engine;
 
@@ -18,7 +18,7 @@ internal static class UndoCommand
     /// <summary>Even an idle cluster logs something within this time, and the archive has it.</summary>
     private static readonly TimeSpan ArchiveDelayMax = TimeSpan.FromSeconds(45);
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var to = new Option<string?>("--to") { Description = $"The time, {Moment.Forms}. Needs the archive.", HelpName = "MOMENT" };
         var toRevision = TypedOptions.Number("--to-revision", "The revision, instead of a point in time.", 0, long.MaxValue, 0);

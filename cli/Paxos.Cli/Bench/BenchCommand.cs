@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
-using Paxos.Cli.Verbs;
+using Paxos.Cli.Commands;
 
 namespace Paxos.Cli.Bench;
 
@@ -12,7 +12,7 @@ internal static class BenchCommand
     private static readonly TimeSpan DefaultDuration = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DefaultWarmup = TimeSpan.FromSeconds(1);
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var operation = TypedOptions.Choice<BenchOperation>("--op", [], "What the workers do.");
         var workers = TypedOptions.Number(

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Bench;
 

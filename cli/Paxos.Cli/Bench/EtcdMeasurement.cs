@@ -36,7 +36,7 @@ internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, int key
     {
         using var connection = new StoreConnection(endpoints, timeout);
         var everything = new DeleteRangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Prefix) };
-        everything.RangeEnd = Verbs.StoreKey.EndOfPrefix(everything.Key);
+        everything.RangeEnd = Commands.StoreKey.EndOfPrefix(everything.Key);
         await connection.CallAsync(
             Effect.Changes, (channel, call) => channel.Etcd.Keys.DeleteRangeAsync(everything, call), CancellationToken.None);
     }

@@ -11,13 +11,13 @@ internal sealed class GlobalOptions
 
     public Option<string?> Endpoints { get; } = new("--endpoints")
     {
-        Description = $"Client nodes to ask, in this order. [{EndpointsVariable}; default: {string.Join(',', Endpoint.Defaults)}]",
+        Description = $"Client nodes to try, in this order. [{EndpointsVariable}; default: {string.Join(',', Endpoint.Defaults)}]",
         HelpName = "HOST:PORT,…",
     };
 
     /// <summary><c>-o</c>, which etcdctl calls <c>-w</c>. Its default depends on the command.</summary>
     public Option<OutputFormat?> Output { get; } = TypedOptions.OptionalChoice<OutputFormat>(
-        "--output", ["-o", "-w", "--write-out"], "FORMAT", "table, wide, json or yaml; verbs of etcdctl: simple, table, json or fields.");
+        "--output", ["-o", "-w", "--write-out"], "FORMAT", "table, wide, json or yaml; etcdctl's commands: simple, table, json or fields.");
 
     /// <summary><c>--timeout</c>. Its default depends on the command.</summary>
     public Option<TimeSpan?> Timeout { get; } = TypedOptions.Duration(

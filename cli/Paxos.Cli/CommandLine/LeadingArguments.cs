@@ -32,7 +32,7 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
         ["stop"] = "local down",
     };
 
-    private IEnumerable<string> Verbs => root.Subcommands.Select(command => command.Name);
+    private IEnumerable<string> CommandNames => root.Subcommands.Select(command => command.Name);
 
     /// <exception cref="CommandFailure">Usage: the command is missing or unknown, or the port is invalid.</exception>
     public IReadOnlyList<string> Normalise(IReadOnlyList<string> arguments)
@@ -92,17 +92,17 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
     private bool BeginsWithEndpoint(string[] rest) =>
         rest.Length >= 2
         && (long.TryParse(rest[1], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)
-            || (rest.Length >= 3 && IsCommand(rest[2]) && WordSuggestion.FindNearest(rest[0], Verbs) is null));
+            || (rest.Length >= 3 && IsCommand(rest[2]) && WordSuggestion.FindNearest(rest[0], CommandNames) is null));
 
     private CommandFailure UnknownCommand(string word)
     {
         TypographicDash.Check(word, globals.All.SelectMany(option => option.Aliases.Append(option.Name)));
-        return CommandFailure.Usage($"Unknown verb '{word}'.{Hint(word)} The verbs are {string.Join(", ", Verbs)}.");
+        return CommandFailure.Usage($"Unknown command '{word}'.{Hint(word)} The commands are {string.Join(", ", CommandNames)}.");
     }
 
     private string Hint(string word) =>
         Synonyms.TryGetValue(word, out var verb) ? $" Did you mean '{verb}'?"
-        : WordSuggestion.Suggest(word, Verbs);
+        : WordSuggestion.Suggest(word, CommandNames);
 
     private static bool IsRootOption(string argument) => argument is "--help" or "-h" or "-?" or "--version";
 

@@ -7,7 +7,7 @@ internal static class RootHelp
 {
     private const string Commands = "Commands:";
 
-    private static readonly (string Title, string[] Verbs)[] Groups =
+    private static readonly (string Title, string[] Names)[] Groups =
     [
         ("Keys and values, as in etcdctl", ["get", "put", "del", "txn", "watch", "lease", "compaction"]),
         ("Locks and elections", ["lock", "elect"]),
@@ -37,7 +37,7 @@ internal static class RootHelp
     {
         var start = help.LastIndexOf(Commands, StringComparison.Ordinal) + Commands.Length;
         var entries = Entries(help[start..].Split('\n', StringSplitOptions.RemoveEmptyEntries));
-        var groups = Groups.Select(group => $"{group.Title}\n{string.Concat(group.Verbs.Select(verb => TakeEntry(entries, root, verb)))}");
+        var groups = Groups.Select(group => $"{group.Title}\n{string.Concat(group.Names.Select(verb => TakeEntry(entries, root, verb)))}");
         return $"{help[..start]}\n{string.Join('\n', groups)}{string.Concat(entries)}\n{Examples.ReplaceLineEndings("\n")}\n";
     }
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
@@ -10,13 +10,13 @@ namespace Paxos.Cli.Etcdctl;
 /// <summary><c>alarm list|disarm</c>, as in etcdctl.</summary>
 internal static class AlarmCommand
 {
-    public static Command Create(VerbBinder binder) => new(
+    public static Command Create(CommandBinder binder) => new(
         "alarm", "Lists and disarms alarms. A store over its quota raises NOSPACE and rejects writes.")
     {
-        binder.Bind(Verb("list", "Lists the alarms."), async (_, context, printer, cancellationToken) =>
+        binder.Bind(Subcommand("list", "Lists the alarms."), async (_, context, printer, cancellationToken) =>
             Print(printer, await CallAsync(context, Effect.None, new AlarmRequest(), cancellationToken))),
         binder.Bind(
-            Verb("disarm", "Disarms all alarms. An alarm is raised again if its cause remains."),
+            Subcommand("disarm", "Disarms all alarms. An alarm is raised again if its cause remains."),
             async (_, context, printer, cancellationToken) =>
             {
                 printer.Reject(OutputFormat.Table);
@@ -24,7 +24,7 @@ internal static class AlarmCommand
             }),
     };
 
-    private static EtcdctlCommand Verb(string name, string description) =>
+    private static EtcdctlCommand Subcommand(string name, string description) =>
         new(name, description, showsKeys: true) { Hexadecimal = { Description = "Prints ids in hexadecimal, with -w fields." } };
 
     // etcd disarms one alarm per request, so the client lists the alarms and disarms each.

@@ -2,10 +2,10 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Local;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Etcdctl;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
@@ -11,9 +11,9 @@ namespace Paxos.Cli.Etcdctl;
 /// <summary><c>get</c>, <c>put</c>, <c>del</c> and <c>compaction</c>, as in etcdctl.</summary>
 internal static class KeyCommands
 {
-    public static IEnumerable<Command> Create(VerbBinder binder) => [Get(binder), Put(binder), Del(binder), Compaction(binder)];
+    public static IEnumerable<Command> Create(CommandBinder binder) => [Get(binder), Put(binder), Del(binder), Compaction(binder)];
 
-    private static Command Get(VerbBinder binder)
+    private static Command Get(CommandBinder binder)
     {
         var grammar = new GetGrammar();
         var stream = new Option<bool>("--stream") { Description = "Gets the keys in chunks, with the timeout for each." };
@@ -29,7 +29,7 @@ internal static class KeyCommands
         });
     }
 
-    private static Command Put(VerbBinder binder)
+    private static Command Put(CommandBinder binder)
     {
         var grammar = new PutGrammar();
         return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
@@ -41,7 +41,7 @@ internal static class KeyCommands
         });
     }
 
-    private static Command Del(VerbBinder binder)
+    private static Command Del(CommandBinder binder)
     {
         var grammar = new DelGrammar();
         return binder.Bind(grammar.Command, async (parsed, context, printer, cancellationToken) =>
@@ -53,7 +53,7 @@ internal static class KeyCommands
         });
     }
 
-    private static Command Compaction(VerbBinder binder)
+    private static Command Compaction(CommandBinder binder)
     {
         var revision = Operand.Create("REVISION", "The oldest revision that can still be read.");
         var physical = new Option<bool>("--physical") { Description = "Waits until the memory is free, too." };

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Google.Protobuf;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 using Order = Paxos.Node.Protos.Etcd.RangeRequest.Types.SortOrder;
 using Target = Paxos.Node.Protos.Etcd.RangeRequest.Types.SortTarget;

@@ -3,10 +3,10 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
@@ -14,7 +14,7 @@ namespace Paxos.Cli.Etcdctl;
 /// <summary><c>lease</c> and its subcommands, as in etcdctl.</summary>
 internal static class LeaseCommand
 {
-    public static Command Create(VerbBinder binder) => new("lease", "Grants, renews and revokes leases.")
+    public static Command Create(CommandBinder binder) => new("lease", "Grants, renews and revokes leases.")
     {
         Grant(binder), Revoke(binder), TimeToLive(binder), LeaseKeepAlive.Create(binder), List(binder),
     };
@@ -31,7 +31,7 @@ internal static class LeaseCommand
         return document;
     }
 
-    private static Command Grant(VerbBinder binder)
+    private static Command Grant(CommandBinder binder)
     {
         var ttl = Operand.Create("TTL", "The time to live, in seconds.");
         return binder.Bind(new EtcdctlCommand("grant", "Grants a lease.") { ttl }, async (parsed, context, printer, cancellationToken) =>
@@ -49,7 +49,7 @@ internal static class LeaseCommand
         });
     }
 
-    private static Command Revoke(VerbBinder binder)
+    private static Command Revoke(CommandBinder binder)
     {
         var id = LeaseId.Argument();
         return binder.Bind(
@@ -69,7 +69,7 @@ internal static class LeaseCommand
             });
     }
 
-    private static Command TimeToLive(VerbBinder binder)
+    private static Command TimeToLive(CommandBinder binder)
     {
         var id = LeaseId.Argument();
         var keys = new Option<bool>("--keys") { Description = "Lists the keys attached to the lease." };
@@ -114,7 +114,7 @@ internal static class LeaseCommand
 
     private static string TextOf(ByteString key) => ByteText.Decode(key.Span);
 
-    private static Command List(VerbBinder binder) => binder.Bind(
+    private static Command List(CommandBinder binder) => binder.Bind(
         new EtcdctlCommand("list", "Lists all leases."),
         async (_, context, printer, cancellationToken) =>
         {

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Grpc.Core;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
@@ -15,7 +15,7 @@ internal static class LeaseKeepAlive
     /// <summary>A lease is renewed when two thirds of its time are left, so that one renewal may fail.</summary>
     public const int RenewalsPerTimeToLive = 3;
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var id = LeaseId.Argument();
         var once = new Option<bool>("--once") { Description = "Renews the lease once and exits." };

@@ -3,10 +3,10 @@ using System.Globalization;
 using System.Text;
 using Google.Protobuf;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
@@ -14,7 +14,7 @@ namespace Paxos.Cli.Etcdctl;
 /// <summary><c>member add|remove|update|promote</c>.</summary>
 internal static class MemberChangeCommands
 {
-    public static Command Add(VerbBinder binder)
+    public static Command Add(CommandBinder binder)
     {
         var name = Operand.Create("NAME", "The new member's name.");
         var urls = PeerUrls();
@@ -35,7 +35,7 @@ internal static class MemberChangeCommands
         });
     }
 
-    public static Command Remove(VerbBinder binder)
+    public static Command Remove(CommandBinder binder)
     {
         var id = Id();
         var command = new EtcdctlCommand("remove", "Removes an acceptor, or a member that has not started.") { id };
@@ -49,7 +49,7 @@ internal static class MemberChangeCommands
         });
     }
 
-    public static Command Update(VerbBinder binder)
+    public static Command Update(CommandBinder binder)
     {
         var id = Id();
         var urls = PeerUrls();
@@ -64,7 +64,7 @@ internal static class MemberChangeCommands
         });
     }
 
-    public static Command Promote(VerbBinder binder)
+    public static Command Promote(CommandBinder binder)
     {
         var id = Id();
         var command = new EtcdctlCommand("promote", "Makes a member that was added with --learner a voter.") { id };

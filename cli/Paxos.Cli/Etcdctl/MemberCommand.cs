@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
@@ -13,7 +13,7 @@ internal static class MemberCommand
 {
     private static readonly string[] Titles = ["ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER"];
 
-    public static Command Create(VerbBinder binder) => new("member", "Shows and changes the members of the cluster.")
+    public static Command Create(CommandBinder binder) => new("member", "Shows and changes the members of the cluster.")
     {
         binder.Bind(new EtcdctlCommand("list", "Lists the members."), async (_, context, printer, cancellationToken) =>
         {

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl;
@@ -11,7 +11,7 @@ namespace Paxos.Cli.Etcdctl;
 /// <summary><c>move-leader</c>: transfers leadership, as in etcdctl.</summary>
 internal static class MoveLeaderCommand
 {
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var id = MemberChangeCommands.Id();
         var command = new EtcdctlCommand("move-leader", "Makes another member the leader. The current one must be among the endpoints.")

@@ -2,8 +2,8 @@ using System.CommandLine;
 using System.Globalization;
 using Google.Protobuf;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Etcdctl;
 

@@ -6,9 +6,9 @@ using System.Text.RegularExpressions;
 using Google.Protobuf;
 using Google.Protobuf.Collections;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 using Result = Paxos.Node.Protos.Etcd.Compare.Types.CompareResult;
 using Target = Paxos.Node.Protos.Etcd.Compare.Types.CompareTarget;
@@ -21,7 +21,7 @@ internal static class TxnCommand
     private const string Description =
         "Runs a transaction. Input: comparisons, requests on success, requests on failure; an empty line after each.";
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var interactive = new Option<bool>("--interactive", "-i") { Description = "Prompts for each of the three parts." };
         var command = new EtcdctlCommand("txn", Description, showsKeys: true) { interactive };

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 
@@ -25,7 +25,7 @@ internal static class ActivityCommands
         Critical,
     }
 
-    public static Command CreateEvents(VerbBinder binder)
+    public static Command CreateEvents(CommandBinder binder)
     {
         var since = CreateSince();
         var command = new Command("events", "Lists the cluster's events without duplicates, newest last.") { since };
@@ -45,7 +45,7 @@ internal static class ActivityCommands
         });
     }
 
-    public static Command CreateLogs(VerbBinder binder)
+    public static Command CreateLogs(CommandBinder binder)
     {
         var nodes = new Argument<string[]>("NODE") { Description = "Default: all nodes." };
         var since = CreateSince();
@@ -76,7 +76,7 @@ internal static class ActivityCommands
         if (nodes.Count > 0)
         {
             context.WriteWarning(
-                $"warning: the output lacks what {PrintableText.FromText(string.Join(", ", nodes))} would report (no response).");
+                $"warning: the output is incomplete: no response from {PrintableText.FromText(string.Join(", ", nodes))}.");
         }
     }
 

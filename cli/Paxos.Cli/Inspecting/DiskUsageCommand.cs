@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Store;
 
@@ -15,7 +15,7 @@ internal static class DiskUsageCommand
     /// <summary>For calls that walk a prefix, which may be the whole store.</summary>
     public static readonly TimeSpan WalkTimeout = TimeSpan.FromMinutes(1);
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var prefix = new Argument<string?>("PREFIX") { Description = "Default: all keys.", Arity = ArgumentArity.ZeroOrOne };
         var depth = TypedOptions.Number("--depth", "Groups keys by this many path levels below the prefix.", 1, 100, 1);

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Inspecting;
@@ -12,7 +12,7 @@ namespace Paxos.Cli.Inspecting;
 /// <summary><c>quota set|list|remove</c>: manages the size limits of key prefixes.</summary>
 internal static class QuotaCommand
 {
-    public static Command Create(VerbBinder binder) => new("quota", "Limits the size of a prefix, so that it cannot fill the store.")
+    public static Command Create(CommandBinder binder) => new("quota", "Limits the size of a prefix, so that it cannot fill the store.")
     {
         CreateSet(binder), CreateList(binder), CreateRemove(binder),
     };
@@ -21,7 +21,7 @@ internal static class QuotaCommand
 
     private static Option<bool> CreateYes() => new("--yes") { Description = "Makes the change although there are warnings." };
 
-    private static Command CreateSet(VerbBinder binder)
+    private static Command CreateSet(CommandBinder binder)
     {
         var prefix = CreatePrefix();
         var yes = CreateYes();
@@ -42,7 +42,7 @@ internal static class QuotaCommand
         });
     }
 
-    private static Command CreateList(VerbBinder binder) => binder.Bind(
+    private static Command CreateList(CommandBinder binder) => binder.Bind(
         new Command("list", "Shows each quota, and how much of it is used."),
         async (_, context, cancellationToken) =>
         {
@@ -51,7 +51,7 @@ internal static class QuotaCommand
                 new JsonObject { ["quotas"] = new JsonArray([.. quotas.Select(ToJson)]) }, output => WriteTable(output, quotas));
         });
 
-    private static Command CreateRemove(VerbBinder binder)
+    private static Command CreateRemove(CommandBinder binder)
     {
         var prefix = CreatePrefix();
         var yes = CreateYes();

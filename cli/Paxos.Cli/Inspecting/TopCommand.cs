@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using static System.FormattableString;
 
@@ -11,7 +11,7 @@ namespace Paxos.Cli.Inspecting;
 /// <summary><c>top</c>: shows the load by caller and by prefix.</summary>
 internal static class TopCommand
 {
-    public static Command Create(VerbBinder binder) => binder.Bind(
+    public static Command Create(CommandBinder binder) => binder.Bind(
         new Command("top", "Shows the busiest callers and prefixes of the last 20 seconds, slow requests, and watches that lag."),
         async (_, context, cancellationToken) =>
         {

@@ -1,9 +1,9 @@
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Reconfiguring;
 using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Local;

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Local;
 
@@ -13,7 +13,7 @@ internal static class LocalCommand
     private static readonly TimeSpan RestoreTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan DownTimeout = TimeSpan.FromSeconds(10);
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var directory = new Option<string?>("--directory")
         {
@@ -47,7 +47,7 @@ internal static class LocalCommand
         return (directory, new LocalCluster(location.Layout, directory, processes, context.Environment));
     }
 
-    private static Command CreateUp(VerbBinder binder, Func<ParseResult, CommandContext, string> folder)
+    private static Command CreateUp(CommandBinder binder, Func<ParseResult, CommandContext, string> folder)
     {
         var binary = new Option<string?>("--node-binary")
         {

@@ -1,7 +1,7 @@
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Local;
 

@@ -1,5 +1,5 @@
+using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Local;
 

@@ -1,6 +1,6 @@
+using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
 using Paxos.Cli.Tls;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Local;
 

@@ -33,7 +33,7 @@ internal sealed class ReportArchive : IAsyncDisposable
         this.path = path;
         this.madeAt = madeAt;
         unfinished = $"{path}.unfinished";
-        folder = Path.GetFileName(path)[..^ReportVerb.Extension.Length];
+        folder = Path.GetFileName(path)[..^ReportCommand.Extension.Length];
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
         {

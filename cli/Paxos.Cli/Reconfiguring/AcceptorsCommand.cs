@@ -1,13 +1,13 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
-using Paxos.Cli.Verbs;
+using Paxos.Cli.Commands;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Reconfiguring;
 
 /// <summary><c>acceptors [replace|add|remove|set]</c>.</summary>
-internal sealed class AcceptorsCommand(VerbBinder binder)
+internal sealed class AcceptorsCommand(CommandBinder binder)
 {
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(60);
 
@@ -22,7 +22,7 @@ internal sealed class AcceptorsCommand(VerbBinder binder)
 
     private delegate ChangeAcceptorsRequest Plan(AcceptorsState state, IReadOnlyList<string> names);
 
-    public static Command Create(VerbBinder binder) => new AcceptorsCommand(binder).Create();
+    public static Command Create(CommandBinder binder) => new AcceptorsCommand(binder).Create();
 
     private Command Create()
     {

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Etcdctl.Snapshots;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Rescuing;
@@ -14,7 +14,7 @@ namespace Paxos.Cli.Rescuing;
 /// </summary>
 internal static class RescueCommand
 {
-    public static Command Create(VerbBinder binder) => new("rescue", "Disaster recovery when most acceptors are permanently lost.")
+    public static Command Create(CommandBinder binder) => new("rescue", "Disaster recovery when most acceptors are permanently lost.")
     {
         binder.Bind(
             new Command("plan", "Shows which disks are lost, what is left, and the command that rescues it. Changes nothing."),
@@ -22,7 +22,7 @@ internal static class RescueCommand
         CreateBegin(binder),
     };
 
-    private static Command CreateBegin(VerbBinder binder)
+    private static Command CreateBegin(CommandBinder binder)
     {
         var cluster = new Option<string>("--cluster") { Description = "The cluster's id, from the plan.", HelpName = "ID" };
         var lost = new Option<string[]>("--lost") { Description = "A permanently lost disk; repeat for each.", HelpName = "NAME=DISK" };

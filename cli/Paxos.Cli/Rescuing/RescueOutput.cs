@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Rescuing;

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Security;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Tls;
 
@@ -22,7 +22,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
         Clients,
     }
 
-    public Command Create(VerbBinder binder)
+    public Command Create(CommandBinder binder)
     {
         var shown = new Argument<string>("PATH") { Description = "A folder of 'tls create', or any PEM file." };
         return new("tls", "Creates, shows and renews a cluster's CAs and certificates.")
@@ -40,7 +40,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
     private static IEnumerable<string> Items(ParseResult parsed, Option<string[]> option) =>
         (parsed.GetValue(option) ?? []).SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries)).Distinct();
 
-    private static Command Bind(VerbBinder binder, Command command, Action<ParseResult, CommandContext> action) =>
+    private static Command Bind(CommandBinder binder, Command command, Action<ParseResult, CommandContext> action) =>
         binder.Bind(command, (parsed, context, _) =>
         {
             TlsMaterial.RequireOpenSsl();
@@ -84,7 +84,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
         return all;
     }
 
-    private Command CreateCreate(VerbBinder binder)
+    private Command CreateCreate(CommandBinder binder)
     {
         var cluster = new Option<string?>("--cluster-name") { Description = "As the nodes' setting. [default: paxos]", HelpName = "NAME" };
         var nodes = Repeated("--node", "NAME[=ROLE,…]", "A node; once for each. Without roles, a name such as acceptor1 has its own "
@@ -120,7 +120,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
         });
     }
 
-    private Command CreateRenew(VerbBinder binder)
+    private Command CreateRenew(CommandBinder binder)
     {
         var nodes = Repeated("--node", "NAME,…", "Only the certificates of these nodes.");
         var users = Repeated("--user", "NAME,…", "Only the certificates of these users.");

@@ -20,7 +20,7 @@ internal sealed partial class ClusterController(
     KubernetesClient client,
     ClusterObserver observer,
     ActionRunner actions,
-    BackupKeeper backups,
+    BackupReconciler backups,
     TransitionEvents events,
     ClusterHistory history,
     SummaryPoller summaries,

@@ -24,7 +24,7 @@ internal static class ClusterServices
         services.AddSingleton<AccessProbe>();
         services.AddSingleton<ClusterObserver>();
         services.AddSingleton<ActionRunner>();
-        services.AddSingleton<BackupKeeper>();
+        services.AddSingleton<BackupReconciler>();
         services.AddSingleton<TransitionEvents>();
         services.AddKubernetesOperator(connection, settings);
         services.AddController<ClusterController, ClusterResource>();

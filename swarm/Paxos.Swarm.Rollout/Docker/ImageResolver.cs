@@ -1,6 +1,6 @@
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Swarm.Rollout.Docker;
 

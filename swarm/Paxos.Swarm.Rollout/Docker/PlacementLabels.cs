@@ -1,5 +1,5 @@
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Swarm.Rollout.Docker;
 

@@ -2,8 +2,8 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Bench.Systems;
 using Paxos.Cli.Bench;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Security;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Rounds;

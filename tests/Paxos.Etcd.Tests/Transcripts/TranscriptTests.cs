@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using Paxos.Etcd.Tests.Commands;
 using Paxos.Etcd.Tests.Servers;
-using Paxos.Etcd.Tests.Verbs;
 
 namespace Paxos.Etcd.Tests.Transcripts;
 

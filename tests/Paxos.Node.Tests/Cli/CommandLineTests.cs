@@ -50,10 +50,10 @@ public sealed class CommandLineTests
     }
 
     [Theory]
-    [InlineData("Unknown verb 'wirte'. Did you mean 'write'?", "wirte", "x")]
-    [InlineData("Unknown verb 'raed'. Did you mean 'read'?", "localhost", "6001", "raed")]
-    [InlineData("Unknown verb 'frobnicate'. The verbs are write, read,", "frobnicate")]
-    [InlineData("Unknown verb 'wirte'. Did you mean 'write'?", "localhost", "6001", "--timeout", "1s", "wirte", "x")]
+    [InlineData("Unknown command 'wirte'. Did you mean 'write'?", "wirte", "x")]
+    [InlineData("Unknown command 'raed'. Did you mean 'read'?", "localhost", "6001", "raed")]
+    [InlineData("Unknown command 'frobnicate'. The commands are write, read,", "frobnicate")]
+    [InlineData("Unknown command 'wirte'. Did you mean 'write'?", "localhost", "6001", "--timeout", "1s", "wirte", "x")]
     [InlineData("A port must be a number from 1 to 65535. It is 'abc'.", "localhost", "abc", "write", "x")]
     [InlineData("A port must be a number from 1 to 65535. It is '0'.", "localhost", "0", "write", "x")]
     [InlineData("A port must be a number from 1 to 65535. It is '65536'.", "localhost", "65536", "write", "x")]
@@ -84,10 +84,10 @@ public sealed class CommandLineTests
     [InlineData("Option '--key' is required.", "cas", "v", "--expected", "0")]
     [InlineData("Option '--expected' is required.", "cas", "v", "--key", "k")]
     [InlineData("--output must be one of table, wide, json, yaml for 'read'. It is 'fields'.", "read", "-w", "fields")]
-    [InlineData("Unknown verb 'delete'. Did you mean 'del'?", "delete", "a")]
-    [InlineData("Unknown verb 'stat'. Did you mean 'status'?", "stat")]
-    [InlineData("Unknown verb 'leader'. Did you mean 'status'?", "leader")]
-    [InlineData("Unknown verb 'log'. Did you mean 'logs'?", "log")]
+    [InlineData("Unknown command 'delete'. Did you mean 'del'?", "delete", "a")]
+    [InlineData("Unknown command 'stat'. Did you mean 'status'?", "stat")]
+    [InlineData("Unknown command 'leader'. Did you mean 'status'?", "leader")]
+    [InlineData("Unknown command 'log'. Did you mean 'logs'?", "log")]
     [InlineData("Unknown option '-output'. Did you mean '--output'?", "read", "-output", "json")]
     [InlineData("Required argument missing for option: '--key'.", "read", "--key", "--prefix")]
     [InlineData("Required argument missing for option: '--key'.", "read", "--key")]
@@ -140,7 +140,7 @@ public sealed class CommandLineTests
     [Fact]
     public async Task Every_verb_stands_in_a_group_of_the_help()
     {
-        var commands = (await CommandLine.RunAsync("frobnicate")).Error.Split("The verbs are ")[1].TrimEnd('.', '\n').Split(", ");
+        var commands = (await CommandLine.RunAsync("frobnicate")).Error.Split("The commands are ")[1].TrimEnd('.', '\n').Split(", ");
 
         var help = (await CommandLine.RunAsync("--help")).Output.Split("Setting up kubectl")[0..2];
 

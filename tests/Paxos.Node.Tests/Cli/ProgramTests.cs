@@ -24,7 +24,7 @@ public sealed class ProgramTests
 
         Assert.Equal(2, process.ExitCode);
         Assert.Empty(output);
-        Assert.StartsWith("paxosctl: Unknown verb 'frobnicate'.", error, StringComparison.Ordinal);
+        Assert.StartsWith("paxosctl: Unknown command 'frobnicate'.", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -155,7 +155,7 @@ public sealed class ProgramTests
         var shown = await ShellAsync($"TERM=xterm script --quiet --command '{commands}' /dev/null");
 
         Assert.StartsWith("k\r\n\\x1b[31mred\r\n", shown, StringComparison.Ordinal);
-        Assert.Contains("Unknown verb 'frob'", shown, StringComparison.Ordinal);
+        Assert.Contains("Unknown command 'frob'", shown, StringComparison.Ordinal);
         Assert.DoesNotContain('\u001b', shown);
     }
 

@@ -61,7 +61,7 @@ public sealed class UsageTests : IAsyncLifetime, IAsyncDisposable
         await cluster.UntilAsync("the death is an event", async () =>
             (await RunAsync("events")).Lines.Count(line => line.EndsWith("acceptor1 is unreachable", StringComparison.Ordinal)) == 1);
 
-        await AssertRunsAsync(0, "(?s)learner1 Information: learner1 starts.*lacks what acceptor1", "logs", "--since", "1h");
+        await AssertRunsAsync(0, "(?s)learner1 Information: learner1 starts.*no response from acceptor1", "logs", "--since", "1h");
         Assert.Equal(2, (await RunAsync("logs", "proposer1", "--tail", "2")).Lines.Length);
         await AssertRunsAsync(1, "There is no node nobody. There are acceptor1", "logs", "nobody");
     }

@@ -29,7 +29,7 @@ public sealed class PluginTests
         var run = await CommandLine.RunAsync(name, [], null, ["crd"]);
 
         Assert.Equal(2, run.ExitCode);
-        Assert.StartsWith("paxosctl: Unknown verb 'crd'.", run.Error, StringComparison.Ordinal);
+        Assert.StartsWith("paxosctl: Unknown command 'crd'.", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public sealed class PluginTests
         Assert.Equal(2, wrong.ExitCode);
         Assert.StartsWith("kubectl paxos: ", wrong.Error, StringComparison.Ordinal);
         Assert.Contains("See 'kubectl paxos status --help'.", wrong.Error, StringComparison.Ordinal);
-        Assert.StartsWith("kubectl paxos: Unknown verb 'stats'. Did you mean 'status'?", unknown.Error, StringComparison.Ordinal);
+        Assert.StartsWith("kubectl paxos: Unknown command 'stats'. Did you mean 'status'?", unknown.Error, StringComparison.Ordinal);
         Assert.Contains("  kubectl paxos [command] [options]", help.Output, StringComparison.Ordinal);
         Assert.DoesNotContain(RootCommand.ExecutableName, help.Output, StringComparison.Ordinal);
     }

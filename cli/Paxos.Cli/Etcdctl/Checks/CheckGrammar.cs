@@ -1,11 +1,11 @@
 using System.CommandLine;
 using Google.Protobuf;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Etcdctl.Endpoints;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Checks;

@@ -4,8 +4,8 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Cli.Bench;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Checks;

@@ -1,16 +1,16 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Etcdctl.Endpoints;
 
 /// <summary><c>defrag</c>, as in etcdctl.</summary>
 internal static class DefragCommand
 {
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var cluster = new Option<bool>("--cluster") { Description = "Defragments all members of the cluster." };
         var command = new EtcdctlCommand("defrag", "Defragments each endpoint. Only etcd needs it; here compaction frees the space.")

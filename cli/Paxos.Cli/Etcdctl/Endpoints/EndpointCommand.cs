@@ -1,13 +1,13 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
-using Paxos.Cli.Verbs;
+using Paxos.Cli.Commands;
 
 namespace Paxos.Cli.Etcdctl.Endpoints;
 
 /// <summary><c>endpoint status|health|hashkv</c>: calls each endpoint separately.</summary>
 internal static class EndpointCommand
 {
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var cluster = new Option<bool>("--cluster") { Description = "Queries all members of the cluster.", Recursive = true };
         var revision = TypedOptions.Number(

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Locking;
@@ -11,7 +11,7 @@ namespace Paxos.Cli.Etcdctl.Locking;
 /// <summary><c>elect</c>: campaigns in or observes an election, as in etcdctl.</summary>
 internal static class ElectCommand
 {
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var name = Operand.Create("NAME", "The election.");
         var proposal = Operand.Create("VALUE", "The proposal, which observers see while this candidate leads.");

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Google.Protobuf;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Locking;
@@ -10,7 +10,7 @@ namespace Paxos.Cli.Etcdctl.Locking;
 /// <summary><c>lock</c>: holds a distributed lock, as in etcdctl.</summary>
 internal static class LockCommand
 {
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var name = Operand.Create("NAME", "The lock.");
         var words = new Argument<string[]>("COMMAND")

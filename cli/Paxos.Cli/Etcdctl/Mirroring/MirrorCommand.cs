@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Etcdctl.Mirroring;
 
@@ -11,7 +11,7 @@ internal static class MirrorCommand
 {
     private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(30);
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var destination = Operand.Create("DESTINATION", "The other cluster: HOST:PORT, or several with commas between them.");
         var prefix = new Option<string?>("--prefix") { Description = "Mirrors only the keys that start with it.", HelpName = "PREFIX" };

@@ -1,10 +1,10 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Api.Backups;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;

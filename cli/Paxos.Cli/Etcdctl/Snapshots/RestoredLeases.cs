@@ -1,6 +1,6 @@
 using System.Diagnostics;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 

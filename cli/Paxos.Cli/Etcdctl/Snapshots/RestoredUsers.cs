@@ -3,12 +3,12 @@ using System.Text;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Api.Backups;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 

@@ -1,11 +1,11 @@
 using System.CommandLine;
 using Grpc.Core;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
@@ -13,7 +13,7 @@ namespace Paxos.Cli.Etcdctl.Snapshots;
 /// <summary><c>snapshot save|restore|status</c>.</summary>
 internal static class SnapshotCommand
 {
-    public static Command Create(VerbBinder binder) => new("snapshot", "Saves the store to a file, or restores it from one.")
+    public static Command Create(CommandBinder binder) => new("snapshot", "Saves the store to a file, or restores it from one.")
     {
         SnapshotSave.Create(binder), SnapshotRestore.Create(binder), SnapshotStatus.Create(binder),
     };
@@ -24,7 +24,7 @@ internal static class SnapshotSave
 {
     public delegate AsyncServerStreamingCall<SnapshotResponse> OpenSnapshot(EndpointChannel channel);
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var file = Operand.Create("FILE", "The file to write.");
         return binder.Bind(new EtcdctlCommand("save", "Saves a snapshot.") { file }, async (parsed, context, printer, cancellationToken) =>

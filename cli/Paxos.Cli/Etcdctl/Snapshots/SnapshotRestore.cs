@@ -2,10 +2,10 @@ using System.CommandLine;
 using Grpc.Core;
 using Paxos.Api.Backups;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
@@ -19,7 +19,7 @@ internal static class SnapshotRestore
     // etcd's own guide uses this number for a busy store: more revisions than can have followed the snapshot.
     public const long BumpDefault = 1_000_000_000;
 
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var file = Operand.Create("FILE", "A snapshot of this store or of etcd.");
         var bump = new Option<long>("--bump-revision")

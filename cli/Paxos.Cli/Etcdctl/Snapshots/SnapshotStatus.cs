@@ -2,16 +2,16 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using Paxos.Api.Backups;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
 
 /// <summary><c>snapshot status</c>, with the output of etcdutl 3.6. It needs no cluster.</summary>
 internal static class SnapshotStatus
 {
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var file = Operand.Create("FILE", "A snapshot of this store or of etcd.");
         var skipsHash = new Option<bool>("--skip-hash-check") { Description = "Reads a file whose hash is wrong." };

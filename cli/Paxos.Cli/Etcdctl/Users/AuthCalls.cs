@@ -2,10 +2,10 @@ using System.CommandLine;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Users;
@@ -19,7 +19,7 @@ internal sealed record AuthCalls(ParseResult Parsed, CommandContext Context, Etc
     public string this[Argument<string?> argument] => Parsed.GetValue(argument)
         ?? throw EtcdctlFailure.BadArguments($"{Parsed.CommandResult.Command.Name} command requires {argument.Name} as its argument");
 
-    public static Command Bind(VerbBinder binder, EtcdctlCommand command, Func<AuthCalls, Task> action) =>
+    public static Command Bind(CommandBinder binder, EtcdctlCommand command, Func<AuthCalls, Task> action) =>
         binder.Bind(command, (parsed, context, printer, cancellationToken) =>
         {
             printer.Reject(OutputFormat.Table);

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Verbs;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Cli.Etcdctl.Users;
@@ -10,7 +10,7 @@ namespace Paxos.Cli.Etcdctl.Users;
 /// <summary><c>auth enable|disable|status</c>, as in etcdctl.</summary>
 internal static class AuthCommand
 {
-    public static Command Create(VerbBinder binder) => new("auth", "Switches authentication on or off.")
+    public static Command Create(CommandBinder binder) => new("auth", "Switches authentication on or off.")
     {
         AuthCalls.Bind(binder, new("enable", "Requires a user with permission for every request. The user root must exist."), EnableAsync),
         AuthCalls.Bind(binder, new("disable", "Lets everybody do everything. Users and roles stay."), DisableAsync),

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Google.Protobuf;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Operator.Api.Resource;
 using PermissionType = Paxos.Node.Protos.Etcd.Permission.Types.Type;
@@ -13,7 +13,7 @@ namespace Paxos.Cli.Etcdctl.Users;
 /// <summary><c>role</c> and its subcommands, as in etcdctl.</summary>
 internal static class RoleCommand
 {
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var role = Operand.Create("ROLE", "The role's name.");
         return new("role", "Adds, shows, changes and deletes roles: the keys that their users may read and write.")
@@ -59,7 +59,7 @@ internal static class RoleCommand
         run.PrintNames(response, "Roles", response.Roles);
     }
 
-    private static Command CreateGrant(VerbBinder binder, Argument<string?> role)
+    private static Command CreateGrant(CommandBinder binder, Argument<string?> role)
     {
         var type = Operand.Create("ACCESS", "read, write or readwrite.");
         var command = new EtcdctlCommand("grant-permission", "Lets a role read or write a key or a range of keys.") { role, type };
@@ -73,7 +73,7 @@ internal static class RoleCommand
         });
     }
 
-    private static Command CreateRevoke(VerbBinder binder, Argument<string?> role)
+    private static Command CreateRevoke(CommandBinder binder, Argument<string?> role)
     {
         var command = new EtcdctlCommand("revoke-permission", "Revokes a permission, named as it was granted.") { role };
         var range = new KeyRangeArguments("role revoke-permission", "Revokes");

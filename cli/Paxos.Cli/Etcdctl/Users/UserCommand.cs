@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Users;
@@ -23,7 +23,7 @@ internal sealed class UserCommand
         DefaultValueFactory = _ => true,
     };
 
-    public static Command Create(VerbBinder binder) => new UserCommand().CreateCommand(binder);
+    public static Command Create(CommandBinder binder) => new UserCommand().CreateCommand(binder);
 
     private static async Task ListAsync(AuthCalls run)
     {
@@ -31,7 +31,7 @@ internal sealed class UserCommand
         run.PrintNames(response, "Users", response.Users);
     }
 
-    private Command CreateCommand(VerbBinder binder)
+    private Command CreateCommand(CommandBinder binder)
     {
         return new("user", "Adds, shows, changes and deletes users.")
         {

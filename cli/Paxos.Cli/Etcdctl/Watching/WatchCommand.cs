@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Verbs;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Watching;
@@ -9,7 +9,7 @@ namespace Paxos.Cli.Etcdctl.Watching;
 /// <summary><c>watch</c>, as in etcdctl.</summary>
 internal static class WatchCommand
 {
-    public static Command Create(VerbBinder binder)
+    public static Command Create(CommandBinder binder)
     {
         var grammar = new WatchGrammar(showsKeys: true);
         var interactive = new Option<bool>("--interactive", "-i")
@@ -102,7 +102,7 @@ internal sealed class WatchGrammar
         {
             _ when command is [] => "found separator --, but no commands",
             > 0 when presetKeys.Length > 0 => $"found conflicting environment key {KeyVariable}",
-            > 2 => $"'{given[2]}' follows the key and the end of the range; a command goes behind 'KEY --'",
+            > 2 => $"'{given[2]}' follows the key and the end of the range; a command goes after 'KEY --'",
             _ => null,
         };
         if (error is not null)

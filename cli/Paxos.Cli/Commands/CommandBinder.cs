@@ -1,0 +1,77 @@
+using System.CommandLine;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Cli.Security;
+using Paxos.Cli.Streams;
+
+namespace Paxos.Cli.Commands;
+
+/// <summary>Binds commands to their actions, and gives each run a context from the global options.</summary>
+internal sealed class CommandBinder(CommandEnvironment environment, GlobalOptions globals, EndpointResolver resolver, bool connects = true)
+{
+    public delegate Task CommandAction(ParseResult parsed, CommandContext context, CancellationToken cancellationToken);
+
+    /// <summary>The action of a command of etcdctl, with a printer for etcdctl's formats.</summary>
+    public delegate Task EtcdctlAction(
+        ParseResult parsed, CommandContext context, EtcdctlPrinter printer, CancellationToken cancellationToken);
+
+    /// <summary>For commands that do not call the endpoints: they read no credentials, and get only endpoints that were named.</summary>
+    public CommandBinder Offline => new(environment, globals, resolver, connects: false);
+
+    /// <param name="ownEndpoints">An option of the command that takes the place of <c>--endpoints</c>.</param>
+    public Command Bind(Command command, CommandAction action, Option<string?>? ownEndpoints = null)
+    {
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            var format = parsed.GetValue(globals.Output) ?? OutputFormat.Table;
+            if (format is OutputFormat.Simple or OutputFormat.Fields)
+            {
+                var given = format.ToString().ToLowerInvariant();
+                throw CommandFailure.Usage($"--output must be one of table, wide, json, yaml for '{command.Name}'. It is '{given}'.");
+            }
+
+            using var context = await OpenAsync(parsed, format, ownEndpoints, cancellationToken);
+            await action(parsed, context, cancellationToken);
+            return PaxosctlExitCode.Done;
+        });
+        return command;
+    }
+
+    public Command Bind(EtcdctlCommand command, EtcdctlAction action)
+    {
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            var format = ValuesOf(parsed).Value(globals.Output) ?? OutputFormat.Simple;
+            if (format is OutputFormat.Wide or OutputFormat.Yaml)
+            {
+                throw EtcdctlFailure.BadFeature($"{format.ToString().ToLowerInvariant()} not supported as output format");
+            }
+
+            using var context = await OpenAsync(parsed, format, ownEndpoints: null, cancellationToken);
+            var inHexadecimal = parsed.GetValue(command.Hexadecimal) || ValuesOf(parsed).IsSet(globals.Transport.Hexadecimal);
+            var printer = new EtcdctlPrinter(format, environment.Output) { InHexadecimal = inHexadecimal };
+            await action(parsed, context, printer, cancellationToken);
+            return PaxosctlExitCode.Done;
+        });
+        return command;
+    }
+
+    /// <summary>The user of the command line, for an offline command that finds its endpoints by itself.</summary>
+    public async Task<Credentials?> ReadCredentialsAsync(ParseResult parsed, CancellationToken cancellationToken) =>
+        (await globals.Security.ReadAsync(new(parsed), defaults: null, environment, cancellationToken)).Credentials;
+
+    // Variables for the format and the timeout apply only when invoked as etcdctl, where scripts expect them to.
+    private OptionValues ValuesOf(ParseResult parsed) =>
+        new(parsed, ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl ? environment.ReadVariable : null);
+
+    private async Task<CommandContext> OpenAsync(
+        ParseResult parsed, OutputFormat format, Option<string?>? ownEndpoints, CancellationToken cancellationToken)
+    {
+        var named = ownEndpoints is not null && parsed.GetValue(ownEndpoints) is { } list
+            ? Endpoint.ParseList(list)
+            : resolver.FindNamed(parsed);
+        var (endpoints, advice) = connects ? await resolver.ResolveAsync(parsed, named, cancellationToken) : (named ?? [], null);
+        return new(environment, endpoints, format, ValuesOf(parsed).Value(globals.Timeout), advice);
+    }
+}

@@ -1,0 +1,119 @@
+using System.CommandLine;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Security;
+using Paxos.Cli.Streams;
+
+namespace Paxos.Cli.Commands;
+
+/// <summary>What is known of a cluster that <c>local up</c> has started.</summary>
+internal interface ILocalDiscovery
+{
+    public bool IsRunning { get; }
+
+    /// <summary>The cluster's certificates, if it runs with TLS and these endpoints are its own.</summary>
+    public ConnectionFiles? FindFiles(IReadOnlyList<Endpoint> endpoints);
+}
+
+/// <summary>Decides which cluster a command line means, and how to connect to it.</summary>
+internal sealed class EndpointResolver(CommandEnvironment environment, GlobalOptions globals, ILocalDiscovery local)
+{
+    private const string EtcdctlVariable = "ETCDCTL_ENDPOINTS";
+
+    private string? EtcdctlEndpoints => environment.ReadVariable(EtcdctlVariable) is { Length: > 0 } value ? value : null;
+
+    /// <returns>The endpoints with their settings, and the message for when none responds; null if the user named them.</returns>
+    public async Task<(IReadOnlyList<Endpoint>, string? Advice)> ResolveAsync(
+        ParseResult parsed, IReadOnlyList<Endpoint>? named, CancellationToken cancellationToken)
+    {
+        var saved = named is null && SavedConnection.FindDefault(SavedConnection.FindRoot(environment.ReadVariable)) is { } found
+            && !local.IsRunning ? found : null;
+        var endpoints = named ?? (saved is null ? Endpoint.Defaults : Parse($"The endpoint in '{saved.Folder}'", saved.Endpoints!));
+
+        // If ETCDCTL_ENDPOINTS names another store, the other ETCDCTL_ variables, including the password, belong to that store.
+        var isOther = EtcdctlEndpoints is { } list && !endpoints.Any(endpoint => IsIn(list, endpoint));
+        var values = new OptionValues(parsed, isOther ? null : environment.ReadVariable);
+        var defaults = saved?.Files ?? local.FindFiles(endpoints);
+        var settings = globals.Transport.Apply(values, await globals.Security.ReadAsync(values, defaults, environment, cancellationToken));
+        endpoints = [.. endpoints.Select(endpoint => endpoint with { Settings = settings })];
+        if (values.IsSet(globals.Transport.Debug))
+        {
+            await environment.Error.WriteLineAsync($"paxosctl: endpoints {string.Join(',', endpoints.Select(endpoint => endpoint.Uri))}, "
+                + $"certificate {settings.Tls?.Certificate?.Subject ?? "none"}, user {settings.Credentials?.User ?? "none"}");
+        }
+
+        if (saved is not null && environment.ErrorIsTerminal)
+        {
+            await environment.Error.WriteLineAsync($"paxosctl: using the saved connection '{saved.Name}'.");
+        }
+
+        if (named is not null)
+        {
+            return (endpoints, null);
+        }
+
+        return (endpoints, saved is null ? AdviseDefault() : AdviseSaved(saved));
+    }
+
+    /// <summary>The endpoints of the command line or the environment; null if there are none.</summary>
+    /// <remarks>ETCDCTL_ENDPOINTS applies only when invoked as etcdctl: it may name another store, which would get the writes.</remarks>
+    public IReadOnlyList<Endpoint>? FindNamed(ParseResult parsed)
+    {
+        if (parsed.GetValue(globals.Endpoints) is { } given)
+        {
+            return Endpoint.ParseList(given);
+        }
+
+        if (environment.ReadVariable(GlobalOptions.EndpointsVariable) is { Length: > 0 } own)
+        {
+            return Parse(GlobalOptions.EndpointsVariable, own);
+        }
+
+        if (ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl && EtcdctlEndpoints is { } list)
+        {
+            return Parse(EtcdctlVariable, list);
+        }
+
+        return null;
+    }
+
+    private static bool IsIn(string list, Endpoint endpoint)
+    {
+        try
+        {
+            return Endpoint.ParseList(list).Any(endpoint.HasAddressOf);
+        }
+        catch (CommandFailure)
+        {
+            // etcdctl also takes forms such as unix://.
+            return false;
+        }
+    }
+
+    private static IReadOnlyList<Endpoint> Parse(string source, string list)
+    {
+        try
+        {
+            return Endpoint.ParseList(list);
+        }
+        catch (CommandFailure failure)
+        {
+            throw CommandFailure.Usage($"{source} is '{list}'. {failure.Message}");
+        }
+    }
+
+    private static string AdviseSaved(SavedConnection saved) =>
+        $"No node responds at {saved.Endpoints}, the saved connection '{saved.Name}'. "
+        + (saved.ForwardCommand is { } forward ? $"It needs '{forward}' to run. " : "")
+        + $"'kubectl paxos disconnect {saved.Name}' forgets it.";
+
+    private string AdviseDefault()
+    {
+        var start = File.Exists("run.sh") ? "./run.sh" : "'paxosctl local up'";
+        var other = EtcdctlEndpoints is { } value
+            ? $"; {EtcdctlVariable} is for etcdctl alone, so if it is meant: --endpoints {value}"
+            : $" or {GlobalOptions.EndpointsVariable}";
+        return $"No node responds at {string.Join(" or ", Endpoint.Defaults)}. Start a cluster on this machine with {start}, or name the "
+            + $"client nodes of another one with --endpoints HOST:PORT,…{other}.";
+    }
+}

@@ -1,0 +1,114 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Node.Protos;
+using Paxos.Operator.Api;
+
+namespace Paxos.Cli.Commands;
+
+/// <summary><c>nodes</c>: lists the members and the cluster's health.</summary>
+internal static class NodesCommand
+{
+    private static readonly string[] WideTitles = ["WEB", "CLIENT", "VERSION"];
+
+    public static Command Create(CommandBinder binder)
+    {
+        var watch = new Option<bool>("--watch") { Description = "Prints the list again whenever it changes, until Ctrl-C." };
+        var command = new Command(
+            "nodes", "Lists all members, and says whether the cluster serves and how many may fail. Exits with 1 if it does not.")
+        {
+            watch,
+        };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            if (parsed.GetValue(watch))
+            {
+                await context.FollowAsync(following => WatchAsync(context, following), cancellationToken);
+                return;
+            }
+
+            var response = await ServiceHealthOutput.AwaitResponseAsync(ReadAsync(context, cancellationToken));
+            Print(response, context.Printer);
+            if (response.Service?.State == ServiceHealthOutput.DoesNotServe)
+            {
+                throw CommandFailure.Rejected("The cluster does not serve.");
+            }
+        });
+    }
+
+    private static Task<NodesResponse> ReadAsync(CommandContext context, CancellationToken cancellationToken) =>
+        context.CallAsync(Effect.None, (channel, options) => channel.Node.NodesAsync(new NodesRequest(), options), cancellationToken);
+
+    // Ages and slots change all the time, so they do not trigger a reprint.
+    private static async Task WatchAsync(CommandContext context, CancellationToken cancellationToken)
+    {
+        for (string? shown = null; ; await Task.Delay(CommandContext.PollInterval, cancellationToken))
+        {
+            var response = await context.RetryAsync(() => ReadAsync(context, cancellationToken), cancellationToken);
+            var states = response.Nodes.Select(node => $"{node.Name} {node.Status} {node.Leader} {node.Version}");
+            var news = $"{response.Service?.Sentence} {string.Join(' ', states.Order(StringComparer.Ordinal))}";
+            if (news != shown)
+            {
+                var now = context.Environment.Time.GetUtcNow().ToUnixTimeMilliseconds();
+                context.Printer.PrintMessage($"{(shown is null ? "" : "\n")}{TimeText.Of(now)}");
+                Print(response, context.Printer);
+                shown = news;
+            }
+        }
+    }
+
+    private static void Print(NodesResponse response, Printer printer)
+    {
+        var nodes = response.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToArray();
+        var wide = printer.Wide;
+        printer.Print(
+            new JsonObject
+            {
+                ["nodes"] = new JsonArray([.. nodes.Select(ToJson)]),
+                ["service"] = ServiceHealthOutput.ToJson(response.Service),
+                ["refusals"] = response.Refusals.ToJsonArray(),
+            },
+            output =>
+            {
+                Table.Write(
+                    output,
+                    [.. NodesTable.Titles, .. wide ? WideTitles : [], "SYNC", "RTT"],
+                    nodes.Select(node => Row(node, wide)));
+                ServiceHealthOutput.Write(output, response.Service);
+                foreach (var refusal in response.Refusals)
+                {
+                    output.WriteLine($"No link: {PrintableText.FromText(refusal)}");
+                }
+            });
+    }
+
+    private static JsonObject ToJson(NodeRecord node) => new()
+    {
+        ["name"] = node.Name,
+        ["roles"] = node.Roles.ToJsonArray(),
+        ["status"] = node.Status,
+        ["leader"] = node.Leader,
+        ["applied"] = node.Applied,
+        ["ageMs"] = node.AgeMilliseconds,
+        ["awayMs"] = node.AwayMilliseconds,
+        ["behindMs"] = node.BehindMilliseconds,
+        ["peerAddress"] = node.PeerAddress,
+        ["webAddress"] = node.WebAddress,
+        ["clientAddress"] = node.ClientAddress,
+        ["version"] = node.Version,
+        ["syncMs"] = node.SyncMilliseconds > 0 ? node.SyncMilliseconds : null,
+        ["roundTripMs"] = node.RoundTripMilliseconds > 0 ? node.RoundTripMilliseconds : null,
+    };
+
+    // The timings come last in both forms, because scripts count the columns before them.
+    private static string[] Row(NodeRecord node, bool wide) =>
+        [.. NodesTable.Row(node), .. wide ? WideRow(node) : [], Timing(node.SyncMilliseconds), Timing(node.RoundTripMilliseconds)];
+
+    private static string[] WideRow(NodeRecord node) => [node.WebAddress, node.ClientAddress, node.Version];
+
+    private static string Timing(double milliseconds) =>
+        milliseconds > 0 ? string.Create(CultureInfo.InvariantCulture, $"{milliseconds:0.##}ms") : "";
+}

@@ -1,0 +1,98 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Paxos.Cli.Connections;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Node.Protos;
+
+namespace Paxos.Cli.Commands;
+
+/// <summary><c>status</c>: shows one client node and the cluster's health.</summary>
+internal static class StatusCommand
+{
+    public static Command Create(CommandBinder binder) => binder.Bind(
+        new Command(
+            "status",
+            "Shows this client node: leader, its learner, sessions, pending requests; and whether the cluster serves. "
+            + "Exits with 1 when nothing is served."),
+        async (_, context, cancellationToken) =>
+        {
+            var status = await ServiceHealthOutput.AwaitResponseAsync(context.CallAsync(
+                Effect.None,
+                (channel, options) => channel.Node.StatusAsync(new StatusRequest(), options),
+                cancellationToken));
+            context.Printer.Print(ToJson(status), output =>
+            {
+                Table.WriteFacts(output, Facts(status));
+                ServiceHealthOutput.Write(output, status.Service);
+            });
+            if (status.Reason.Length > 0 || status.Service?.State == ServiceHealthOutput.DoesNotServe)
+            {
+                throw CommandFailure.Rejected($"{status.Name} does not serve.");
+            }
+        });
+
+    private static JsonObject ToJson(StatusResponse status) => new()
+    {
+        ["name"] = status.Name,
+        ["leader"] = status.Leader,
+        ["ballot"] = status.Ballot,
+        ["learner"] = status.Learner,
+        ["sessions"] = status.Sessions,
+        ["pending"] = status.Pending,
+        ["clusterId"] = status.ClusterId,
+        ["version"] = status.Version,
+        ["reason"] = status.Reason,
+        ["service"] = ServiceHealthOutput.ToJson(status.Service),
+    };
+
+    private static (string Name, string Value)[] Facts(StatusResponse status) =>
+    [
+        ("NAME", status.Name),
+        ("LEADER", status.Leader),
+        ("BALLOT", status.Ballot),
+        ("LEARNER", status.Learner),
+        ("SESSIONS", status.Sessions.ToString(CultureInfo.InvariantCulture)),
+        ("PENDING", status.Pending.ToString(CultureInfo.InvariantCulture)),
+        ("CLUSTER", status.ClusterId),
+        ("VERSION", status.Version),
+        ("SERVES", status.Reason.Length == 0 ? "yes" : $"no: {status.Reason}"),
+    ];
+}
+
+/// <summary>Prints whether the cluster serves. The sentence comes from the node.</summary>
+internal static class ServiceHealthOutput
+{
+    public const string DoesNotServe = "DoesNotServe";
+
+    /// <summary>Awaits a call to a client node.</summary>
+    /// <exception cref="CommandFailure">No node responds, or the request was rejected.</exception>
+    public static async Task<TResponse> AwaitResponseAsync<TResponse>(Task<TResponse> call)
+    {
+        try
+        {
+            return await call;
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable)
+        {
+            throw CommandFailure.Unreachable($"No node responds: {failure.Message}");
+        }
+    }
+
+    /// <summary>Null from older nodes, which do not report it.</summary>
+    public static JsonObject? ToJson(ServiceHealth? service) => service is null ? null : new JsonObject
+    {
+        ["state"] = service.State,
+        ["mayFail"] = service.MayFail,
+        ["sentence"] = service.Sentence,
+    };
+
+    public static void Write(TextWriter output, ServiceHealth? service)
+    {
+        if (service is not null)
+        {
+            output.WriteLine($"The cluster {service.Sentence}.");
+        }
+    }
+}

@@ -1,0 +1,95 @@
+using System.CommandLine;
+using Google.Protobuf;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Node.Protos;
+
+namespace Paxos.Cli.Commands;
+
+/// <summary><c>watch-values [--from REVISION] [--interval DURATION]</c>.</summary>
+internal static class WatchValuesCommand
+{
+    private static readonly TimeSpan DefaultInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan ShortestInterval = TimeSpan.FromMilliseconds(20);
+
+    public static Command Create(CommandBinder binder)
+    {
+        var from = TypedOptions.Number(
+            "--from", "Starts with values written at this revision; 0: with those written from now on.",
+            0, long.MaxValue, fallback: 0);
+        var interval = TypedOptions.Duration("--interval", "The polling interval, at least 20ms. [default: 250ms]");
+        var command = new Command(
+            "watch-values",
+            "Follows new values until Ctrl-C. Of a key written twice between two polls only the newer value shows.")
+        {
+            from, interval,
+        };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var period = parsed.GetValue(interval) ?? DefaultInterval;
+            if (period < ShortestInterval)
+            {
+                throw CommandFailure.Usage($"--interval must be at least 20ms. It is {period.TotalMilliseconds}ms.");
+            }
+
+            await context.FollowAsync(token => FollowAsync(context, parsed.GetValue(from), period, token), cancellationToken);
+        });
+    }
+
+    private static async Task FollowAsync(
+        CommandContext context, long from, TimeSpan period, CancellationToken cancellationToken)
+    {
+        var reader = new PagedRangeReader(context);
+
+        // The first request is not repeated, so that a wrong endpoint is reported at once.
+        var now = await CurrentRevisionAsync(reader, cancellationToken);
+        var next = from > 0 ? from : now + 1;
+        using var timer = new PeriodicTimer(period);
+        var isFailing = false;
+        do
+        {
+            try
+            {
+                next = await PrintFromAsync(context, reader, next, cancellationToken);
+                isFailing = false;
+            }
+            catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable)
+            {
+                if (!isFailing)
+                {
+                    context.WriteWarning($"{failure.Message} Still trying.");
+                }
+
+                isFailing = true;
+            }
+        }
+        while (await timer.WaitForNextTickAsync(cancellationToken));
+    }
+
+    private static async Task<long> PrintFromAsync(
+        CommandContext context, PagedRangeReader reader, long next, CancellationToken cancellationToken)
+    {
+        if (await CurrentRevisionAsync(reader, cancellationToken) < next)
+        {
+            return next;
+        }
+
+        var everything = new RangeRequest { Key = StoreKey.Smallest, RangeEnd = StoreKey.NoEnd, MinModRevision = next };
+        var (revision, pairs) = await reader.ReadOldestFirstAsync(everything, limit: 0, cancellationToken);
+        foreach (var pair in pairs)
+        {
+            context.Printer.PrintItem(KeyValueOutput.KeyValue(pair), KeyValueOutput.Line(pair, context.Printer.Wide));
+        }
+
+        return Math.Max(next, revision + 1);
+    }
+
+    // Reading one key costs the store almost nothing. The whole range is read only when the revision has changed.
+    private static async Task<long> CurrentRevisionAsync(PagedRangeReader reader, CancellationToken cancellationToken)
+    {
+        var oneKey = new RangeRequest { Key = StoreKey.Smallest, RangeEnd = ByteString.Empty };
+        var (revision, _) = await reader.ReadOldestFirstAsync(oneKey, limit: 1, cancellationToken);
+        return revision;
+    }
+}

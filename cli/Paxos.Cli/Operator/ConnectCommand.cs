@@ -1,0 +1,169 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using Paxos.Api.Text;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Kubernetes;
+using Paxos.Cli.Local;
+using Paxos.Cli.Output;
+using Paxos.Cli.Security;
+using Paxos.Cli.Tls;
+using Paxos.Kubernetes;
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Reading;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Cli.Operator;
+
+/// <summary><c>operator connect NAME</c> saves what a client of a cluster needs, and <c>operator disconnect NAME</c> deletes it.</summary>
+internal static class ConnectCommand
+{
+    // Neither a local cluster nor an etcd has this port.
+    private const int ForwardedPort = 16001;
+
+    public static Command Create(CommandBinder binder)
+    {
+        var arguments = new ClusterArguments();
+        var user = new Option<string?>("--user") { Description = "root, or a user of spec.auth.users.", HelpName = "NAME" };
+        var command = arguments.CreateCommand(
+            "connect", "Saves a cluster's CA and a user's credentials from their Secrets, as the default of paxosctl.", user);
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var saved = Open(context, arguments.Name(parsed));
+            using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
+            var resource = await ClusterFinder.FindAsync(api, saved.Name, cancellationToken);
+            var cluster = ApiReader.Read(resource).Cluster;
+            var name = parsed.GetValue(user);
+            var sources = FindSources(cluster, name);
+            var service = (string?)resource["status"]?["endpoints"]?["client"] is { Length: > 0 } address
+                ? Endpoint.ParseList(address)[0]
+                : throw CommandFailure.Rejected($"'{saved.Name}' has no endpoint yet. 'kubectl paxos status {saved.Name}' says why.");
+            var values = await ReadAsync(api, sources, cancellationToken);
+            if (values.ContainsKey(ClusterSecrets.PasswordKey))
+            {
+                values[ClusterSecrets.UserNameKey] = name!;
+            }
+
+            // Without a context this runs in a pod, which reaches the Service.
+            IReadOnlyList<Endpoint>? reachable = api.Target.Context is null ? [service] : null;
+            var endpoints = context.Endpoints is [_, ..] named ? named : reachable;
+            if (endpoints is null)
+            {
+                values[SavedConnection.ForwardKey] = $"{arguments.Kubectl(parsed, api.Target)} port-forward "
+                    + $"service/{service.Host.Split('.')[0]} {ForwardedPort}:{service.Port}";
+            }
+
+            values[SavedConnection.EndpointsKey] = string.Join(',', (endpoints ?? [new("localhost", ForwardedPort)])
+                .Select(endpoint => cluster.Spec.Tls.IsEnabled ? endpoint with { Scheme = Uri.UriSchemeHttps } : endpoint));
+            saved.Save(values);
+            Print(context, saved, name);
+            if (cluster.Spec.Tls.ServerSecret is { } secret && context.Endpoints.Count == 0)
+            {
+                context.WriteWarning($"warning: the certificate in the Secret '{secret}' may lack that name. Give one with --endpoints.");
+            }
+        });
+    }
+
+    public static Command CreateDisconnect(CommandBinder binder)
+    {
+        var name = new Argument<string>("NAME") { Description = "The PaxosCluster's name." };
+        return binder.Bind(new Command("disconnect", "Deletes what 'connect' has saved on this machine.") { name }, (parsed, context, _) =>
+        {
+            var saved = Open(context, parsed.GetRequiredValue(name));
+            if (saved.Endpoints is null)
+            {
+                throw CommandFailure.Rejected($"There is no saved connection in '{saved.Folder}'.");
+            }
+
+            saved.Delete();
+            context.Printer.PrintMessage($"Deleted the connection in {saved.Folder}.");
+            return Task.CompletedTask;
+        });
+    }
+
+    private static SavedConnection Open(CommandContext context, string name) => new(
+        SavedConnection.FindRoot(context.Environment.ReadVariable)
+            ?? throw CommandFailure.Usage("Connections are saved under XDG_CONFIG_HOME or HOME. Set one of them to an absolute path."),
+        TlsNames.ParseLabel("A PaxosCluster", name));
+
+    private static List<Source> FindSources(PaxosCluster cluster, string? name)
+    {
+        var auth = cluster.Spec.Auth;
+        var secrets = new ClusterSecrets(cluster.Metadata.Name);
+        var user = auth.PresentUsers.FirstOrDefault(one => one.Name == name);
+        string[] known = [AuthSpec.Root, .. auth.PresentUsers.Select(one => one.Name)];
+        List<Source> sources = user switch
+        {
+            { Certificate: true } => FromUserSecret(ClusterSecrets.CertificateKey, ClusterSecrets.PrivateKeyKey),
+            { PasswordSecret: { } secret } => [new(ClusterSecrets.PasswordKey, secret.Name, secret.Key)],
+            not null => FromUserSecret(ClusterSecrets.PasswordKey),
+            _ when !auth.Enabled => name is null ? [] : throw CommandFailure.Usage(
+                $"'{secrets.Cluster}' has no Secret for the user '{name}', and spec.auth.enabled is false. Leave out --user."),
+            _ when name == AuthSpec.Root => [new(ClusterSecrets.PasswordKey, secrets.Root, ClusterSecrets.PasswordKey)],
+            _ => throw CommandFailure.Usage($"--user must be one of the users of '{secrets.Cluster}': {string.Join(", ", known)}. "
+                + (name is null ? "It is missing." : $"It is '{name}'.{WordSuggestion.Suggest(name, known)}")),
+        };
+        return cluster.Spec.Tls.IsEnabled && !sources.Exists(source => source.File == ClusterSecrets.AuthorityKey)
+            ? [.. sources, new(ClusterSecrets.AuthorityKey, secrets.Trust, ClusterSecrets.AuthorityKey)]
+            : sources;
+
+        // This Secret has the CA too, so the right to read it alone is enough.
+        List<Source> FromUserSecret(params string[] keys) =>
+            [.. keys.Append(ClusterSecrets.AuthorityKey).Select(key => new Source(key, secrets.OfUser(name!), key))];
+    }
+
+    // Each Secret is read once, so that a renewal cannot come between a certificate and its key.
+    private static async Task<Dictionary<string, string>> ReadAsync(
+        ClusterApi api, List<Source> sources, CancellationToken cancellationToken)
+    {
+        var values = new Dictionary<string, string>();
+        foreach (var group in sources.GroupBy(source => source.Secret))
+        {
+            var secret = $"Secret '{group.Key}' in namespace '{api.Target.Namespace}'";
+            try
+            {
+                var data = await api.ReadSecretAsync(group.Key, cancellationToken);
+                foreach (var source in group)
+                {
+                    values[source.File] = data.GetValueOrDefault(source.Key) is { Length: > 0 } text ? text
+                        : throw CommandFailure.Rejected($"The {secret} has no text under '{source.Key}'. Nothing was saved.");
+                }
+            }
+            catch (ApiServerException failure)
+            {
+                throw failure.IsNotFound
+                    ? CommandFailure.Rejected($"There is no {secret}. 'kubectl paxos status' says what the operator waits for.")
+                    : api.ToCommandFailure(failure, $"to read the {secret}");
+            }
+        }
+
+        return values;
+    }
+
+    private static void Print(CommandContext context, SavedConnection saved, string? user)
+    {
+        var etcdctl = $"etcdctl --endpoints {ShellWord.Quote(saved.Endpoints!)}{saved.Files.ToOptions()}";
+        context.Printer.Print(
+            new JsonObject
+            {
+                ["folder"] = saved.Folder,
+                ["endpoints"] = saved.Endpoints,
+                ["user"] = user,
+                ["portForward"] = saved.ForwardCommand,
+                ["etcdctl"] = etcdctl,
+            },
+            output => output.WriteLine(
+                $"Saved in {saved.Folder}. paxosctl uses '{saved.Name}'{(user is null ? "" : $" as {user}")} where no endpoints are named, "
+                + $"until 'kubectl paxos disconnect {saved.Name}'.\n"
+                + (saved.ForwardCommand is { } forward ? $"Keep this running in another terminal:\n  {forward}\n" : "")
+                + $"Try:\n  paxosctl status\n  {etcdctl} member list"));
+        if (NodeProcessFinder.IsAnyRunning())
+        {
+            context.WriteWarning("warning: a local cluster runs, and stays the default of paxosctl until it is stopped.");
+        }
+    }
+
+    /// <summary>A file of the connection, and where in which Secret its text is.</summary>
+    private sealed record Source(string File, string Secret, string Key);
+}

@@ -1,0 +1,123 @@
+using System.CommandLine;
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Kubernetes;
+using Paxos.Cli.Output;
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Objects;
+
+namespace Paxos.Cli.Operator;
+
+/// <summary><c>operator dashboard NAME</c> lets kubectl forward a port to the cluster's page, and to another node after a loss.</summary>
+internal static partial class DashboardCommand
+{
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
+
+    public static Command Create(CommandBinder binder)
+    {
+        var arguments = new ClusterArguments();
+        var port = TypedOptions.OptionalNumber("--port", "The port on this machine. [default: a free one]", 1, ushort.MaxValue);
+        var command = arguments.CreateCommand("dashboard", "Forwards a port to the cluster's page until Ctrl-C. It needs kubectl.", port);
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
+            var cluster = ApiReader.Read(await ClusterFinder.FindAsync(api, arguments.Name(parsed), cancellationToken)).Cluster;
+            var kubectl = arguments.KubectlWords(parsed, api.Target);
+            await context.FollowAsync(
+                following => KeepForwardingAsync(cluster, kubectl, parsed.GetValue(port), context, following), cancellationToken);
+        });
+    }
+
+    private static async Task KeepForwardingAsync(
+        PaxosCluster cluster, string[] kubectl, int? port, CommandContext context, CancellationToken cancellationToken)
+    {
+        var hasForwarded = false;
+        var reported = (string?)null;
+        while (true)
+        {
+            string[] words = [.. kubectl, "port-forward", $"service/{ObjectNames.PeerService(cluster)}", $"{port}:{NodeImage.WebPort}"];
+            var failure = await ForwardAsync(words, OnForwarding, cancellationToken);
+            if (!hasForwarded)
+            {
+                throw CommandFailure.Rejected($"kubectl forwards no port: {failure}");
+            }
+
+            if (failure != reported)
+            {
+                context.WriteWarning($"The connection has ended, and is made again: {reported = failure}");
+            }
+
+            await Task.Delay(RetryDelay, cancellationToken);
+        }
+
+        void OnForwarding(int local)
+        {
+            if (!hasForwarded)
+            {
+                hasForwarded = true;
+                port = local;
+                Print(cluster, local, kubectl, context.Printer);
+            }
+        }
+    }
+
+    /// <returns>What kubectl said last before it exited.</returns>
+    private static async Task<string> ForwardAsync(string[] words, Action<int> onForwarding, CancellationToken cancellationToken)
+    {
+        using var process = Start(words);
+        var last = "it gives no reason";
+        process.ErrorDataReceived += (_, line) => last = line.Data is { Length: > 0 } text ? text : last;
+        process.BeginErrorReadLine();
+        await using var ending = cancellationToken.Register(() => process.Kill(entireProcessTree: true));
+        while (await process.StandardOutput.ReadLineAsync(CancellationToken.None) is { } line)
+        {
+            if (ForwardingPattern().Match(line) is { Success: true } match)
+            {
+                onForwarding(int.Parse(match.Groups[1].ValueSpan, provider: null));
+            }
+        }
+
+        await process.WaitForExitAsync(CancellationToken.None);
+        cancellationToken.ThrowIfCancellationRequested();
+        return PrintableText.FromText(last);
+    }
+
+    private static Process Start(string[] words)
+    {
+        try
+        {
+            var start = new ProcessStartInfo(words[0], words[1..]) { RedirectStandardOutput = true, RedirectStandardError = true };
+            return Process.Start(start)!;
+        }
+        catch (Win32Exception)
+        {
+            throw CommandFailure.Rejected("kubectl is not on the PATH. Install it, because it forwards the port.");
+        }
+    }
+
+    private static void Print(PaxosCluster cluster, int port, string[] kubectl, Printer printer)
+    {
+        var hasTls = cluster.Spec.Tls.IsEnabled;
+        var secrets = new ClusterSecrets(cluster.Metadata.Name);
+        var url = $"{(hasTls ? "https" : "http")}://localhost:{port}/";
+        printer.PrintItem(new JsonObject { ["url"] = url }, url);
+        if (hasTls)
+        {
+            printer.PrintMessage(
+                $"The browser will not know the cluster's CA. The user is {ClusterSecrets.WebUser}, and this prints the password:\n"
+                + $"  {string.Join(' ', kubectl.Select(ShellWord.Quote))} get secret {secrets.Web} "
+                + $"-o go-template='{{{{.data.{ClusterSecrets.PasswordKey} | base64decode}}}}'");
+        }
+    }
+
+    [GeneratedRegex("^Forwarding from .*:([0-9]{1,5}) ->")]
+    private static partial Regex ForwardingPattern();
+}

@@ -1,0 +1,107 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Paxos.Cli.Commands;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Kubernetes;
+using Paxos.Kubernetes;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Observing;
+
+namespace Paxos.Cli.Operator;
+
+/// <summary><c>operator restart NAME [--role ROLE]</c> asks the operator to replace pods, as for a new version.</summary>
+internal static class RestartCommand
+{
+    /// <summary>Pods carry the server's time, so a larger difference between the clocks would leave some of them out.</summary>
+    private static readonly TimeSpan ClockDifferenceMax = TimeSpan.FromSeconds(30);
+
+    public static Command Create(CommandBinder binder)
+    {
+        var arguments = new ClusterArguments();
+        var role = new Option<string?>("--role")
+        {
+            Description = "Only the nodes of one role: acceptors, proposers, learners or clients. [default: all nodes]",
+            HelpName = "ROLE",
+        };
+        var command = arguments.CreateCommand(
+            "restart", "Asks the operator to replace the pods of a PaxosCluster one by one. The cluster keeps serving.",
+            role);
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var chosen = ParseRole(parsed.GetValue(role));
+            using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
+            var name = arguments.Name(parsed);
+            var cluster = ApiReader.Read(await ClusterFinder.FindAsync(api, name, cancellationToken)).Cluster;
+            var time = await RequestRestartAsync(api, name, chosen, context.Environment.Time.GetUtcNow(), cancellationToken);
+            PrintRequest(context, cluster, chosen, time);
+        });
+    }
+
+    private static string? ParseRole(string? given) => given is null
+        ? null
+        : NodeNames.AllRoles.FirstOrDefault(role => given == role || given == $"{role}s") ?? throw CommandFailure.Usage(
+            $"--role must be acceptors, proposers, learners or clients. It is '{given}'.");
+
+    private static async Task<DateTimeOffset> RequestRestartAsync(
+        ClusterApi api, string name, string? role, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var changed = await WriteAsync(api, name, role, now, cancellationToken);
+            if (WrittenAt(changed) is { } time && (time - now).Duration() > ClockDifferenceMax)
+            {
+                await WriteAsync(api, name, role, time, cancellationToken);
+                return time;
+            }
+
+            return now;
+        }
+        catch (ApiServerException failure)
+        {
+            throw api.ToCommandFailure(failure, $"to change the PaxosCluster '{name}' in namespace '{api.Target.Namespace}'");
+        }
+    }
+
+    private static Task<JsonObject> WriteAsync(
+        ClusterApi api, string name, string? role, DateTimeOffset time, CancellationToken cancellationToken)
+    {
+        var annotation = role is null ? RestartRequests.Annotation : RestartRequests.AnnotationOf(role);
+        var metadata = new JsonObject { ["annotations"] = new JsonObject { [annotation] = RestartRequests.Format(time) } };
+        return api.MergeAsync(ClusterApi.Clusters, name, new JsonObject { ["metadata"] = metadata }, cancellationToken);
+    }
+
+    // The server records the time of the change by its own clock.
+    private static DateTimeOffset? WrittenAt(JsonObject changed) => (changed["metadata"]?["managedFields"] as JsonArray ?? [])
+        .Where(entry => (string?)entry?["manager"] == ClusterApi.FieldManager)
+        .Select(entry => (DateTimeOffset?)DateTimeOffset.Parse((string)entry!["time"]!, CultureInfo.InvariantCulture))
+        .Max();
+
+    private static void PrintRequest(CommandContext context, PaxosCluster cluster, string? role, DateTimeOffset time)
+    {
+        var name = cluster.Metadata.Name;
+        var @namespace = cluster.Metadata.Namespace;
+        var nodes = role is null ? NodeNames.Roles(cluster).Sum(one => one.Replicas) : NodeNames.CountOf(cluster.Spec, role);
+        context.Printer.Print(
+            new JsonObject
+            {
+                ["name"] = name,
+                ["namespace"] = @namespace,
+                ["role"] = role,
+                ["nodes"] = nodes,
+                ["restartedAt"] = RestartRequests.Format(time),
+            },
+            output =>
+            {
+                output.WriteLine(
+                    $"The operator was asked to restart the {nodes} {role ?? "node"}s of '{name}' in namespace "
+                        + $"'{@namespace}', one by one. 'status {name} --watch' shows how far it is.");
+                if (cluster.Spec.Paused)
+                {
+                    output.WriteLine("spec.paused is true: nothing restarts until it is false.");
+                }
+            });
+    }
+}

@@ -1,0 +1,190 @@
+using System.CommandLine;
+using Paxos.Cli.CommandLine;
+using Paxos.Cli.Commands;
+using Paxos.Cli.Failures;
+using Paxos.Swarm;
+using Paxos.Swarm.Rollout;
+using Paxos.Swarm.Rollout.Docker;
+
+namespace Paxos.Cli.Swarm;
+
+/// <summary><c>swarm generate|deploy|status|upgrade|scale|renew</c>.</summary>
+internal static class SwarmCommand
+{
+    private static readonly TimeSpan DeployTimeout = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan UpgradeTimeout = TimeSpan.FromMinutes(2);
+
+    public static Command Create(CommandBinder binder) => new("swarm", "Runs a cluster on Docker Swarm.")
+    {
+        Generate(binder), Deploy(binder, renews: false), Status(binder), Upgrade(binder), Scale(binder), Deploy(binder, renews: true),
+    };
+
+    private static Option<string> Stack() => new("--stack")
+    {
+        Description = "The stack's name, which is the cluster's.",
+        HelpName = "NAME",
+        DefaultValueFactory = _ => "paxos",
+    };
+
+    private static Option<bool> AllowDowntime() => new("--allow-downtime")
+    {
+        Description = "Restart all changed nodes at once instead of one after another, although nothing can be written meanwhile.",
+    };
+
+    private static Option<string?> Folder() => new("--tls-folder")
+    {
+        Description = "The CAs and certificates of a stack with TLS. [default: where they were last, or NAME.tls beside the resource]",
+        HelpName = "FOLDER",
+    };
+
+    private static async Task<AccessOptions> ReadAccessAsync(
+        CommandBinder binder, ParseResult parsed, Option<string?> folder, CancellationToken cancellationToken) =>
+        new(parsed.GetValue(folder), await binder.ReadCredentialsAsync(parsed, cancellationToken));
+
+    private static Command Generate(CommandBinder binder)
+    {
+        var file = TypedOptions.Resource();
+        var outputFile = new Option<string?>("--output-file")
+        {
+            Description = "Where to write the stack. [default: standard output]",
+            HelpName = "FILE",
+        };
+        var images = new Option<bool>("--images") { Description = "Prints only the image that the stack runs." };
+        var folder = Folder();
+        var command = new Command("generate", "Makes a stack for 'docker stack deploy' of a PaxosCluster.")
+        {
+            file, outputFile, images, folder,
+        };
+        return binder.Bind(command, async (parsed, context, cancellationToken) => await GenerateAsync(
+            context,
+            parsed.GetRequiredValue(file),
+            parsed.GetValue(outputFile),
+            parsed.GetValue(folder),
+            parsed.GetValue(images),
+            cancellationToken));
+    }
+
+    private static Command Deploy(CommandBinder binder, bool renews)
+    {
+        var file = TypedOptions.Resource();
+        var allowDowntime = AllowDowntime();
+        var folder = Folder();
+        var (name, description) = renews
+            ? ("renew", "Issues all certificates again, and restarts the nodes with them, one by one.")
+            : ("deploy", "Deploys a PaxosCluster as a stack, and waits until every node is ready.");
+        var command = new Command(name, description) { file, allowDowntime, folder };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var path = parsed.GetRequiredValue(file);
+            var cluster = await ResourceFile.ReadAsync(context, path, cancellationToken);
+            if (renews && !cluster.Spec.Tls.IsEnabled)
+            {
+                throw CommandFailure.Usage($"{path} has no certificates to renew: spec.tls.source is None. Deploy it with Operator.");
+            }
+
+            StackFile.Generate(context, path, cluster);
+            var docker = DockerCli.FromEnvironment(context.Environment);
+            var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
+            var deployment = new StackDeployment(context, docker, cluster, access, parsed.GetValue(allowDowntime)) { Renews = renews };
+            await deployment.RunAsync(context.TimeoutOr(DeployTimeout), cancellationToken);
+        });
+    }
+
+    private static Command Status(CommandBinder binder)
+    {
+        var name = Stack();
+        var folder = Folder();
+        var command = new Command("status", "Shows each node with Swarm's view of it.") { name, folder };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var docker = DockerCli.FromEnvironment(context.Environment);
+            var stack = parsed.GetRequiredValue(name);
+            var access = new StackAccess(stack, await ReadAccessAsync(binder, parsed, folder, cancellationToken));
+            await new StackStatus(context, docker, stack, access).PrintAsync(cancellationToken);
+        });
+    }
+
+    private static Command Upgrade(CommandBinder binder)
+    {
+        var name = Stack();
+        var image = new Option<string>("--image")
+        {
+            Description = "The image that every node is to run.",
+            HelpName = "NAME:TAG",
+            Required = true,
+        };
+        var allowDowntime = new Option<bool>("--allow-downtime")
+        {
+            Description = "Continue although writes stop while an acceptor is replaced, as they do with one or two acceptors.",
+        };
+        var folder = Folder();
+        var command = new Command("upgrade", "Rolls the nodes to another image, one by one, the leader last among the proposers.")
+        {
+            name, image, allowDowntime, folder,
+        };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var docker = DockerCli.FromEnvironment(context.Environment);
+            var stack = parsed.GetRequiredValue(name);
+            var access = new StackAccess(stack, await ReadAccessAsync(binder, parsed, folder, cancellationToken));
+            var upgrade = new StackUpgrade(context, docker, stack, access, parsed.GetRequiredValue(image));
+            await upgrade.RunAsync(parsed.GetValue(allowDowntime), context.TimeoutOr(UpgradeTimeout), cancellationToken);
+        });
+    }
+
+    private static Command Scale(CommandBinder binder)
+    {
+        var file = TypedOptions.Resource();
+        var allowDowntime = AllowDowntime();
+        var change = new Argument<string>("ROLE=NUMBER") { Description = "Such as learners=3: proposers, acceptors, learners or clients." };
+        var folder = Folder();
+        var command = new Command("scale", "Changes how many nodes of a role there are.") { change, file, allowDowntime, folder };
+        return binder.Bind(command, async (parsed, context, cancellationToken) => await Scaling.RunAsync(
+            context,
+            parsed.GetRequiredValue(file),
+            parsed.GetRequiredValue(change),
+            await ReadAccessAsync(binder, parsed, folder, cancellationToken),
+            parsed.GetValue(allowDowntime),
+            context.TimeoutOr(DeployTimeout),
+            cancellationToken));
+    }
+
+    private static async Task GenerateAsync(
+        CommandContext context, string file, string? outputFile, string? tlsFolder, bool imagesOnly, CancellationToken cancellationToken)
+    {
+        if (imagesOnly && outputFile is not null)
+        {
+            throw CommandFailure.Usage($"--images writes no stack to '{outputFile}'. Leave out --images or --output-file.");
+        }
+
+        var cluster = await ResourceFile.ReadAsync(context, file, cancellationToken);
+        var stack = StackFile.Generate(context, file, cluster);
+        if (imagesOnly)
+        {
+            context.Printer.PrintItem(stack.Services[0].Image, stack.Services[0].Image);
+            return;
+        }
+
+        if (cluster.Spec.Tls.IsEnabled)
+        {
+            var certificates = new StackCertificates(context, cluster, new StackAccess(stack.Cluster, new(tlsFolder), file).OpenFolder());
+            certificates.Ensure(stack, hosts: []);
+            stack = certificates.Secure(stack, ServiceTls.StageOf(cluster.Spec.Tls));
+        }
+
+        if (cluster.Spec.Auth.Enabled)
+        {
+            context.WriteWarning("warning: a stack file cannot create users. A new cluster is open to everybody until this has run: "
+                + $"paxosctl swarm deploy -f {file}");
+        }
+
+        if (outputFile is null)
+        {
+            context.Printer.Print(ComposeFile.ToJson(stack), output => output.Write(ComposeFile.ToYaml(stack)));
+            return;
+        }
+
+        await StackFile.WriteAsync(outputFile, ComposeFile.ToYaml(stack), cancellationToken);
+        context.Printer.PrintMessage($"Wrote {outputFile}. Deploy it: docker stack deploy --compose-file {outputFile} {stack.Cluster}");
+    }
+}

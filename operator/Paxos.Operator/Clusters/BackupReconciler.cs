@@ -1,0 +1,144 @@
+using System.Text.Json;
+using Grpc.Core;
+using k8s.Models;
+using Paxos.Kubernetes;
+using Paxos.Node.Protos;
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning;
+using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Reporting;
+using Paxos.Operator.Runtime.Client;
+
+namespace Paxos.Operator.Clusters;
+
+/// <summary>
+/// Keeps the PaxosBackups and the verifying CronJob of a cluster. They are read at each reconciliation and not watched, so an
+/// installation that lacks the definition or the rights still manages all other clusters.
+/// </summary>
+internal sealed class BackupReconciler(KubernetesClient client, TimeProvider time)
+{
+    /// <summary>A learner lists so many.</summary>
+    private const int ListedMax = 100;
+
+    /// <returns>Whether a backup is under way.</returns>
+    /// <exception cref="ApiServerException">The server rejects a request.</exception>
+    public async Task<bool> ReconcileAsync(PaxosCluster cluster, ObservedState observed, CancellationToken cancellationToken)
+    {
+        var hadArchive = cluster.Status.Conditions.Any(condition => condition.Type == ArchiveConditions.Healthy);
+        if ((cluster.Spec.Backup is null && !hadArchive) || cluster.Spec.Paused || cluster.Status.ClusterId is not { } id)
+        {
+            return false;
+        }
+
+        // The backups come first, so that a CronJob which the server refuses does not stop them.
+        var isBackingUp = cluster.Spec.Backup is not null && await ReconcileBackupsAsync(cluster, observed, id, cancellationToken);
+        await ReconcileCronJobAsync(cluster, id, cancellationToken);
+        return isBackingUp;
+    }
+
+    private async Task<bool> ReconcileBackupsAsync(
+        PaxosCluster cluster, ObservedState observed, string id, CancellationToken cancellationToken)
+    {
+        var all = await client.ListAsync<BackupResource>(cluster.Metadata.Namespace, null, transform: null, cancellationToken);
+        var resources = all.Items.Where(it => it.Read().Spec.Cluster == cluster.Metadata.Name).ToDictionary(it => it.Metadata.Name);
+        List<PaxosBackup> present = [.. resources.Values.Select(resource => resource.Read())];
+        var archive = await AskAsync(observed, id, BackupPlanner.FindRequest(present, id), cancellationToken);
+        var wanted = BackupPlanner.Plan(cluster.Metadata.Name, present, archive with { ListedAt = time.GetUtcNow() });
+        foreach (var backup in wanted)
+        {
+            var resource = resources.GetValueOrDefault(backup.Name) ?? await CreateAsync(cluster, backup, cancellationToken);
+            var status = JsonSerializer.SerializeToNode(backup.Status, StatusJson.Default.PaxosBackupStatus)!.AsObject();
+            await client.UpdateStatusAsync(resource, resource.Status, status, cancellationToken);
+        }
+
+        foreach (var gone in resources.Keys.Except(wanted.Select(backup => backup.Name)))
+        {
+            await client.DeleteAsync(resources[gone], cancellationToken);
+        }
+
+        return wanted.Any(backup => backup.Status.Phase == PaxosBackupStatus.Running);
+    }
+
+    private static async Task<ArchiveListing> AskAsync(ObservedState observed, string id, long? slot, CancellationToken cancellationToken)
+    {
+        var learner = observed.ActivePods.FirstOrDefault(pod => !string.IsNullOrEmpty(pod.Status?.PodIP)
+            && observed.ReportOf(NodeConnection.NodeOf(pod)) is { Ready: true, Learner: not null });
+        if (learner is null)
+        {
+            return new ArchiveListing(id, "No learner is ready.", [], IsWhole: false, WantedSlot: 0);
+        }
+
+        try
+        {
+            // The learner may pass the call on.
+            using var connection = new NodeConnection(learner, NodeImage.PeerPort, observed.Secrets);
+            var backups = new Backups.BackupsClient(connection.Channel);
+            var options = new CallOptions(deadline: DateTime.UtcNow + (3 * NodeConnection.Timeout), cancellationToken: cancellationToken);
+            var state = await (slot is null ? backups.GetArchiveAsync(new(), options)
+                : backups.BackUpAsync(new() { Slot = (ulong)slot }, options));
+            return new ArchiveListing(
+                state.ClusterId,
+                state switch
+                {
+                    { Failure.Length: > 0 } => state.Failure,
+                    { Blank: true } => "Nothing was written to the store yet.",
+                    _ => null,
+                },
+                [.. state.Backups.Select(backup => ToStatus(backup, state.ClusterId))],
+                IsWhole: state.Backups.Count < ListedMax,
+                (long)state.WantedSlot);
+        }
+        catch (RpcException failure)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return new ArchiveListing(id, failure.Status.Detail, [], IsWhole: false, WantedSlot: 0);
+        }
+    }
+
+    private static PaxosBackupStatus ToStatus(ArchivedBackup backup, string clusterId) => new()
+    {
+        Phase = PaxosBackupStatus.Completed,
+
+        // In place of the definition's default.
+        Message = "It is in the archive.",
+        Backup = backup.Name,
+        ClusterId = clusterId,
+        Slot = (long)backup.Slot,
+        Revision = backup.Revision,
+        Date = DateTimeOffset.FromUnixTimeMilliseconds(backup.Date),
+        Bytes = backup.Bytes,
+        Verified = backup.Verified > 0 ? DateTimeOffset.FromUnixTimeMilliseconds(backup.Verified) : null,
+    };
+
+    private async Task<BackupResource> CreateAsync(PaxosCluster cluster, PaxosBackup backup, CancellationToken cancellationToken)
+    {
+        var metadata = ObjectMetadata.Owned(cluster, backup.Name);
+        metadata.Labels[PaxosBackup.ScheduledLabel] = backup.Scheduled;
+        var resource = new BackupResource { Metadata = metadata, Spec = new() { ["cluster"] = backup.Spec.Cluster } };
+        await client.ApplyAsync(resource, cancellationToken);
+        return resource;
+    }
+
+    private async Task ReconcileCronJobAsync(PaxosCluster cluster, string clusterId, CancellationToken cancellationToken)
+    {
+        var present = await client.GetAsync<V1CronJob>(ArchiveDrill.NameOf(cluster), cluster.Metadata.Namespace, cancellationToken);
+        if (present is not null && present.GetLabel(ClusterLabels.Cluster) != cluster.Metadata.Name)
+        {
+            // Somebody else's.
+            return;
+        }
+
+        var wanted = ArchiveDrill.Build(cluster, clusterId);
+        if (wanted is null)
+        {
+            await (present is null ? Task.CompletedTask : client.DeleteAsync(present, cancellationToken));
+        }
+        else if (present?.GetAnnotation(ObjectMetadata.AppliedHash) != wanted.GetAnnotation(ObjectMetadata.AppliedHash))
+        {
+            await client.ApplyAsync(wanted, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,188 @@
+using System.Runtime.Versioning;
+using System.Text.Json.Nodes;
+using Paxos.Cli.Tls;
+using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout;
+
+namespace Paxos.Swarm.Tests.Cli;
+
+/// <summary>What the verbs decide about TLS and users. tests/swarm/tls.sh runs the nodes.</summary>
+[SupportedOSPlatform("linux")]
+public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
+{
+    private static readonly TlsSpec Required = new() { Source = TlsSource.Operator };
+
+    private readonly FakeDocker docker = new();
+    private FakeClientNode client = null!;
+
+    private TlsFolder Folder => new(Path.Combine(Path.GetDirectoryName(docker.Program)!, "paxos.tls"), TimeProvider.System);
+
+    public async Task InitializeAsync() => client = await FakeClientNode.StartAsync();
+
+    public async Task DisposeAsync() => await client.DisposeAsync();
+
+    public void Dispose() => docker.Dispose();
+
+    [Fact]
+    public async Task A_node_gets_its_own_key_and_none_of_a_CA_a_user_or_another_node()
+    {
+        var stack = await GenerateAsync(Required with { ServerNames = ["orders.example.com"], ValidityDays = 30 });
+
+        var acceptor = stack["services"]!["acceptor2"]!;
+        Assert.Equal(
+            ["nodes/acceptor2.crt", "nodes/acceptor2.key", "nodes-ca.crt", "server.crt", "server.key", "clients-ca.crt", "web-password"],
+            acceptor["secrets"]!.AsArray().Select(secret =>
+                Path.GetRelativePath(Folder.Root, (string)stack["secrets"]![(string)secret!["source"]!]!["file"]!)));
+        Assert.Equal("/run/secrets/peer-key-file", (string?)acceptor["environment"]!["PAXOS_PEER_KEY_FILE"]);
+        Assert.DoesNotContain("PAXOS_ALLOW_PLAIN", stack.ToJsonString(), StringComparison.Ordinal);
+        var server = Folder.Server.Facts;
+        Assert.Contains("orders.example.com", server.Profile.Hosts);
+        Assert.Equal(30, (server.Validity.NotAfter - server.Validity.NotBefore).Days);
+    }
+
+    [Fact]
+    public async Task Only_a_changed_file_gives_a_secret_another_name()
+    {
+        var tls = Required with { ServerNames = ["fd00:0:0::1"] };
+        var before = (await GenerateAsync(tls))["secrets"]!.AsObject();
+        File.WriteAllText(Folder.WebPasswordFile, "another");
+
+        var after = (await GenerateAsync(tls))["secrets"]!.AsObject();
+
+        Assert.StartsWith("paxos_web_", Assert.Single(after, secret => !before.ContainsKey(secret.Key)).Key, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task What_Swarm_cannot_have_is_refused_before_anything_is_written()
+    {
+        await AssertRefusedAsync("is CertManager.", "deploy", new() { Source = TlsSource.CertManager, IssuerRef = new() { Name = "c" } });
+        await AssertRefusedAsync("It is Secrets.", "generate", new() { Source = TlsSource.Secrets, NodesSecret = "nodes" });
+        await AssertRefusedAsync("spec.tls.serverSecret must not be given", "deploy", Required with { ServerSecret = "public" });
+        await AssertRefusedAsync("needs spec.publish.clientFrom", "deploy", Required, spec => WithUsers(spec) with { Publish = new() });
+        await AssertRefusedAsync("no certificates to renew", "renew", new());
+        await AssertRefusedAsync("There is no stack 'paxos'", "renew", Required);
+        Assert.False(Folder.Exists);
+    }
+
+    [Theory]
+    [InlineData("Off Off", "Optional", true)]
+    [InlineData("Moving Off", "Optional", true)]
+    [InlineData("Moving Required", "Optional", false)]
+    [InlineData("Optional Required", "Required", false)]
+    [InlineData("Moving Optional", "Off", true)]
+    [InlineData("Moving Off", "Off", false)]
+    public void Nodes_without_TLS_never_meet_nodes_that_demand_it(string running, string wanted, bool mustMove) =>
+        Assert.Equal(mustMove, ServiceTls.MustMove(running.Split(' ').Select(Enum.Parse<TlsStage>), Enum.Parse<TlsStage>(wanted)));
+
+    [Fact]
+    public async Task Applications_get_time_to_change_in_both_directions()
+    {
+        docker.Run(FakeDocker.Documented(client.Port, Spec(new())));
+        await AssertRefusedAsync("takes only plaintext and the resource only TLS", "deploy", Required);
+        Assert.False(Folder.Exists);
+
+        await RunWithTlsAsync();
+        await AssertRefusedAsync("takes only TLS and the resource only plaintext", "deploy", new());
+    }
+
+    [Fact]
+    public async Task Scaling_with_an_older_file_does_not_switch_TLS_off()
+    {
+        await RunWithTlsAsync();
+
+        await AssertRefusedAsync("Scaling never switches TLS or users off", "scale learners=3 --allow-downtime", new());
+    }
+
+    [Fact]
+    public async Task A_lost_folder_is_not_made_again_and_the_status_does_without()
+    {
+        await RunWithTlsAsync(labels => labels with { Due = DateTimeOffset.UnixEpoch });
+        Directory.Delete(Folder.Root, recursive: true);
+
+        await AssertRefusedAsync("Name their folder with --tls-folder", "deploy --allow-downtime", Required);
+        var status = await CommandLine.RunAsync(docker.Program, "", "swarm", "status");
+
+        Assert.False(Folder.Exists);
+        Assert.Contains("TLS: required. The certificates are valid until 2", status.Output, StringComparison.Ordinal);
+        Assert.Contains("Renew them: paxosctl swarm renew", status.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_CA_that_the_nodes_do_not_trust_yet_is_not_rolled_out()
+    {
+        await RunWithTlsAsync();
+        var folder = Folder;
+        folder.Replace(folder.NodesAuthority, ReplacementStep.Trust, TlsFolder.DefaultLifetime);
+        folder.Replace(folder.NodesAuthority, ReplacementStep.Issue, TlsFolder.DefaultLifetime);
+
+        await AssertRefusedAsync("would not trust each other", "deploy", Required);
+    }
+
+    [Fact]
+    public async Task A_renewal_that_is_refused_issues_nothing()
+    {
+        await RunWithTlsAsync();
+        var serial = Folder.Node("learner1").Facts.Serial;
+
+        await AssertRefusedAsync("differs from the stack in learner3.", "renew", Required,
+            spec => spec with { Learners = spec.Learners with { Replicas = 3 } });
+        await RunWithTlsAsync(labels => labels with { End = DateTimeOffset.UnixEpoch });
+        await AssertRefusedAsync("expired at 1970", "renew", Required);
+
+        Assert.Equal(serial, Folder.Node("learner1").Facts.Serial);
+    }
+
+    [Fact]
+    public async Task A_password_that_nodes_would_refuse_stops_the_deployment_at_its_start()
+    {
+        await GenerateAsync(Required);
+        File.WriteAllText(Path.Combine(Folder.Root, "root-password"), new string('é', 37) + "\r\n");
+
+        await AssertRefusedAsync("root-password' has 74.", "deploy", Required, WithUsers);
+    }
+
+    [Fact]
+    public async Task A_version_without_TLS_is_no_way_back()
+    {
+        await RunWithTlsAsync();
+
+        var outcome = await CommandLine.RunAsync(docker.Program, "", "swarm", "upgrade", "--image", "paxos-node:0.3.0");
+
+        Assert.Contains("has TLS, which no version before 0.4.0 knows", outcome.Error, StringComparison.Ordinal);
+        Assert.Empty(docker.Updated);
+    }
+
+    private static Func<ClusterSpec, ClusterSpec> Spec(TlsSpec tls) => spec => spec with { Version = "0.6.0", Tls = tls };
+
+    private static ClusterSpec WithUsers(ClusterSpec spec) => spec with { Auth = new() { Enabled = true } };
+
+    private Task<Outcome> RunAsync(string verb, Func<ClusterSpec, ClusterSpec> spec) =>
+        CommandLine.RunAsync(docker.Program, "", ["swarm", .. verb.Split(' '), "-f", docker.WriteResource(client.Port, spec)]);
+
+    private async Task<JsonNode> GenerateAsync(TlsSpec tls)
+    {
+        var outcome = await RunAsync("generate", Spec(tls));
+        Assert.True(outcome.ExitCode == 0, outcome.Error);
+        return YamlJson.Read(outcome.Output).Single();
+    }
+
+    private async Task RunWithTlsAsync(Func<CertificateLabels, CertificateLabels>? change = null)
+    {
+        var stack = await GenerateAsync(Required);
+        docker.Run(FakeDocker.Documented(client.Port, Spec(Required)), change: service =>
+        {
+            var secrets = stack["services"]![service.Name]!["secrets"]!.AsArray()
+                .Select(secret => new ServiceSecret((string)secret!["target"]!, (string)secret["source"]!, File: ""));
+            var labels = CertificateLabels.Of(Folder, service.Name);
+            return service.WithTls(TlsStage.Required, [.. secrets]) with { ServiceLabels = (change?.Invoke(labels) ?? labels).ToLabels() };
+        });
+    }
+
+    private async Task AssertRefusedAsync(string words, string verb, TlsSpec tls, Func<ClusterSpec, ClusterSpec>? change = null)
+    {
+        var outcome = await RunAsync(verb, spec => Spec(tls)(change?.Invoke(spec) ?? spec));
+
+        Assert.True(outcome.ExitCode != 0 && outcome.Error.Contains(words, StringComparison.Ordinal), outcome.Error);
+        Assert.Empty(docker.Deployments);
+    }
+}
