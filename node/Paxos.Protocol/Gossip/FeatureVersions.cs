@@ -2,16 +2,24 @@ namespace Paxos.Protocol.Gossip;
 
 /// <summary>
 /// The first version that has each feature. During a rolling upgrade, a feature stays off while gossip reports an older member.
+/// The operator compiles this file too, so that it gives a node only the settings that its version knows.
 /// </summary>
+#if OPERATOR_API
+internal static class FeatureVersions
+#else
 public static class FeatureVersions
+#endif
 {
+    /// <summary>The listen address <c>::</c> on hosts without IPv6.</summary>
+    public static readonly Version AnyAddress = new(0, 2, 0);
+
     /// <summary>Changes of the set of acceptors.</summary>
     public static readonly Version Reconfiguration = new(0, 3, 0);
 
     /// <summary>Keys, values and transactions up to etcd's limits.</summary>
     public static readonly Version FullLimits = new(0, 3, 0);
 
-    /// <summary>Users, roles and permissions.</summary>
+    /// <summary>TLS, users, roles and permissions.</summary>
     public static readonly Version Users = new(0, 4, 0);
 
     /// <summary>Quotas for key prefixes.</summary>
@@ -19,6 +27,27 @@ public static class FeatureVersions
 
     /// <summary>Large values in value files.</summary>
     public static readonly Version KeyValueSeparation = new(0, 5, 0);
+
+    /// <summary>Refusing writes before the store outgrows a learner's memory.</summary>
+    public static readonly Version MemoryBudget = new(0, 5, 0);
+
+    /// <summary>Listing members without authentication.</summary>
+    public static readonly Version AnonymousMemberList = new(0, 5, 0);
+
+    /// <summary>Continuous archiving, and restoring from an archive.</summary>
+    public static readonly Version Archive = new(0, 5, 0);
+
+    /// <summary>The Combined layout on Kubernetes and Swarm.</summary>
+    public static readonly Version CombinedLayout = new(0, 5, 0);
+
+    /// <summary>Timelines, restoring from an empty archive, and a private CA and virtual-hosted addressing for S3.</summary>
+    public static readonly Version Timelines = new(0, 6, 0);
+
+    /// <summary>The volume's size and free space in the status.</summary>
+    public static readonly Version DiskUsage = new(0, 6, 0);
+
+    /// <summary>The setting <c>--preferred-leaders</c>.</summary>
+    public static readonly Version PreferredLeaders = new(0, 6, 0);
 
     /// <summary>The archive's uploader and progress in the log.</summary>
     public static readonly Version ArchiveNotes = new(0, 6, 0);

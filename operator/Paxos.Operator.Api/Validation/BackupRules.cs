@@ -6,7 +6,7 @@ namespace Paxos.Operator.Api.Validation;
 /// <summary>Rules about the archive, and about the state that a new cluster begins from.</summary>
 internal static class BackupRules
 {
-    public const string NewerFieldsRule =
+    public static readonly string NewerFieldsRule =
         $"spec.version must be {NodeVersion.Timelines} or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them.";
 
     public const string AccountRule =

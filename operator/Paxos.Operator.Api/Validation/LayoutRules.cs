@@ -13,7 +13,8 @@ public static class LayoutRules
 
     internal const string ReplicasRule = "spec.acceptors.replicas must be 1, 3 or 5 where spec.layout is Combined.";
 
-    internal const string VersionRule = $"spec.version must be {NodeVersion.CombinedLayout} or later where spec.layout is Combined.";
+    internal static readonly string VersionRule =
+        $"spec.version must be {NodeVersion.CombinedLayout} or later where spec.layout is Combined.";
 
     /// <summary>The fields below <c>spec</c> that the layout Combined does not use, each with the one that it uses instead.</summary>
     internal static IReadOnlyList<(string Path, string Instead)> UnusedFields { get; } =
