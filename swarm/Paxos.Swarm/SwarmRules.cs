@@ -203,6 +203,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         Ignore("spec.clients.service.loadBalancerClass", service.LoadBalancerClass, PublishText);
         Ignore("spec.clients.service.loadBalancerSourceRanges", Joined(service.LoadBalancerSourceRanges), PublishText);
         Ignore("spec.clients.service.externalTrafficPolicy", service.ExternalTrafficPolicy, PublishText);
+        Ignore("spec.clients.service.trafficDistribution", service.TrafficDistribution, PublishText);
         Ignore("spec.clients.stopDelaySeconds", Unless(new ClientsSpec().StopDelaySeconds, spec.Clients.StopDelaySeconds),
             "a client node stops at once");
         Ignore("spec.clients.service.annotations", Keys(service.Annotations), "there is no Kubernetes service");

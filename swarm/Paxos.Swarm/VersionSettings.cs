@@ -23,6 +23,7 @@ internal static class VersionSettings
         var added = known.Where(variable => !variables.Contains(variable.Key)).Select(variable => $"{variable.Key}={variable.Value}");
         var removed = Variables(Newest).Keys.Except(known.Keys)
             .Concat(ChangesAcceptors(version) ? [] : [KeptSettings.JoinOnly, .. WithoutDefault.Select(NodeImage.VariableOf)])
+            .Concat(IsAtLeast(version, NodeVersion.PreferredLeaders) ? [] : [NodeImage.VariableOf("preferred-leaders")])
             .Where(variables.Contains);
         return ([.. added], [.. removed]);
     }
@@ -32,8 +33,10 @@ internal static class VersionSettings
         !Version.TryParse(version.Split('-')[0], out _) || NodeVersion.CanReconfigure(version);
 
     /// <summary>Whether nodes of a version have TLS and users. A tag that is no version is trusted.</summary>
-    public static bool HasTls(string version) =>
-        !Version.TryParse(version.Split('-')[0], out var numbers) || numbers >= Version.Parse(NodeVersion.Security);
+    public static bool HasTls(string version) => IsAtLeast(version, NodeVersion.Security);
+
+    private static bool IsAtLeast(string version, string minimum) =>
+        !Version.TryParse(version.Split('-')[0], out var numbers) || numbers >= Version.Parse(minimum);
 
     private static Dictionary<string, string> Variables(string version) =>
         NodeSettings.For(new PaxosCluster { Spec = new ClusterSpec { Version = version } })

@@ -31,6 +31,15 @@ public sealed class VersionSettingsTests
         Assert.Empty(VersionSettings.Change("0.3.1", variables).Removed);
     }
 
+    [Fact]
+    public void A_downgrade_removes_the_preferred_leaders()
+    {
+        string[] variables = ["PAXOS_PREFERRED_LEADERS"];
+
+        Assert.Equal(variables, VersionSettings.Change("0.5.0", variables).Removed);
+        Assert.Empty(VersionSettings.Change("0.6.0", variables).Removed);
+    }
+
     private static string[] Variables(string version)
     {
         var cluster = new StackCase("documented").Read();

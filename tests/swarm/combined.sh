@@ -5,10 +5,12 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
 source tests/swarm/tools.sh
 source tests/swarm/several-hosts.sh
+source tests/swarm/s3.sh
 
 resource=$work/cluster.yaml
 version=$VERSION
 fields=()
+s3_address=$NETWORK.254
 
 # Arguments: the host of each node.
 deploys() {
@@ -34,6 +36,27 @@ refuses_other_layout() {
   ! sed '/layout:/d' "$resource" | control swarm deploy -f - 2> "$work/refusal" && grep 'spec.layout cannot be changed' "$work/refusal"
 }
 
+restores_without_volumes() {
+  local number
+  for number in 1 2 3; do
+    within 60 on "host$number" delete_volume "${STACK}_acceptor$number" || return 1
+  done
+  becomes 0 host{1..3} && store get colour | grep -x green && nothing_lost
+}
+
+check_backup_and_restore() {
+  check "the archive's secrets are created" makes_secrets
+  start_s3
+  check "S3 has an empty bucket" within 90 creates_bucket
+  mapfile -t fields < <(archive_fields)
+  check_under_load "archiving is switched on" deploys host{1..3}
+  check "a write reaches the archive" archives green
+  check "the archive verifies" backup verify
+  check "the stack is removed" remove_stack "$STACK"
+  check "the other layout is still refused" refuses_other_layout
+  check "without the volumes, the same resource restores every write" restores_without_volumes
+}
+
 upgrades() {
   local host
   for host in host{1..4}; do
@@ -57,11 +80,11 @@ drains() {
 
 replaces_volume() {
   docker service scale --detach "${STACK}_acceptor2=0" && within 60 on host2 delete_volume "${STACK}_acceptor2" \
-    && docker service scale --detach "${STACK}_acceptor2=1" && within 90 has_acceptors 4 3 && within 30 node_is_ready 2 2
+    && docker service scale --detach "${STACK}_acceptor2=1" && within 90 has_acceptors 3 3 && within 30 node_is_ready 2 2
 }
 
 replaces_host() {
-  ip link set host3 down && becomes 5 host1 host2 host4 && node_is_ready 3 4
+  ip link set host3 down && becomes 4 host1 host2 host4 && node_is_ready 3 4
 }
 
 puts_as_user() {
@@ -82,17 +105,20 @@ takes_at_most() {
   "${@:2}" && echo "Three voters and three copies after $((SECONDS - start)) s." > "$work/took" && ((SECONDS - start <= $1))
 }
 
+command -v weed > /dev/null || skip "there is no SeaweedFS"
 enter_namespaces tests/swarm/combined.sh "$@"
+trap 'stop_s3; stop_hosts' EXIT
 endpoints=$NETWORK.1:6001,$NETWORK.2:6002,$NETWORK.3:6003
 check "four engines form a swarm" forms_swarm 4
 check "one node starts" deploys host1
 if [[ $failed -eq 0 ]]; then
   check "the other layout is refused" refuses_other_layout
   check_under_load "one node becomes three" becomes 1 host{1..3}
-  check_under_load "they are upgraded" upgrades
+  check_backup_and_restore
+  check_under_load "the nodes are upgraded" upgrades
   version=$VERSION-second
-  check_under_load "three become five" becomes 2 host{1..4} host4
-  check_under_load "five become three" becomes 3 host{1..3}
+  check_under_load "three become five" becomes 1 host{1..4} host4
+  check_under_load "five become three" becomes 2 host{1..3}
   check_under_load "two hosts are drained in a row" drains 2 3
   check_under_load "a lost volume is replaced" takes_at_most 60 replaces_volume
   cat "$work/took"
@@ -100,7 +126,7 @@ if [[ $failed -eq 0 ]]; then
   endpoints=${endpoints%,*}
   check_under_load "a lost host is replaced by the one that the resource names" takes_at_most 120 replaces_host
   cat "$work/took"
-  fields=('tls: {source: Operator, clients: Optional}')
+  fields+=('tls: {source: Operator, clients: Optional}')
   check_under_load "TLS is switched on" deploys host1 host2 host4
   check "a user has a generated password and a quota until it is absent" keeps_user_and_quota
 fi

@@ -13,24 +13,6 @@ readonly USERS='auth: {enabled: true, roles: [{name: billing, permissions: [{acc
     users: [{name: billing, roles: [billing], passwordSecret: {name: billing}}, {name: reports, roles: [billing], certificate: true}]}'
 resource=$work/cluster.yaml
 
-# Arguments: further fields of the spec.
-write_resource() {
-  cat > "$resource" << RESOURCE
-apiVersion: paxos.dev/v1alpha1
-kind: PaxosCluster
-metadata: {name: $STACK}
-spec:
-  version: "$VERSION"
-  image: {repository: paxos-node}
-  proposers: {replicas: 2}
-  acceptors: {replicas: 3, storage: {size: 1Gi}}
-  learners: {replicas: 2}
-  clients: {replicas: 2}
-  publish: {webFrom: 8001, clientFrom: 6001}
-$(printf '  %s\n' "$@")
-RESOURCE
-}
-
 deploys() {
   write_resource "$@" && control swarm deploy -f "$resource"
 }

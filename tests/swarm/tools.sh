@@ -80,6 +80,24 @@ control() {
   "$PROGRAMS/paxosctl/paxosctl" "$@"
 }
 
+# Overwrites the file $resource. Arguments: further fields of the spec.
+write_resource() {
+  cat > "$resource" << RESOURCE
+apiVersion: paxos.dev/v1alpha1
+kind: PaxosCluster
+metadata: {name: $STACK}
+spec:
+  version: "$VERSION"
+  image: {repository: paxos-node}
+  proposers: {replicas: 2}
+  acceptors: {replicas: 3, storage: {size: 1Gi}}
+  learners: {replicas: 2}
+  clients: {replicas: 2}
+  publish: {webFrom: 8001, clientFrom: 6001}
+$(printf '  %s\n' "$@")
+RESOURCE
+}
+
 container() {
   docker ps --quiet --filter "label=com.docker.swarm.service.name=${STACK}_$1"
 }

@@ -3,7 +3,7 @@ using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Operator.Api.Definition;
 
-/// <summary><see cref="LayoutRules"/> for the API server.</summary>
+/// <summary>The CEL validation rules that depend on <c>spec.layout</c>.</summary>
 internal static class LayoutCelRules
 {
     private const string IsCombined = "(has(self.layout) && self.layout == 'Combined')";
@@ -28,6 +28,15 @@ internal static class LayoutCelRules
             $"!{IsCombined} || ({string.Join(" && ", LayoutRules.LeavesOf(unused.Path).Select(HasDefault))})",
             LayoutRules.DescribeUnused(unused.Path, unused.Instead),
             "self.layout")),
+
+        // Both role names have eight letters, and the node's number follows them.
+        new("preferred-leaders", "spec", "spec.preferredLeaders",
+            $"!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith({IsCombined} ? 'acceptor' : 'proposer') "
+                + $"&& int(name.substring(8)) <= {CountOf("proposer")})",
+            PlacementRules.LeadersRule, "self.preferredLeaders"),
+        new("preferred-leaders-version", "spec", "spec.version",
+            "!has(self.preferredLeaders) || size(self.preferredLeaders) == 0 || !self.version.matches('^0+[.]0*[0-5][.]')",
+            PlacementRules.LeadersVersionRule, "self.version"),
     ];
 
     /// <summary>The number of all nodes.</summary>

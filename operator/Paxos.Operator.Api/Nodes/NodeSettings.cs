@@ -37,6 +37,7 @@ public static class NodeSettings
         var roles = NodeNames.RolesOf(cluster.Spec.Layout, role);
         var listsToAnybody = roles.Contains(NodeNames.Client) && cluster.Spec.Auth.AnonymousMemberList == true
             && NodeVersion.IsAtLeast(cluster, NodeVersion.AnonymousMemberList);
+        var preferredLeaders = roles.Contains(NodeNames.Proposer) ? cluster.Spec.PreferredLeaders : [];
         (string Setting, string? Value)[] settings =
         [
             ("role", string.Join(',', roles)),
@@ -45,6 +46,7 @@ public static class NodeSettings
             ("data", NodeNames.HasDisk(role) ? NodeImage.DataFolder : null),
             ("acceptors", string.Join(',', acceptors.Select(acceptor => $"{acceptor.Name}={acceptor.Host}:{NodeImage.PeerPort}"))),
             ("anonymous-member-list", listsToAnybody ? "true" : null),
+            ("preferred-leaders", preferredLeaders.Count > 0 ? string.Join(',', preferredLeaders) : null),
             .. For(cluster),
         ];
         return settings.Where(one => one.Value is not null)

@@ -66,6 +66,15 @@ public sealed record ClusterSpec
     [Field("On which hosts the nodes run.")]
     public PlacementSpec Placement { get; init; } = new();
 
+    [Field(
+        "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node "
+            + "after it has been healthy for a minute. Requires version 0.6.0 or later.",
+        Pattern = "^(proposer|acceptor)[1-9][0-9]?$",
+        PatternText = "a node name such as proposer1, or acceptor1 in the Combined layout",
+        LengthMax = 10,
+        ItemsMax = 9)]
+    public IReadOnlyList<string> PreferredLeaders { get; init; } = [];
+
     [Field("Ports that Swarm opens on its hosts. Not used by Kubernetes, where clients.service says how applications come in.")]
     public PublishSpec Publish { get; init; } = new();
 

@@ -127,6 +127,12 @@ public sealed record ClientServiceSpec
     [Field("Where a host sends connections from outside: Cluster takes any client node; Local takes one on that host only, and keeps the "
         + "application's address. Not with the type ClusterIP.")]
     public TrafficPolicy? ExternalTrafficPolicy { get; init; }
+
+    [Field(
+        "The Service's trafficDistribution, which routes connections to nearby client nodes. PreferClose (the same zone) requires "
+            + "Kubernetes 1.31 or later, and the other values 1.34.",
+        Values = ["PreferClose", "PreferSameZone", "PreferSameNode"])]
+    public string? TrafficDistribution { get; init; }
 }
 
 /// <summary>The type of a service, as in Kubernetes.</summary>

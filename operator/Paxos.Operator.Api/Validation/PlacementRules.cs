@@ -1,17 +1,25 @@
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Validation;
 
-/// <summary>Rules about hosts.</summary>
+/// <summary>Validates the hosts of nodes and the preferred leaders.</summary>
 internal static class PlacementRules
 {
     private const string Acceptors = "spec.placement.acceptorNodes";
     private const string Learners = "spec.placement.learnerNodes";
+    private const string Leaders = "spec.preferredLeaders";
+
+    internal const string LeadersRule =
+        $"{Leaders} must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout.";
+
+    internal static readonly string LeadersVersionRule = $"spec.version must be {NodeVersion.PreferredLeaders} or later to use {Leaders}.";
 
     public static void Check(ClusterSpec spec, FindingList findings)
     {
         CheckCount(Acceptors, spec.Placement.AcceptorNodes, "spec.acceptors.replicas", spec.Acceptors.Replicas, findings);
         CheckCount(Learners, spec.Placement.LearnerNodes, "spec.learners.replicas", spec.Learners.Replicas, findings);
+        CheckPreferredLeaders(spec, findings);
         var shared = spec.Placement.AcceptorNodes.GroupBy(host => host, StringComparer.Ordinal).Where(group => group.Count() > 1);
         foreach (var host in shared.Select(group => group.Key))
         {
@@ -28,6 +36,23 @@ internal static class PlacementRules
                 findings.AddWarning(
                     "acceptor-hosts", Acceptors, $"{Acceptors} names '{host}' again: its loss takes several acceptors.");
             }
+        }
+    }
+
+    private static void CheckPreferredLeaders(ClusterSpec spec, FindingList findings)
+    {
+        var role = NodeNames.HolderOf(spec, NodeNames.Proposer);
+        var proposers = Enumerable.Range(1, NodeNames.CountOf(spec, role)).Select(number => NodeNames.NameOf(role, number)).ToList();
+        foreach (var unknown in spec.PreferredLeaders.Except(proposers))
+        {
+            findings.AddError("preferred-leaders", Leaders,
+                $"{LeadersRule} It lists {unknown}; choose from {string.Join(", ", proposers)}.",
+                $"spec.{role}s.replicas");
+        }
+
+        if (spec.PreferredLeaders.Count > 0 && !NodeVersion.IsAtLeast(spec.Version, NodeVersion.PreferredLeaders))
+        {
+            findings.AddError("preferred-leaders-version", "spec.version", $"{LeadersVersionRule} It is {spec.Version}.");
         }
     }
 

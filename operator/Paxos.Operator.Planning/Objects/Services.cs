@@ -46,6 +46,7 @@ internal static class Services
                 LoadBalancerClass = service.LoadBalancerClass,
                 LoadBalancerSourceRanges = service.LoadBalancerSourceRanges.Count == 0 ? null : [.. service.LoadBalancerSourceRanges],
                 ExternalTrafficPolicy = service.ExternalTrafficPolicy?.ToString(),
+                TrafficDistribution = service.TrafficDistribution,
                 IpFamilyPolicy = cluster.Spec.Network.IpFamilyPolicy?.ToString(),
                 IpFamilies = FamiliesOf(cluster),
                 Selector = ObjectMetadata.Selector(cluster, NodeNames.HolderOf(cluster.Spec, NodeNames.Client)),

@@ -37,6 +37,22 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_backup_of_a_cluster_without_an_archive_names_the_next_step_and_starts_its_timeout()
+    {
+        await using var simulation = await ReadyAsync();
+        var kind = new Kind("paxos.dev/v1alpha1", "paxosbackups");
+
+        await simulation.Api.ApplyAsync(
+            kind, "now", "apiVersion: paxos.dev/v1alpha1\nkind: PaxosBackup\nmetadata: {name: now}\nspec: {cluster: paxos}");
+        var reported = simulation.Api.UntilAsync(kind, "now", backup => backup["status"]!["conditions"] is not null);
+        await simulation.RunUntilAsync(reported);
+
+        var progressing = (await reported)["status"]!["conditions"]!.AsArray().Single(one => (string?)one!["type"] == "Progressing")!;
+        Assert.Equal("False", (string?)progressing["status"]);
+        Assert.Contains("Set spec.backup", (string?)progressing["message"], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_limit_that_a_settled_cluster_reaches_is_in_its_conditions_after_five_seconds()
     {
         await using var simulation = await ReadyAsync();

@@ -22,6 +22,19 @@ public sealed class ClusterReaderTests
         Assert.Empty(ClusterReader.Read(Samples.Read("minimal.yaml")).Findings);
     }
 
+    // Users apply the new sample over a cluster made from the released one, whose volumes and quota must not shrink.
+    [Fact]
+    public void The_minimal_sample_keeps_the_sizes_that_it_was_released_with()
+    {
+        var released = Samples.Valid(Samples.With("")).Spec;
+        var sample = Samples.Valid(Samples.Read("minimal.yaml")).Spec;
+
+        Assert.Equal(released.Learners.Storage, sample.Learners.Storage);
+        Assert.Equal(released.Acceptors.Storage, sample.Acceptors.Storage);
+        Assert.Equal(released.Learners.Resources, sample.Learners.Resources);
+        Assert.Equal(released.Consensus, sample.Consensus);
+    }
+
     [Fact]
     public void The_documented_sample_has_the_documented_nodes_and_ports()
     {

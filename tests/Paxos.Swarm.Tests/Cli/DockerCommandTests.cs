@@ -157,6 +157,35 @@ public sealed class DockerCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_stack_whose_learners_are_placed_by_host_name_records_its_layout()
+    {
+        await using var client = await FakeClientNode.StartAsync();
+        docker.Run(FakeDocker.Documented(client.Port, ByName), afterDeployment: true);
+
+        await RunAsync($"swarm deploy -f {docker.WriteResource(client.Port, ByName)}");
+
+        Assert.Contains("node update --label-add paxos.separate=true host1id", docker.Calls);
+
+        static ClusterSpec ByName(ClusterSpec spec) => spec with { Placement = new() { LearnerNodes = ["host1", "host1"] } };
+    }
+
+    [Theory]
+    [InlineData("combined", "combined.learner1", "")]
+    [InlineData("combined", "combined.separate", "")]
+    [InlineData("combined", "unrelated", "combined_learner1")]
+    [InlineData("minimal", "minimal.combined", "")]
+    public async Task The_other_layout_is_refused_after_the_stack_was_removed(string sample, string label, string volumes)
+    {
+        docker.WriteHosts(FakeDocker.Host("host1id", "host1", label));
+        docker.Write("volumes", volumes);
+
+        var outcome = await RunAsync($"swarm deploy -f {Path.Combine(Repository.Root, "manifests", "samples", $"{sample}.yaml")}");
+
+        Assert.Contains("spec.layout cannot be changed", outcome.Error, StringComparison.Ordinal);
+        Assert.Empty(docker.Deployed);
+    }
+
+    [Fact]
     public async Task In_a_larger_swarm_the_user_chooses_the_host_of_each_disk()
     {
         docker.WriteHosts(FakeDocker.Host("host1id", "host1"), FakeDocker.Host("host2id", "host2", "paxos.acceptor1"));

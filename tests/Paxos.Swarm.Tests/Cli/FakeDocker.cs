@@ -29,6 +29,7 @@ internal sealed class FakeDocker : IDisposable
           "version --format") printf '%s\n' 28.2.2 20.10.24 ;;
           "node ls") grep -o '"ID":"[^"]*"' nodes | cut -d'"' -f4 ;;
           "node inspect") cat nodes ;;
+          "volume ls") [[ ! -e volumes ]] || cat volumes ;;
           "network inspect") cat network ;;
           "image inspect")
             grep -q "^$last " images || { echo "Error: No such image: $last" >&2; exit 1; }

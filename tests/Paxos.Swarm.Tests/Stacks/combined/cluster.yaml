@@ -6,6 +6,7 @@ spec:
   version: "0.6.0"
   image: {repository: paxos-node}
   layout: Combined
+  preferredLeaders: [acceptor2]
   acceptors: {storage: {size: 4Gi}}
   publish: {webFrom: 8001, clientFrom: 6001}
   # Both name one key, which must be mounted once.

@@ -10,6 +10,7 @@ metadata:
     example.com/owner: "someone, somewhere"
 spec:
   version: 1.2.0-rc.1
+  preferredLeaders: [proposer2, proposer1]
   image:
     repository: registry.example.com/paxos-node
     digest: sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
@@ -89,6 +90,7 @@ spec:
       loadBalancerClass: example.com/inner
       loadBalancerSourceRanges: [10.0.0.0/8, "fd00::/8"]
       externalTrafficPolicy: Local
+      trafficDistribution: PreferClose
     resources:
       requests: {cpu: 150m, memory: 200Mi}
       limits: {cpu: 1, memory: 1000000001}
